@@ -6,7 +6,10 @@ import { contentFolder } from './course/loading/content-folder.ts'
 import { openCompiledCourse } from './course/loading/load.ts'
 import { capabilitiesOfProcess } from './tui/terminal/capabilities.ts'
 
-/** The entry point of the full-screen UI, the CLI, the worker threads, and the process that writes to the clipboard. */
+/**
+ * The entry point of the full-screen UI, the CLI, the worker threads, and the process that writes to the clipboard. A
+ * worker thread either runs a sweep or renders lessons for `netsplit notes`.
+ */
 const main = async (): Promise<void> => {
   if (!isMainThread) {
     if (workerData.kind === 'notes') return (await import('./cli/commands/notes/parallel-notes.ts')).runNotesWorker()

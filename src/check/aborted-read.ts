@@ -25,7 +25,7 @@ const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || isCasMism
 
 /**
  * Detects an aborted read. If `reader` saw a value that only failed operations had tried to write, this returns a
- * sentence that names one of them. Reads of nil and operations on a mutex never count.
+ * sentence that names one of those operations. Reads of nil and operations on a mutex never count.
  */
 export const explainAbortedRead = (reader: Operation, history: History): string | undefined => {
   if (mutexStepOf(reader) !== undefined) return undefined

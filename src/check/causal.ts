@@ -26,7 +26,10 @@ export interface CausalOptions {
   readonly variant?: CausalVariant
 }
 
-/** The causal order takes one bit for each pair of accesses (reads and writes), which is 50 MB at this limit. */
+/**
+ * The most accesses (reads and writes) that a history may have. The causal order takes one bit for each pair of
+ * accesses, which is 50 MB at this limit.
+ */
 const MAX_ACCESSES = 20_000
 /** The limit for causal memory (CM) is lower, because its check recomputes the transitive closure many times. */
 const MAX_ACCESSES_FOR_CM = 2_000
@@ -38,9 +41,11 @@ interface UnknownCausality {
 }
 
 /**
- * Derives the causal order of a history, or says why that is impossible. The object must be a register or a key-value
- * store without appends. There must be at most `MAX_ACCESSES` reads and writes, and at most one write that each read
- * could have seen. `initial` overrides the model's initial value.
+ * Derives the causal order of a history, or says why that is impossible. `initial` overrides the model's initial value.
+ * The requirements are:
+ * - The object is a register, or a key-value store without appends.
+ * - There are at most `MAX_ACCESSES` reads and writes.
+ * - No read could have seen more than one write.
  */
 export const deriveCausality = (
   history: History,
@@ -93,7 +98,10 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
   }
 }
 
-/** Presents the accesses that violate causal consistency as a counterexample, in which all of them conflict. */
+/**
+ * Turns the accesses that violate causal consistency into a counterexample. All of their operations are marked as
+ * conflicting.
+ */
 export const badPatternEvidence = (
   pattern: BadPattern,
   explanation: string = explainPattern(pattern),
@@ -103,8 +111,8 @@ export const badPatternEvidence = (
 }
 
 /**
- * The counterexample for a causal violation. A read of a value that only a failed write tried to store counts as a
- * thin-air read, and the explanation then names that write.
+ * The counterexample for a causal violation. If a read returned a value that only a failed write tried to store, the
+ * violation is a `ThinAirRead`, and the explanation names the failed write.
  */
 const evidenceInHistory = (history: History, pattern: BadPattern): ViolationEvidence => {
   const [read] = pattern.accesses

@@ -17,18 +17,17 @@ import type { ConsistencyModel, Verdict } from './verdict.ts'
 
 /** A history file to check, with the options of `netsplit check`. */
 export interface CheckRequest extends ReadHistoryOptions {
-  /** The decoded text of the whole file. */
   readonly text: string
   /** The file's name, for error messages. */
   readonly file: string
   readonly model?: ModelName
   readonly consistency?: RequestedConsistency
   /**
-   * How many steps to search before the verdict is `unknown`. With Infinity, the search goes on until the caller stops
-   * it. The causal and session checks ignore the budget.
+   * How many search steps to take before giving up with the verdict `unknown`. With Infinity, the search goes on until
+   * the caller stops it. The causal and session checks ignore the budget.
    */
   readonly budget?: number
-  /** How many search steps to take between two yields, at which the caller can check its deadline. */
+  /** How many search steps to take between two yields. At each yield, the caller can check its deadline. */
   readonly yieldEvery?: number
 }
 
@@ -96,9 +95,9 @@ const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckReq
 }
 
 /**
- * The history of a set object, or a history with transactions, is checked by a special-purpose algorithm if it has at
- * least this many operations. A shorter history gets the general search, which is quick at that size and finds the
- * earliest violation.
+ * The number of operations from which a set, or a register with transactions, is first checked directly, which means in
+ * one pass and without a search (see `findConflictDirectly`). A shorter history gets the general search, which is quick
+ * at that size and finds the earliest violation.
  */
 const MIN_OPS_FOR_DIRECT_CHECK = 100
 

@@ -16,11 +16,12 @@ const PRECEDES = {
 }
 
 /**
- * Finds a witness that a short history is consistent, for a panel to show: an order of its operations in which every
- * response is legal. The checkers decide whether such an order exists, but do not keep it, to save memory.
+ * Finds an order of a short history's operations in which every response is legal. A panel shows this order as a
+ * witness that the history is consistent. The checkers only decide whether such an order exists, and do not keep it, to
+ * save memory.
  *
- * Null proves nothing. The history may be too long, have transactions or kinds of operation that `model` does not
- * support, or need more than `MAX_STEPS`.
+ * A null result does not prove a violation. The history may be too long, contain transactions, contain operations that
+ * `model` does not support, or need more than `MAX_STEPS` search steps.
  */
 export const findExampleOrder = (
   history: History,

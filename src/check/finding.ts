@@ -27,13 +27,13 @@ export interface Finding {
   readonly atUs: number
   /** The `TraceEvent.index` of the event at which the finding occurred. */
   readonly atIndex: number
-  /** The affected client, if any, such as the reader of a stale value. */
+  /** The client that the finding happened to, if any, such as the reader of a stale value. It is not the culprit. */
   readonly by?: NodeId
   /** The nodes involved, such as both leaders in a split brain. */
   readonly nodes: readonly NodeId[]
   readonly key?: string
   readonly ops: readonly RequestId[]
-  /** False while later events could still retract it, as when a lost write may yet turn up. */
+  /** False while later events could still retract the finding, as when a lost write may yet turn up. */
   readonly final: boolean
   /** One or two sentences with names, values and times, such as `Bob read 1 at 1.42 s.` */
   readonly evidence: string

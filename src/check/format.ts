@@ -9,7 +9,7 @@ export interface TimeFormat {
   at(time: number): string
 }
 
-/** For times in microseconds. It shows seconds, with two decimals, or three if two are not exact: `at 1.42 s`. */
+/** Formats a time in microseconds as seconds: `at 1.42 s`. It shows two decimals, or three if two are not exact. */
 export const secondsFormat: TimeFormat = {
   at: us => {
     const seconds = us / 1e6
@@ -18,10 +18,13 @@ export const secondsFormat: TimeFormat = {
   },
 }
 
-/** For histories whose only clock is the order of a file's lines. */
+/** Formats a time that is really a line number: `at line 17`. It is for history files without timestamps. */
 export const lineNumberFormat: TimeFormat = { at: line => `at line ${line}` }
 
-/** For history files without timestamps in which records share a line, so that line numbers cannot order them. */
+/**
+ * Formats a time that is really the position of a record (one entry of a history file): `at record 17`. It is for files
+ * without timestamps that have several records on one line.
+ */
 export const recordNumberFormat: TimeFormat = { at: record => `at record ${record}` }
 
 const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu

@@ -3,23 +3,37 @@ import { formatCount } from '../kernel/plural.ts'
 import { isCasMismatch } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 
-/** How many entries of a history file the parser ignored, by reason. The parsed history has no trace of why. */
+/**
+ * How many entries of a history file the parser ignored, for each reason. These counts cannot be recovered from the
+ * parsed history.
+ */
 export interface IgnoredByParserCounts {
-  /** Reads that returned nil, Knossos's "result unknown". The parser turns them into reads without a response. */
+  /**
+   * The number of reads that returned nil in a file for the Knossos checker, where nil always means "result unknown".
+   * The parser turns them into reads without a response.
+   */
   readonly nilReads: number
-  /** Reads among a transaction's micro-operations that returned nil for "result unknown". The parser removes them. */
+  /**
+   * The number of reads inside transactions that returned nil in a file for the Knossos checker, where nil always means
+   * "result unknown". The parser removes these steps from their transactions.
+   */
   readonly nilSteps: number
-  /** Entries logged by Jepsen's nemesis, the process that injects faults. */
+  /** The number of entries logged by Jepsen's nemesis, the process that injects faults. */
   readonly nemesis: number
-  /** Jepsen's `:info` entries (outcome unknown) that match no call, that is, no `:invoke` entry. */
+  /** The number of Jepsen's `:info` entries (outcome unknown) that have no matching `:invoke` entry. */
   readonly withoutCall: number
 }
 
 /** How many entries of a history file the parser or the checker ignored, because they tell the check nothing. */
 export interface IgnoredCounts extends IgnoredByParserCounts {
-  /** Operations that failed. A cas whose comparison failed is not counted if the checker makes use of it. */
+  /**
+   * The number of operations with the outcome `fail`. A cas whose comparison failed is counted only if the checker
+   * makes no use of it.
+   */
   readonly failed: number
-  /** Reads and read-only transactions without a response, other than those already counted in `nilReads`. */
+  /**
+   * The number of reads and read-only transactions without a response, other than those already counted in `nilReads`.
+   */
   readonly unansweredReads: number
 }
 

@@ -11,8 +11,8 @@ import type { Verdict } from './verdict.ts'
 
 /**
  * A `PartialLinearization` that names operations by id instead of by bit mask. Every search numbers the operations
- * anew, so its masks would mean nothing to the next. `skippableIds` are the writes in progress that may be assumed to
- * have been overwritten unseen.
+ * anew, so one search's masks would mean nothing to the next. `skippableIds` are the writes in progress that need not
+ * be linearized, because another write may have overwritten them before anybody read them.
  */
 interface SavedLinearization {
   readonly state: ObjectState
@@ -22,14 +22,20 @@ interface SavedLinearization {
 }
 
 /**
- * The incremental linearizability check of one key. To stay small, it forgets the operations that completed before a
- * moving point in time, the checkpoint, and keeps only the states to which they can lead. The checkpoint advances as
- * far as the oldest pending invocation.
+ * The incremental linearizability check of one key. To stay small, it splits the history at a moving point in time, the
+ * checkpoint. The operations that completed before the checkpoint are the prefix. The check forgets them, and keeps
+ * only the states to which they can lead. The checkpoint advances as far as the oldest pending invocation.
  */
 interface ObjectCheck {
-  /** The possible results of linearizing the forgotten start of the history. Every search starts from these. */
+  /**
+   * The states to which the operations that completed before the checkpoint can lead. Each also records which of the
+   * remaining operations have taken effect. Every search starts from these states.
+   */
   readonly prefixLinearizations: readonly SavedLinearization[]
-  /** The rest of the history, in order of invocation. It includes old operations that will never get a response. */
+  /**
+   * The operations that had not completed by the checkpoint, in order of invocation. They include old operations that
+   * will never get a response.
+   */
   readonly operations: readonly Operation[]
   readonly answer: Verdict['answer']
   /**
@@ -56,7 +62,10 @@ export interface IncrementalCheckState {
 
 export const INITIAL_INCREMENTAL_CHECK_STATE: IncrementalCheckState = { checksByKey: new Map(), steps: 0 }
 
-/** Every response starts a linearizability search. If it takes more steps, the key's verdict is `unknown`. */
+/**
+ * The most steps that the linearizability search after each response may take. If the search needs more, the key's
+ * verdict is `unknown`.
+ */
 const MAX_STEPS_PER_RESPONSE = 3_000
 /**
  * The limit on `ObjectCheck.prefixLinearizations`, beyond which a key's check gives up and stays `unknown`. A higher
@@ -64,8 +73,8 @@ const MAX_STEPS_PER_RESPONSE = 3_000
  */
 const MAX_SAVED_LINEARIZATIONS = 400
 /**
- * The limit on a key's abandoned operations, which will never get a response. Beyond it, the check forgets the oldest,
- * and reports `unknown` where it would have reported a violation.
+ * The most abandoned operations, which will never get a response, that the check keeps for one key. If there are more,
+ * the check forgets the oldest. From then on, it reports `unknown` where it would have reported a violation.
  */
 const MAX_INDETERMINATE_OPS = 200
 
@@ -114,16 +123,17 @@ const saveLinearizations = (
 }
 
 /**
- * Replaces the start of a key's history with the possible results of linearizing it. The start consists of the
- * operations that completed before the checkpoint: the oldest pending invocation, or `nowUs` if nothing is pending.
+ * Moves a key's checkpoint forward to the oldest pending invocation, or to `nowUs` if nothing is pending. The
+ * operations that completed before the checkpoint are forgotten, and replaced with the object states to which they can
+ * lead.
  */
 const advanceCheckpoint = (
   check: ObjectCheck,
   model: ObjectModel,
   nowUs: number,
 ): { readonly object: ObjectCheck; readonly steps: number } => {
-  // A response at exactly the checkpoint is kept, because an operation may yet be invoked at that time, and the two
-  // would be concurrent.
+  // Only operations that completed strictly before the checkpoint are forgotten (see `isBeforeCheckpoint`). Another
+  // operation may yet be invoked exactly at the checkpoint, and would be concurrent with one that completed then.
   const checkpointUs = check.operations.reduce(
     (earliestUs, op) => (isOpen(op) ? Math.min(earliestUs, op.invokedUs) : earliestUs),
     nowUs,
@@ -185,9 +195,11 @@ const checkObject = (
 }
 
 /**
- * Whether no later operation can change a key's verdict. A violation must lie in the past, because an operation invoked
- * at the same instant could still make the response legal. An `unknown` is final if the check has discarded its whole
- * history, which it does at a transaction or when a limit is exceeded.
+ * Whether no later operation can change a key's verdict. There are two such cases:
+ * - A violation was found before `nowUs`. One found at `nowUs` is not final, because an operation invoked at the same
+ *   instant could still make the response legal.
+ * - The verdict is `unknown` and the check has discarded its whole history. It does that when it meets a transaction or
+ *   exceeds a limit.
  */
 const isFinal = ({ answer, violatedUs, operations, prefixLinearizations }: ObjectCheck, nowUs: number): boolean =>
   (violatedUs !== null && violatedUs < nowUs) ||
@@ -250,7 +262,10 @@ export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Ve
   return answers.has('violated') ? 'violated' : answers.has('unknown') ? 'unknown' : 'holds'
 }
 
-/** Caches the verdicts of violations, because each takes a search and the screen asks for it on every frame. */
+/**
+ * Caches the verdict for each violation. Finding the counterexample takes a search, and the screen asks for the verdict
+ * on every frame.
+ */
 const verdictCache = new WeakMap<ObjectCheck, Verdict>()
 
 /**

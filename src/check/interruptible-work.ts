@@ -1,7 +1,9 @@
 /**
- * A long computation that yields now and then, so that the caller can check its deadline. To stop early, the caller
- * does not resume the generator. It passes its reason, such as "time is up", to the function that was last yielded,
- * which returns the result so far.
+ * A long computation that can be stopped early. Now and then it yields a function that builds the result so far. The
+ * caller then has two choices:
+ * - To continue, it resumes the generator.
+ * - To stop, it calls the yielded function with a reason, as in `partialResult('time is up')`, and uses what that
+ *   returns.
  */
 export type InterruptibleWork<Result> = Generator<PartialResult<Result>, Result, void>
 type PartialResult<Result> = (why: string) => Result
@@ -15,8 +17,8 @@ export const runToCompletion = <Result>(work: Generator<unknown, Result, void>):
 }
 
 /**
- * Runs `work` as one part of a larger interruptible computation, and returns its result. Whatever `work` yields is
- * replaced with `partialResult`, which gives the larger computation's result if it is stopped there.
+ * Runs `work` as one part of a larger interruptible computation, and returns the result of `work`. Whenever `work`
+ * yields, this yields `partialResult` instead, which builds the larger computation's result so far.
  */
 export function* runSubtask<Result, OuterResult>(
   work: Generator<unknown, Result, void>,

@@ -15,7 +15,7 @@ export interface LinearizableOptions {
   readonly initial?: Json
   /** How many steps to search before giving up, over all keys together. */
   readonly budget?: number
-  /** How many search steps to take between two yields, at which the caller can check its deadline. */
+  /** How many search steps to take between two yields. At each yield, the caller can check its deadline. */
   readonly yieldEvery?: number
   /** The memory limit of all searches together. */
   readonly maxBytes?: number
@@ -25,21 +25,27 @@ export interface LinearizableOptions {
    */
   readonly evidence?: boolean
   /**
-   * The general search takes quadratic time on sets and on transactions. With at least this many operations, such an
-   * object is first checked directly, without a search (see `findConflictDirectly`). Smaller objects are left to the
-   * search, which finds the earliest violation. By default, every object is searched.
+   * The number of operations from which a set, or a register with transactions, is first checked without a search (see
+   * `findConflictDirectly`). The general search takes quadratic time on such objects. Smaller objects are left to the
+   * search, because it finds the earliest violation. By default, every object is searched.
    */
   readonly minOpsForDirectCheck?: number
 }
 
 /** The default limit on search steps: many times what the hardest published histories need to be checked. */
 export const defaultBudgetFor = (history: History): number => 600_000 + 4 * history.length
-/** The objects are searched in turns. Each gets this many steps in its first turn, and twice as many in each next. */
+/**
+ * How many search steps each object gets in its first turn. The objects are searched in turns, and the number doubles
+ * with every round.
+ */
 const FIRST_TURN_STEPS = 2_000
-/** A few milliseconds of work, in search steps. */
+/** The default number of search steps between two yields, which is a few milliseconds of work. */
 const DEFAULT_STEPS_PER_YIELD = 250
 const BYTES_PER_MEGABYTE = 1024 * 1024
-/** The default memory limit of the linearizability search, and the fixed one of the search for a sequential order. */
+/**
+ * The memory limit of a search. The linearizability search uses it by default, and the search for a sequential order
+ * always does.
+ */
 export const MAX_SEARCH_BYTES = 256 * BYTES_PER_MEGABYTE
 /** The reason for an `unknown` verdict when a search has reached its memory limit. */
 export const outOfMemoryReason = (bytes: number): string =>
@@ -54,11 +60,12 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
 }
 
 /**
- * A shortcut for two kinds of object: sets, and registers with transactions. Their state grows with the history, so the
- * general linearizability search, which copies the state at every step, would take quadratic time.
+ * Tries to decide an object's linearizability in one pass over its operations, without a search. This works for sets,
+ * and for registers with transactions. The state of such an object grows with the history, and the general search
+ * copies the state at every step, so it would take quadratic time.
  *
- * Returns the conflicting operations, an empty list if the object is linearizable, or undefined if only the general
- * search can tell.
+ * Returns the conflicting operations. An empty list means that there is no conflict, so the object is linearizable.
+ * Undefined means that only the general search can tell.
  */
 const findConflictDirectly = (
   subhistory: Subhistory,

@@ -12,7 +12,10 @@ export type ModelName = 'register' | 'kv' | 'counter' | 'set' | 'mutex'
 /** The state of one object, as text. Equal states have equal text, so they can be compared with `===`. */
 export type ObjectState = string
 
-/** What one operation does to the state of its object: `apply`, and hints with which the search saves work. */
+/**
+ * What one operation does to the state of its object. `apply` defines that completely. All other fields are hints with
+ * which the searches for a legal order of operations save work.
+ */
 export interface StateTransition {
   /** The state after the operation, or undefined if the operation's recorded response is impossible in `state`. */
   apply(state: ObjectState): ObjectState | undefined
@@ -20,14 +23,16 @@ export interface StateTransition {
   /** For a blind write (a write or a put, which replaces any state): the new state. */
   readonly overwritesWith?: ObjectState
   /**
-   * Set for a blind write or an append, which is legal in every state and returns nothing. If such an operation is
-   * concurrent with a blind write, it may have gone just before that write and been overwritten unseen. The search may
-   * then skip it.
+   * Set for a blind write or an append, both of which are legal in every state and return nothing. The linearizability
+   * search may skip such an operation if it is concurrent with a blind write. For example, `append b` may have happened
+   * just before a concurrent `put c`, and then nobody sees the `b`.
    */
   readonly isWriteOnly?: true
-  /** For a cas whose comparison failed: the state that it expected and did not find. */
+  /**
+   * For a cas whose comparison failed: the state that the cas expected. The object must have been in some other state.
+   */
   readonly mismatchedState?: ObjectState
-  /** For a cas that changes the value: it is possible only in the state `from`, and leaves the state `to`. */
+  /** For a cas that changes the value: the state that it requires (`from`), and the state that results (`to`). */
   readonly swap?: { readonly from: ObjectState; readonly to: ObjectState }
   /** Transitions with the same id are interchangeable, because they do the same to every state. */
   readonly effectId: string
@@ -51,8 +56,8 @@ export interface ObjectModel {
    */
   transitionOf(op: Operation): StateTransition | undefined
   /**
-   * Whether `target` is out of reach of `state` by appends or adds alone, as "ac" is from "ab". Only objects that grow
-   * (`kv` and `set`) have this test.
+   * Whether appends or adds alone can never turn `state` into `target`. For example, "ab" cannot grow into "ac". Only
+   * objects that grow (`kv` and `set`) have this test.
    */
   readonly cannotGrowInto?: (state: ObjectState, target: ObjectState) => boolean
 }
@@ -168,7 +173,10 @@ const kvTransition = (op: Operation): StateTransition | undefined => {
   }
 }
 
-/** Fractions are rounded, because a sum of floats depends on its order, and 0.1 + 0.2 has to equal 0.3. */
+/**
+ * The state of a counter with this total. Fractions are rounded, because a sum of floats depends on the order of its
+ * terms, and 0.1 + 0.2 has to equal 0.3.
+ */
 const counterState = (total: number): ObjectState => String(Number.isInteger(total) ? total : Number(total.toFixed(9)))
 
 const counterTransition = (op: Operation): StateTransition | undefined => {
@@ -212,8 +220,8 @@ const hasElementMissingFrom = (state: ObjectState, target: ObjectState): boolean
 }
 
 /**
- * The sequential specification of each kind of object, by name. Transactions act on registers, so `register` accepts
- * `txn` operations, but it cannot apply them: the checkers switch to `multiRegisterModel` for that.
+ * The sequential specification of each kind of object, by name. `register` lists `txn` among its kinds of operation,
+ * but cannot apply a transaction. The checkers switch to `multiRegisterModel` for a history with transactions.
  */
 export const objectModels: { readonly [name in ModelName]: ObjectModel } = {
   register: {

@@ -1,18 +1,21 @@
 import type { History, Operation } from '../kernel/operation.ts'
 
 /**
- * One client's completed operations in program order. A client may invoke an operation before an earlier one has
- * returned, so the list is divided into overlap groups: runs of operations that are chained together by overlaps in
- * time. Each group finished before the next started, and most hold a single operation.
+ * One client's completed operations in program order, divided into overlap groups. Each group finished before the next
+ * started. Most groups hold a single operation, but a client may invoke an operation before an earlier one has
+ * returned. If A overlaps B in time, and B overlaps C, then all three form one group.
  */
 export type ClientProgram = readonly (readonly Operation[])[]
 
 /** An operation without a response, and its place in its client's program order. */
 export interface IndeterminateOperation {
   readonly op: Operation
-  /** The index of the client's operations in `ProgramOrder.programs`. */
+  /** The client's number, which is its index in `ProgramOrder.programs`. */
   readonly client: number
-  /** How many entries of the client's `ClientProgram` had finished when this operation was invoked. */
+  /**
+   * How many of the client's overlap groups had finished when this operation was invoked. An overlap group is one
+   * element of a `ClientProgram`: a single operation, or several that overlap in time.
+   */
   readonly precedingOverlapGroups: number
 }
 
@@ -26,8 +29,9 @@ export interface ProgramOrder {
 }
 
 /**
- * Derives each client's program order. An operation without a response follows what its client did before. Nothing
- * follows it, because it may take effect at any later time, even after operations that its client invoked later.
+ * Derives each client's program order. An operation without a response comes after whatever its client had finished
+ * before. No operation comes after it, because it may take effect at any later time, even after operations that its
+ * client invoked later.
  */
 export const programOrderOf = (history: History): ProgramOrder => {
   const clients = new Map<string, Operation[]>()

@@ -26,11 +26,13 @@ export interface CheckReport {
   readonly exit: 0 | 1 | 3
   readonly file: string
   readonly format: ParsedHistory['format']
-  /** Whether times are microseconds, line numbers or record numbers. */
   readonly times: ParsedHistory['times']
   /** The kind of object, such as a register. */
   readonly model: ModelName
-  /** What the user asked with `--consistency`: the consistency model to check. */
+  /**
+   * The consistency model that the user asked about with `--consistency`. Each verdict's `answer` replies to this
+   * question.
+   */
   readonly question: RequestedConsistency
   readonly operations: number
   readonly keys: number
@@ -38,7 +40,10 @@ export interface CheckReport {
   readonly verdicts: readonly Verdict[]
   /** With `--consistency causal`: the results for the stronger variants, causal convergence and causal memory. */
   readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
-  /** How many operations the file records as ok, even reads whose nil is Knossos's "result unknown". */
+  /**
+   * How many operations the file records as ok. This includes the reads counted in `leftOut.nilReads`, although the
+   * check treats those as having no response.
+   */
   readonly succeeded: number
   readonly leftOut: IgnoredCounts
 }
@@ -84,9 +89,11 @@ const isWrite = (op: Operation): boolean =>
   op.kind === 'txn' ? transactionAccessesOf(op).some(({ f }) => f === 'w') : !isRead(op)
 
 /**
- * Suggests `--initial` if the only conflicting operation is a read of a value that nobody wrote. That is often the
- * initial value, which a history does not record, unless a write had already replaced it when the read began. The value
- * must be one word, so that it can be typed as an argument.
+ * Suggests `--initial` if the only conflicting operation is a read of a value that nobody wrote. Such a value is often
+ * the initial value, which a history does not record.
+ *
+ * There is no hint if a write had finished before the read began, because the initial value was gone by then. Nor is
+ * there a hint for a value of more than one word, which could not simply be typed as an argument.
  */
 const initialValueHint = ({ ops, clash: conflict }: ViolationEvidence): readonly string[] => {
   const read = conflict.length === 1 ? ops.find(op => op.id === conflict[0]) : undefined

@@ -20,17 +20,23 @@ export interface RunContext {
   /** All operations so far, in the order of invocation. */
   readonly history: History
   /**
-   * Whether any fault is active: a cut or changed link, a held message, or a node that is down, paused, slow, omitting
-   * messages or Byzantine, or whose clock was changed.
+   * Whether any fault is active. The faults are:
+   * - a link that is cut or changed;
+   * - a message that the learner or a script has stopped in mid-flight;
+   * - a node that is down, paused, slow, omitting messages or Byzantine;
+   * - a node whose clock was changed.
    */
   readonly faulty: boolean
-  /** How many messages between servers have yet to arrive, even if held. Heartbeats never cease, so are left out. */
+  /**
+   * How many messages between servers have yet to arrive, including any that the learner or a script has stopped in
+   * mid-flight. Heartbeats are not counted, because they never cease.
+   */
   readonly serverMessagesInFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
   /** The lab's settling time: after this long without faults, whatever is going to be repaired has been repaired. */
   readonly settlingUs: number
-  /** The initial value of every key. */
+  /** The single value with which all keys start. */
   readonly initial: Json
   readonly invariants: readonly MinimumSumInvariant[]
 }

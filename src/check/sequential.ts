@@ -18,23 +18,33 @@ import type { Verdict, ViolationEvidence } from './verdict.ts'
 export interface SequentialConsistencyOptions {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
-  /** How many steps to search for an order before giving up. */
+  /** How many search steps to take before giving up. */
   readonly budget?: number
-  /** How many search states to generate between two yields, at which the caller can check its deadline. */
+  /** How many search states to generate between two yields. At each yield, the caller can check its deadline. */
   readonly yieldEvery?: number
-  /** See `LinearizableOptions`. Linearizability implies sequential consistency, so it is checked first. */
+  /**
+   * The number of operations from which a set, or a register with transactions, is checked for linearizability without
+   * a search (see `LinearizableOptions`). The option is needed here because the sequential check starts with a
+   * linearizability check: a linearizable history is also sequentially consistent.
+   */
   readonly minOpsForDirectCheck?: number
 }
 
 /**
- * A state of the search for a sequential order: which operations have been placed in the order so far, and the state in
- * which they leave each key. A client need not wait for a response before its next operation, so each client advances
- * through groups of operations that overlap in time (see `ClientProgram`).
+ * A state of the search for a sequential order, which builds the order by appending (placing) one operation at a time.
+ * The state records which operations have been placed, and the resulting state of each key.
+ *
+ * A client's operations are divided into overlap groups, each of operations that overlap in time (see `ClientProgram`).
+ * The groups are placed one after the other. Within a group, two operations may go in either order unless one finished
+ * before the other began.
  */
 interface SearchState {
   /** For each client, the index in its `ClientProgram` of the first overlap group that is not fully placed. */
   readonly overlapGroupIndexes: readonly number[]
-  /** For each client, a bit mask of the placed operations in the group at `overlapGroupIndexes[client]`. */
+  /**
+   * For each client, a bit mask over its current group of overlapping operations (`overlapGroupIndexes[client]`). A bit
+   * is set if that operation has been placed in the sequential order.
+   */
   readonly placedMasks: readonly number[]
   readonly objectStates: ReadonlyMap<string, ObjectState>
   /** A bit mask of the operations without a response that have been placed in the sequential order. */
@@ -89,8 +99,8 @@ class SequentialOrderSearch {
   }
 
   /**
-   * Continues the search, and yields after generating every `yieldEvery` search states. Returns `found` or `none` once
-   * it knows whether an order exists. Returns `unfinished` if the total of steps reaches `maxSteps` first, or memory
+   * Continues the search, and yields each time that it has generated `yieldEvery` search states. Returns `found` or
+   * `none` once it knows whether an order exists. Returns `unfinished` if `steps` reaches `maxSteps` first, or memory
    * runs out.
    */
   *runUntil(
@@ -120,9 +130,12 @@ class SequentialOrderSearch {
   }
 
   /**
-   * Appends the operation at index `at` of the client's current overlap group (see `ClientProgram`) to the order.
-   * Returns undefined if its response would be illegal there, or if an operation that precedes it in program order is
-   * not placed yet. Not all operations of a group overlap: a long one may span two consecutive short ones.
+   * Appends one operation to the order: the one at index `at` of the client's current overlap group (see
+   * `ClientProgram`). Returns undefined if the operation's response would be illegal there, or if an operation that
+   * precedes it in program order is not placed yet.
+   *
+   * Program order matters even within a group. If A overlaps both B and C, the three form one group, although B may
+   * have finished before C began.
    */
   #place(current: SearchState, client: number, at: number): SearchState | undefined {
     const group = this.#programs[client]?.[current.overlapGroupIndexes[client] as number] as readonly Placeable[]
@@ -219,8 +232,8 @@ class SequentialOrderSearch {
 }
 
 /**
- * The most operations of one client that may overlap. `SearchState.placedMasks` has a bit for each, and `1 << size`
- * must stay positive as a signed 32-bit integer.
+ * The most operations that one of a client's overlap groups may have. `SearchState.placedMasks` has a bit for each
+ * operation, and `1 << size` must stay positive as a signed 32-bit integer.
  */
 const MAX_OVERLAP_GROUP_SIZE = 30
 
@@ -302,9 +315,11 @@ const createViolationTest = (
 }
 
 /**
- * Makes every response slightly earlier, so that it precedes invocations with the same timestamp. Program order breaks
- * such ties that way, but linearizability treats them as concurrent. Without the shift, a linearizable history might
- * therefore not be sequentially consistent.
+ * Makes every response slightly earlier, so that it precedes invocations with the same timestamp.
+ *
+ * Suppose that a client's write returns at time 5, and the client invokes a read at time 5. Program order puts the
+ * write first, but linearizability would treat the two as concurrent. The shift makes both agree, so that a
+ * linearizable history is certain to be sequentially consistent.
  */
 const withResponsesFirst = (history: History): History =>
   history.map(op =>
@@ -319,7 +334,10 @@ const RESPONSE_SHIFT_US = 0.5
 
 /** The default number of steps that the search for a sequential order may take. */
 const DEFAULT_BUDGET = 200_000
-/** The search pauses after this many steps for the causal check, which is quicker but can only prove a violation. */
+/**
+ * After this many steps, the search is interrupted to run the causal check. That check is quicker, and a history that
+ * fails it cannot be sequentially consistent. If the history does not fail it, the search continues.
+ */
 const STEPS_BEFORE_CAUSAL_CHECK = DEFAULT_BUDGET
 const MAX_SHRINKING_STEPS = DEFAULT_BUDGET
 

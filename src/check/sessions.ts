@@ -23,7 +23,10 @@ interface Violation {
   readonly read: Access
   /** The write that `read` should have seen, but did not. */
   readonly missedWrite: Access
-  /** Why `read` had to see `missedWrite`. For monotonic reads, say, this is the earlier read that saw the write. */
+  /**
+   * The access because of which `read` had to see `missedWrite`. For monotonic reads, say, this is the earlier read
+   * that saw the write.
+   */
   readonly requiredBy: Access
 }
 
@@ -112,8 +115,9 @@ function* findViolation(
 const MAX_ACCESSES = 3_000
 
 /**
- * Checks one session guarantee, with each client as a session. A read violates it by returning a value that is known to
- * be older than a write that it must reflect. The order of writes comes from causality alone, so it is never guessed.
+ * Checks one session guarantee, with each client as a session. A read violates the guarantee if it returns a value that
+ * is known to be older than a write that the read had to see. The order of writes comes from causality alone, and is
+ * never guessed.
  */
 export function* checkSessionGuaranteeInterruptibly(
   history: History,

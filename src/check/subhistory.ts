@@ -8,7 +8,6 @@ export interface Subhistory {
   /** The object's key, or its keys joined by commas: `x,y`. */
   readonly key: string
   readonly model: ObjectModel
-  /** The object's state before its first operation, as an `ObjectState`. */
   readonly initial: string
   readonly operations: History
 }
@@ -52,8 +51,9 @@ export const splitByObject = (history: History, model: ObjectModel, initial?: Js
 }
 
 /**
- * Guesses the kind of object from a history's operations. Undefined if no object supports them all. Of several that do,
- * it takes `set` if the values look like those of a set, and otherwise the first in `objectModels`.
+ * Guesses the kind of object from a history's operations. Returns undefined if no kind supports all of the operations.
+ * If several kinds do, it takes `set` if the values look like those of a set, and otherwise the first match in
+ * `objectModels`.
  */
 export const inferModel = (history: History): ObjectModel | undefined => {
   const kinds = new Set(history.map(op => op.kind))

@@ -2,23 +2,26 @@ import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import { type ObjectModel, type ObjectState, objectModels, type StateTransition } from './model.ts'
 
-/** One read or write of a transaction. An increment (`add`) is expressed in these terms too. */
+/**
+ * One read or write of a transaction. An increment (`add`) is a read followed by a write. If the transaction has no
+ * response, an increment is a single write with `adds` set.
+ */
 export interface TransactionAccess {
   /** Read or write. The field is named as in Jepsen, where `f` stands for function. */
   readonly f: 'r' | 'w'
   readonly key: string
   readonly value: Json
   /**
-   * For an increment without a response: the amount added. Only the response would tell the sum, so `value` is then
-   * null and means nothing.
+   * The amount added, for an increment in a transaction without a response. The sum is then unknown, so `value` is null
+   * and means nothing.
    */
   readonly adds?: number
 }
 
 /**
  * The reads and writes of a `txn`, from its input and its response. An increment (`add`) becomes a read of the old
- * value and a write of the sum. Without a response, both are unknown, so it becomes one write with the amount in
- * `adds`.
+ * value and a write of the sum. If there is no response, neither number is known. An increment by 5 then becomes the
+ * single write `{f: 'w', key, value: null, adds: 5}`.
  */
 export const transactionAccessesOf = (op: Operation): readonly TransactionAccess[] => {
   const steps = Array.isArray(op.input) ? (op.input as readonly Json[]) : []

@@ -21,9 +21,9 @@ export interface ViolationEvidence {
   /** The key on which the operations conflict, or several separated by commas. */
   readonly key: string
   /**
-   * The ids of the conflicting operations, whose responses cannot all be legal in one order. It is empty if the search
-   * for them was skipped or stopped. The first is the operation to blame, such as the stale read. For sequential
-   * consistency, the first may simply be the last to complete.
+   * The ids of those operations in `ops` that conflict: no order makes all of their responses legal. The first is the
+   * operation to blame, such as the stale read. For sequential consistency, the first may simply be the last to
+   * complete. The list is empty if the search for these operations was skipped or stopped.
    */
   readonly clash: readonly RequestId[]
   readonly explanation: string
@@ -35,11 +35,16 @@ export interface ViolationEvidence {
  */
 export interface UndecidedObject {
   readonly key: string
-  /** How many operations there are on the object. */
   readonly operations: number
-  /** How many operations completed by `untilUs`, so that a known linearization explains their responses. */
+  /**
+   * How many operations are in the prefix that is known to be linearizable. These are the ones that completed by
+   * `untilUs`.
+   */
   readonly explained: number
-  /** The history is known to be linearizable up to this time. Null if no prefix is known to be linearizable yet. */
+  /**
+   * The end of the longest prefix of the object's history that is known to be linearizable. Null if there is no such
+   * prefix yet.
+   */
   readonly untilUs: number | null
 }
 

@@ -11,8 +11,9 @@ export const learnCommandLine = (lesson: string, page: string, folder: string | 
   `netsplit learn ${lesson} --page ${shellQuote(page)}${lessonsOption(folder)}`
 
 /**
- * The command line that prints the track or lesson `name` as Markdown. `netsplit notes` accepts no other names, so for
- * a route or a path the command prints the whole course. `folder` is the value of `--lessons`, if any.
+ * The command line that prints the track or lesson `name` as Markdown. If `name` is anything else, such as a route or a
+ * file path, the command prints the whole course, because `netsplit notes` accepts only tracks and lessons. `folder` is
+ * the value of `--lessons`, if any.
  */
 export const notesCommandLine = (name: string, course: Course, folder: string | null): string =>
   `netsplit notes ${trackAndLessonIds(course).includes(name) ? `${name} ` : ''}--full${lessonsOption(folder)}`

@@ -64,7 +64,7 @@ const takesValue = (word: string | undefined): boolean =>
 export const operandsOf = (argv: readonly string[]): readonly string[] =>
   argv.filter((word, index) => !word.startsWith('-') && !takesValue(argv[index - 1]))
 
-/** The command that the arguments name, if there is one. */
+/** The command that the arguments name, such as `learn`. Undefined if they name none. */
 export const findCommand = (argv: readonly string[]): CliCommand | undefined => {
   const [first] = operandsOf(argv)
   return cliCommands.find(({ name }) => name === first)

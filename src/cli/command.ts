@@ -13,15 +13,18 @@ interface CommandDefinition<Positionals extends OptionSpecs, Flags extends Optio
   readonly details?: string
   readonly positionals?: Positionals
   readonly options?: Flags
-  /** A wrapped command cannot be pasted, so each line must fit into 76 columns: 80 less yargs's padding. */
+  /**
+   * The examples in the command's `--help`. A wrapped command cannot be pasted, so each line must fit into 76 columns
+   * (80 minus yargs's padding).
+   */
   readonly examples: readonly [line: string, about: string][]
   /** The tab completions for the first positional. */
   complete?(course: Course): readonly string[] | Promise<readonly string[]>
-  /** Returns a more helpful error message than the default one, or undefined to keep the default. */
+  /** Returns the error message for surplus arguments, or undefined to keep the default message. */
   explainExtraArguments?(argv: readonly string[]): string | undefined
   /**
-   * Runs the command. Every command's module is loaded whichever one runs, so a handler uses `import()` for whatever is
-   * slow to load.
+   * Runs the command. The modules of all commands are loaded at start-up, so a handler should use `import()` for
+   * anything that is slow to load.
    */
   handler(args: InferredOptionTypes<Positionals & Flags>, context: CommandContext): Promise<void>
 }
@@ -46,7 +49,8 @@ export const defineCommand = <
     builder: parser => {
       for (const [name, positional] of Object.entries<PositionalOptions>(positionals))
         parser.positional(name, positional)
-      // yargs would wrap an example at half the width if its description stood beside it, so each gets its own line.
+      // yargs would wrap an example at half the width if its description stood beside it, so the description gets a
+      // line of its own.
       for (const [line, about] of examples) parser.example(`# ${about}`, '').example(line, '')
       return parser
         .usage(`Usage: $0 ${command} [options]\n\n${describe}.${details ? ` ${details}` : ''}`)

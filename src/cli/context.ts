@@ -22,15 +22,14 @@ export interface CliDependencies {
 /** What a command handler gets: I/O, the course, and a way to open the tutor. */
 export interface CommandContext extends Io {
   /**
-   * 0 unless the handler sets it: 1 for a negative result, such as a violation or a failing solution, and 3 for
-   * undecided. For 2 (wrong usage or input), throw a UsageError.
+   * The process's exit code, which is 0 unless the handler sets it. Set 1 for a negative result, such as a violation or
+   * a failing solution, and 3 for an undecided one. To exit with 2 (wrong usage or input), throw a UsageError.
    */
   exitCode: number
   /** The folder given with `--lessons`, or null for the bundled course. */
   readonly courseFolder: string | null
   /** The course in `courseFolder`, or else the bundled one. It is loaded on the first call. */
   course(): Promise<Course>
-  /** Prints one line on standard error. */
   warn(notice: string): void
   /**
    * Opens the tutor on the screen `start`, and resolves when it closes.
@@ -72,7 +71,10 @@ export const createCommandContext = (
   }
 }
 
-/** Throws UsageError if there is no terminal to draw on. `alternative` says what works without one. */
+/**
+ * Throws UsageError if there is no terminal to draw on. The message offers `alternative` as something that works
+ * without a terminal.
+ */
 export const requireTerminal = (command: string, io: Io, alternative = 'try netsplit list or netsplit run'): void => {
   if (!io.interactive) throw new UsageError(`netsplit ${command} ${describeMissingTerminal(io, alternative)}`)
 }
@@ -100,7 +102,10 @@ const openCourse = async (folder: string | null, onProgress: (text: string) => v
   return readUserCourse(folder, bundled, onProgress)
 }
 
-/** Reloads the course whenever its author saves a file in the `--lessons` folder. Undefined without that option. */
+/**
+ * Creates a watcher that reloads the course whenever a file in the `--lessons` folder is saved. Returns undefined if
+ * `folder` is null.
+ */
 const createCourseWatcher = async (folder: string | null, course: Course): Promise<CourseWatcher | undefined> => {
   if (folder === null) return undefined
   const [{ readUserCourse }, { watchLessons }] = await Promise.all([

@@ -10,8 +10,8 @@ import type { Io } from './io.ts'
 const LITERAL_OPTIONS = ['initial', 'launch']
 
 /**
- * Replaces a leading `~` in parsed arguments with the home folder. cmd.exe and Windows PowerShell leave that to the
- * program, and so do the other shells in `--dir=~/work`. A path that exists as it was typed is left alone.
+ * Replaces a leading `~` in parsed arguments with the home folder. cmd.exe and Windows PowerShell never expand `~`, and
+ * other shells do not expand it in `--dir=~/work`. A path that exists as it was typed is left alone.
  */
 export const expandHome = <Args extends object>(args: Args, env: Io['env']): Args => {
   const expand = (value: unknown): unknown => {

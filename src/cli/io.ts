@@ -1,7 +1,6 @@
-/** An output stream: a terminal, a file or a pipe. */
 export interface OutputStream {
   readonly isTerminal: boolean
-  /** The width of the terminal, if it is one. */
+  /** The width of the terminal. Undefined for a file or a pipe. */
   readonly columns?: number | undefined
   write(text: string): void
 }
@@ -13,11 +12,10 @@ export interface Io {
   readonly stdin: {
     readonly isTerminal: boolean
     /**
-     * Reads all of standard input, but stops once it has more than `maxBytes`, so the caller can tell that it was too
-     * long.
+     * Reads standard input to its end, or until more than `maxBytes` have been read. A result longer than `maxBytes`
+     * thus means that the input was too long.
      */
     read(maxBytes: number): Promise<Buffer>
-    /** Asks a question on the terminal, and returns whether the answer was yes. */
     confirm(question: string): Promise<boolean>
   }
   /** A monotonic clock, in ms. */

@@ -15,8 +15,8 @@ export const isRunCode = (word: string): boolean =>
   word.includes(':') && !isLabFile(word) && !/^[a-z]:[\\/]/i.test(word)
 
 /**
- * Throws UsageError unless `name` is in `known`. `noun` says what kind of thing it should name. The message suggests a
- * similar name if there is one, and otherwise `listCommandLine`, the command that lists them all.
+ * Throws UsageError unless `name` is in `known`. `noun` is the kind of thing expected, such as "lab". The message
+ * suggests a similar name or, if there is none, the command that lists all names (`listCommandLine`).
  */
 export const requireKnownName = (
   noun: string,
@@ -30,7 +30,10 @@ export const requireKnownName = (
   throw new UsageError(`there is no ${noun} ${quoted(name)}; ${sanitizeLine(advice)}`)
 }
 
-/** Throws the load error of the route `name`, if it has one. A track or working route with that id takes priority. */
+/**
+ * Throws the load error of the route `name`, if that route failed to load. Does nothing if a track or a working route
+ * has the same id.
+ */
 export const throwIfBrokenRoute = (name: string | null, { index }: Course): void => {
   const broken = index.brokenRoutes?.find(({ id }) => id === name)
   if (broken && ![...index.tracks, ...index.routes].some(({ id }) => id === name)) throw broken.error
@@ -61,7 +64,7 @@ export const loadLabNames = async (course: Course): Promise<readonly string[]> =
 
 /**
  * Throws UsageError unless the argument names a known lab, or looks like a run code or a lab file (neither is read
- * here). `RETIRED_LESSON` has left the course, but its lab is accepted because users' scripts may still name it.
+ * here). The lab of the removed lesson `RETIRED_LESSON` is accepted too, because users' scripts may still name it.
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
   if (isRunCode(argument) || isLabFile(argument)) return

@@ -2,8 +2,8 @@ import { formatWithCommas } from '../kernel/format-number.ts'
 import { quoted, UsageError } from './usage-error.ts'
 
 /**
- * Stands for the argument `-` (standard input) during parsing, because yargs drops a positional `-`. No real argument
- * can contain its NUL.
+ * Replaces the argument `-` (standard input) during parsing, because yargs drops a positional `-`. It cannot clash with
+ * a real argument, because arguments never contain a NUL character.
  */
 export const STDIN_PLACEHOLDER = '\0-'
 
@@ -25,7 +25,7 @@ export const stringOption = (describe: string) => ({ ...optionalPositional(descr
 /** An option that keeps every value if it is repeated. */
 export const listOption = (describe: string) => ({ ...variadicPositional(describe), requiresArg: true })
 
-/** An option that can be repeated. Its values are joined with spaces. */
+/** An option that can be repeated, and whose values are joined with spaces into one string. */
 export const joinedOption = (describe: string) => ({
   ...stringOption(describe),
   coerce: (parsed: string | string[]) => allValues(parsed).join(' '),
@@ -50,7 +50,6 @@ export const globalOptions = {
   verbose: flagOption('Show stack traces for errors'),
 }
 
-/** The names of `globalOptions`, and of the two options that yargs adds. */
 export const globalOptionNames = [...Object.keys(globalOptions), 'help', 'version']
 
 /** Parses `--seed`, if it was given. Throws UsageError unless it is a non-negative safe integer. */

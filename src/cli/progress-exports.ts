@@ -11,7 +11,7 @@ export interface ProgressExport {
   readonly file: string
   /** Never empty. */
   readonly events: readonly StoredEvent[]
-  /** These lines could not be read as progress, and were skipped. */
+  /** How many lines of the file were skipped because they could not be read as progress. */
   readonly damagedLineCount: number
 }
 
@@ -27,10 +27,11 @@ export const EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
 export const findExportFiles = (path: string): readonly string[] | null => expandFileArgument(path, EXPORT_EXTENSIONS)
 
 /**
- * Reads the progress exports at these files, folders and glob patterns, each of at most `maxBytes`. Empty exports, and
- * unrelated files that a folder or pattern happens to include, are skipped with a warning. Throws UsageError if nothing
- * is left, or if an explicitly named file is not an export. `expand` lists the files of a folder or pattern, and
- * returns null for a plain file.
+ * Reads the progress exports at `paths`, which are files, folders or glob patterns. Each file may have at most
+ * `maxBytes`. `expand` lists the files of a folder or pattern, and returns null for a plain file.
+ *
+ * Empty exports, and unrelated files that a folder or pattern happens to include, are skipped with a warning. Throws
+ * UsageError if every file is skipped, or if an explicitly named file is not an export.
  */
 export const readProgressExports = async (
   paths: readonly string[],

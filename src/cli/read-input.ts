@@ -27,8 +27,9 @@ export const readSingleInput = async (
 }
 
 /**
- * Lists the files of a folder (those with one of `extensions`) or of a glob pattern, or returns null for any other
- * argument. Throws UsageError if a pattern matches nothing; a folder without such files gives an empty list.
+ * Lists the files that match a glob pattern, or those in a folder that have one of `extensions`. Returns null for any
+ * other argument. Throws UsageError if a pattern matches nothing, but returns an empty list for a folder without such
+ * files.
  */
 export const expandFileArgument = (argument: string, extensions: readonly string[]): readonly string[] | null => {
   const files = argument === '-' ? null : expandPath(argument, extensions)

@@ -27,8 +27,8 @@ export type ResolvedRun = Pick<RunCode, 'seed' | 'settings' | 'commands' | 'endU
 
 /**
  * Resolves a run code, or a lab with `--seed`, `--set` and `--do`, to a run. Throws UsageError if a run code comes with
- * any of these options. Warns on stderr of any notices about the lab, such as what could not be carried over from an
- * old file format.
+ * any of these options. Any notices about the lab, such as what could not be migrated from an old file format, are
+ * printed on stderr.
  */
 export const resolveRunArguments = async (args: RunArguments, context: CommandContext): Promise<ResolvedRun> => {
   const seed = parseSeed(args.seed)

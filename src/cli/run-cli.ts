@@ -21,9 +21,11 @@ const USER_ERROR_NAMES = new Set([
 ])
 
 /**
- * Runs the CLI with the arguments after the program's name, and returns the exit code: 0 success, 1 a negative result,
- * 2 wrong usage or input, 3 undecided. Never throws: every failure becomes one line on `io.stderr`, followed by the
- * stack with `--verbose`, and exit code 2.
+ * Runs the CLI with the arguments after the program's name, and returns the exit code: 0 for success, 1 for a negative
+ * result, 2 for wrong usage or input, and 3 for an undecided result.
+ *
+ * Never throws. Every failure becomes one line on `io.stderr` and exit code 2. With `--verbose`, the stack trace is
+ * printed too.
  */
 export const runCli = async (argv: readonly string[], dependencies: CliDependencies, io: Io): Promise<number> => {
   if (argv[0] === '--complete') return printCompletions(argv.slice(1), io)

@@ -3,7 +3,10 @@ import { sanitizeLine } from '../tui/sanitize.ts'
 /** Text that sh, cmd.exe and PowerShell all leave alone. */
 const NEEDS_NO_QUOTES = /^(?!~)[\p{L}\p{M}\p{N}_./:~+-]+$/u
 
-/** What PowerShell interprets within double quotes. It also takes typographic quotation marks for quotes. */
+/**
+ * The characters that PowerShell interprets within double quotes. They include typographic quotation marks, which it
+ * treats like plain ones.
+ */
 const SPECIAL_IN_POWERSHELL = /["\u201c-\u201e$`]/
 /** Within double quotes, sh also interprets `!`, a double backslash, and a backslash before the closing quote. */
 const ALSO_SPECIAL_IN_SH = /!|\\(?:\\|$)/

@@ -9,10 +9,11 @@ export interface LessonRow {
   readonly track: string
   readonly title: string
   readonly minutes: number
-  /** This and the next three fields are counts. A claim is a statement in the lesson that a simulation verifies. */
+  /** The number of goals. `quizItems`, `predictions` and `claims` are counts too. */
   readonly goals: number
   readonly quizItems: number
   readonly predictions: number
+  /** The number of statements in the lesson that are verified by simulation. */
   readonly claims: number
   readonly status: LessonStatus
   /** The lesson's learning outcomes: what the learner can do or knows afterwards. */

@@ -3,7 +3,10 @@ import { cliCommands, findCommand } from './command-list.ts'
 import { globalOptionNames, STDIN_PLACEHOLDER } from './options.ts'
 import { quoted } from './usage-error.ts'
 
-/** Separates the `%s` values in `YARGS_ERROR_TEMPLATES`. No command-line argument can contain its NUL. */
+/**
+ * Separates the `%s` values in `YARGS_ERROR_TEMPLATES`. It cannot occur in a value, because command-line arguments
+ * never contain a NUL character.
+ */
 const SEPARATOR = '\0|'
 
 const template = (kind: string, fieldCount: number): string => kind + `${SEPARATOR}%s`.repeat(fieldCount)
@@ -23,8 +26,8 @@ export const YARGS_ERROR_TEMPLATES = {
 }
 
 /**
- * Turns a yargs validation error into one sentence that includes a remedy. `message` is the filled-in form of one of
- * `YARGS_ERROR_TEMPLATES`; any other is quoted as it is.
+ * Turns a yargs validation error into one sentence that includes a remedy. `message` should be one of
+ * `YARGS_ERROR_TEMPLATES` with its values filled in. Any other message is quoted as it is.
  */
 export const describeYargsError = (message: string, argv: readonly string[]): string => {
   const definition = findCommand(argv)

@@ -8,7 +8,7 @@ import { runJudgeJob } from './process/run-job.ts'
  * Checks the exercise in a folder for its author, and returns one message per problem.
  *
  * This executes the exercise's code: the starter code, the reference solution and any sample solutions. A solution that
- * is wrong on purpose declares which rule it breaks, and must break it in at least `minFailingRuns` runs.
+ * is wrong on purpose declares which rule it breaks, and must break that rule in at least `minFailingRuns` runs.
  */
 export const checkExercise = async (
   folder: string,

@@ -7,7 +7,6 @@ import { solutionFile, tryReadSolutionText } from './workspace.ts'
 /** A solution file in which the learner has changed the starter code. */
 export interface EditedSolution {
   readonly file: string
-  /** In ms since the Unix epoch. */
   readonly modifiedAtMs: number
 }
 

@@ -10,8 +10,8 @@ import { readSolution } from './workspace.ts'
 
 const POLL_MS = 80
 /**
- * How long to wait before believing that the file is empty or unreadable. An editor may empty or remove it for a moment
- * while it saves.
+ * How long to wait before believing that the solution file is empty or unreadable. An editor may empty or remove the
+ * file for a moment while saving it.
  */
 const GRACE_MS = 300
 /** How many failing runs the judge returns for the learner to browse. */
@@ -27,8 +27,8 @@ const contentOf = (file: string): string | CodeError => {
 }
 
 /**
- * Yields the file's text, or the reason why it is unreadable, now and whenever that changes. It polls the content,
- * because change events get lost under WSL and when an editor saves by renaming.
+ * Yields the file's text, or the reason why the file is unreadable, at once and again after every change. It polls the
+ * content, because change events get lost under WSL and when an editor saves by renaming.
  */
 async function* versionsOf(file: string, signal: AbortSignal): AsyncGenerator<string | CodeError> {
   let previous: string | CodeError | undefined
@@ -42,8 +42,8 @@ async function* versionsOf(file: string, signal: AbortSignal): AsyncGenerator<st
 }
 
 /**
- * Judges the file now and after every save, until the signal aborts. A newer save cancels the judging in progress.
- * `onAttempt` is called for each version, and again whenever its verdict is updated.
+ * Judges the solution file now and after every save, until the signal aborts. A newer save cancels the judging in
+ * progress. `onAttempt` is called for each version of the file, and again whenever that version's verdict is updated.
  */
 export const judgeOnSave = async (
   setup: JudgingSetup,

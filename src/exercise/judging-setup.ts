@@ -10,13 +10,12 @@ export interface JudgingSetup {
   readonly file: string
   /** The seed from which the judge's runs are derived. */
   readonly seed: number
-  /** How many runs the judge tries. */
   readonly runs: number
 }
 
 /** A saved version of the learner's file, with the judge's verdict so far. */
 export interface ExerciseAttempt {
-  /** Counts from 1 when the exercise is opened, and grows whenever the file's content changes. */
+  /** The number of this version. It is 1 when the exercise is opened, and grows whenever the file's content changes. */
   readonly version: number
   readonly text: string
   /** Whether the file is still the unedited code that the learner was given. */

@@ -4,9 +4,9 @@ import { type Exercise, exerciseFileName } from '../course/exercises/exercise.ts
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { LEGACY_STARTER_VERSIONS } from '../course/migrations/starter-versions.ts'
 
-// A learner's solution file has two parts: a header comment that states the task, and the code. Its first line ends
-// with a mark such as `(version ad6544.b3ca13)`, which holds a hash of each part as netsplit wrote it. If a part still
-// matches its hash, the learner has not edited it.
+// A learner's solution file has two parts: a header comment that states the task, and the code. The file's first line
+// ends with a mark such as `(version ad6544.b3ca13)`, which holds a hash of each part as netsplit wrote it. If a part
+// still matches its hash, the learner has not edited that part.
 
 const VERSION_MARK = /^\/\/ .*\(version (\w{6}\.\w{6})\)/
 
@@ -32,8 +32,8 @@ const taskLines = (exercise: Exercise): readonly string[] => [
 ]
 
 /**
- * The task as a Markdown file, or null if the task goes in the header comment. The parts of a multi-part exercise share
- * one solution file (`exercise.file`), so its header cannot hold their tasks.
+ * The task as a Markdown file, or null if the task goes in the solution file's header comment. The parts of a
+ * multi-part exercise share one solution file (`exercise.file`), whose header cannot hold all their tasks.
  */
 export const taskFileOf = (exercise: Exercise): TextFile | null =>
   exercise.file === undefined
@@ -64,13 +64,16 @@ const splitTaskAndCode = (text: string): readonly [task: string, code: string] =
 }
 
 /**
- * The hashes of the task and the starter code from which the learner's file was created. They are in the first line of
- * `text`. For a legacy file without that line, they are looked up by the exercise's id.
+ * The hashes of the task and the starter code from which the learner's file was created. The hashes are in the first
+ * line of `text`. For a legacy file without that line, they are looked up by the exercise's id.
  */
 const starterVersionOf = ({ id }: Exercise, text: string): string | undefined =>
   VERSION_MARK.exec(text)?.[1] ?? LEGACY_STARTER_VERSIONS.get(id)
 
-/** Puts a header comment in front of the starter code: the title, hashes of the task and the code, and the task. */
+/**
+ * Prefixes the starter code with a header comment that gives the exercise's title and task. The title line ends with a
+ * version mark, which holds hashes of the task and the code, so that later edits can be detected.
+ */
 export const withTaskComment = (exercise: Exercise, code: string): string => {
   const lines = commentLines(exercise)
   const title = `${exercise.title} (version ${versionOf(lines.join('\n'), code)})`
@@ -90,9 +93,9 @@ export const hasOutdatedTask = (exercise: Exercise, text: string): boolean => {
   const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]
   if (exercise.file !== undefined || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
   const starterVersion = starterVersionOf(exercise, text)
-  // Without a hash, the learner's edits cannot be detected. (The file predates version marks, and its exercise is not
-  // built in.) So check only that the header contains every line of the current task.
+  // A legacy file has no version mark, and `LEGACY_STARTER_VERSIONS` lists only built-in exercises. Without a version,
+  // the learner's edits cannot be detected, so check only that the header contains every line of the current task.
   if (starterVersion === undefined) return currentTaskLines.some(line => !headerWords.includes(normalizeText(line)))
-  // Outdated means that the learner has not edited the header, and yet it differs from the current task.
+  // The header is outdated if the learner has not edited it, and yet it differs from the current task.
   return starterVersion.startsWith(taskDigest(headerTask)) && headerWords !== normalizeText(currentTaskLines.join('\n'))
 }

@@ -6,9 +6,9 @@ import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeTextOrThrow, readUserFile } from '../files/read-file.ts'
 
 /**
- * The declarations of a simulated machine's globals. The name starts with a dot because tsconfig wildcards skip such
- * files, so an enclosing project never sees these globals, which would conflict with its own. Our tsconfig.json lists
- * the file explicitly.
+ * The file that declares a simulated machine's globals. Its name starts with a dot, because tsconfig wildcards skip
+ * such files. An enclosing project therefore never sees these globals, which would conflict with the project's own. Our
+ * tsconfig.json lists the file explicitly.
  */
 const GLOBALS_FILE = '.netsplit-globals.d.ts'
 
@@ -40,8 +40,8 @@ const isLegacyTsconfig = (file: string): boolean => {
 }
 
 /**
- * Writes the tsconfig.json that lets an editor check the learner's folder. An existing one is replaced only if it is
- * exactly what an earlier release wrote.
+ * Writes the tsconfig.json that lets an editor check the learner's folder. An existing tsconfig.json is replaced only
+ * if it is exactly what an earlier release wrote.
  */
 export const writeTsconfig = (folder: string): void => {
   const file = join(folder, 'tsconfig.json')
@@ -61,8 +61,8 @@ export const sharedTypings = (): TextFile[] =>
  * Adapts an exercise's source file for the learner's folder. All exercises share that folder, so an import of
  * `./messages` becomes `./pay-once.messages` if `fileName` is `pay-once`.
  *
- * The folder may lie inside the learner's own TypeScript project. So that the file passes a strict `nodenext` tsconfig
- * there, imports get `.js` and caught errors get `: any`.
+ * The folder may lie inside the learner's own TypeScript project, with a strict `nodenext` tsconfig. To compile there,
+ * imports get a `.js` extension and caught errors get `: any`.
  */
 export const adaptForWorkspace = (fileName: string, { text }: TextFile): string =>
   text

@@ -61,7 +61,7 @@ export const readSolution = (file: string): TextFile => {
   }
 }
 
-/** The text of the learner's file; null where `readSolution` would throw UnusableCode. */
+/** The text of the learner's file, or null if the file is missing, too large or not plain text. */
 export const tryReadSolutionText = (file: string): string | null => {
   try {
     return readSolution(file).text
@@ -97,7 +97,7 @@ const explainingWriteErrors = <Result>(file: string, write: () => Result): Resul
 }
 
 /**
- * Readies a folder for an exercise, and returns the path of the learner's file, which is created if it is missing. Also
+ * Readies a folder for an exercise, and returns the path of the learner's file. It creates that file if necessary, and
  * updates the supporting files, such as typings and tsconfig.json. Throws ContentError if it cannot write.
  */
 export const prepareWorkspace = (exercise: Exercise, folder: string): string => {

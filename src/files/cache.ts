@@ -1,6 +1,6 @@
-// Files in the user's cache directory. They are always optional: a file with any problem is treated as missing, and if
-// one cannot be written, the next start recomputes its data. bin/load.js needs this module before the program is
-// loaded, so the build also emits it as dist/cache.cjs.
+// Files in the user's cache directory. They are always optional. A file with any problem is treated as missing, and if
+// a file cannot be written, its data is computed again at the next start. bin/load.js needs this module before the
+// program is loaded, so the build also emits it as dist/cache.cjs.
 import fs from 'node:fs'
 import { homedir } from 'node:os'
 import path from 'node:path'
@@ -22,8 +22,8 @@ const cacheDirectory = (): string | undefined => {
 }
 
 /**
- * Whether only the current user can write to a file or directory. Cached code is executed, so anything else is unsafe.
- * On Windows nothing is checked.
+ * Whether only the current user can write to a file or directory. The cache holds code that is executed, so nobody else
+ * may be able to change it. Always true on Windows, where nothing is checked.
  */
 const isWritableOnlyByUser = (stats: fs.Stats): boolean =>
   process.platform === 'win32' || (stats.uid === process.getuid?.() && (stats.mode & 0o022) === 0)
@@ -57,8 +57,8 @@ export const readCache = (name: string): Buffer | undefined => {
 }
 
 /**
- * Keeps only the newest `maxFiles` files that end in `extension`. The rest were left by earlier versions of netsplit,
- * Node or a lesson.
+ * Deletes all but the newest `maxFiles` files that end in `extension`. Outdated cache files would otherwise pile up
+ * whenever netsplit, Node or a lesson changes.
  */
 const evictOldest = (directory: string, extension: string, maxFiles: number): void => {
   const names = fs.readdirSync(directory).filter(name => name.endsWith(extension))
@@ -68,7 +68,10 @@ const evictOldest = (directory: string, extension: string, maxFiles: number): vo
   for (const { name } of files.slice(maxFiles)) fs.unlinkSync(path.join(directory, name))
 }
 
-/** Avoids the `recursive` option, with which Node 20 loops forever under /proc and similar file systems. */
+/**
+ * Creates a directory and its missing parents. It avoids the `recursive` option of `mkdirSync`, with which Node 20
+ * loops forever under /proc and similar file systems.
+ */
 const makeDirectory = (directory: string, maxParentsToCreate: number): void => {
   try {
     fs.mkdirSync(directory, { mode: 0o700 })

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer'
 
 export interface DecodedText {
-  /** Lines end in `\n`, and none begins with a byte order mark. */
+  /** The text, with `\n` line endings and without byte order marks at the start of any line. */
   readonly text: string
   /**
    * False if the bytes are not well-formed UTF-8 or UTF-16, or contain NUL. `text` may then be garbled. A properly
@@ -21,7 +21,7 @@ export const decodeText = (bytes: Buffer): DecodedText => {
   const parts = asUtf8.isValidText ? [asUtf8] : splitByEncoding(bytes).map(decodePart)
   const text = parts.map(part => part.text).join('')
   return {
-    // Windows turns CRLF into CR CR LF when it is written in text mode a second time.
+    // A CRLF becomes CR CR LF if a Windows program writes it in text mode, so that is a single line ending too.
     text: text.replace(/\r\r\n|\r\n?/g, '\n').replace(/(^|\n)\ufeff+/g, '$1'),
     isValidText: parts.every(part => part.isValidText),
   }
@@ -51,8 +51,9 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   const leftoverBytes = bytes.length % 2
   const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // An odd byte at the end normally means truncation. The exception is a newline: netsplit writes a one-byte newline
-  // before it appends UTF-8 to a progress journal, which the user may have saved as UTF-16.
+  // UTF-16 has two bytes per code unit, so a leftover byte normally means that the file was truncated. A leftover
+  // newline is harmless: netsplit writes one before it appends UTF-8 to a progress journal, even if the journal is in
+  // UTF-16.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === 0x0a
   // Almost any bytes are valid UTF-16, so lines of UTF-8 among them would silently turn into Chinese characters.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
@@ -66,8 +67,9 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
 const SAMPLE_BYTES = 1 << 16
 
 /**
- * The byte order if the data is UTF-16, and null otherwise. Without a byte order mark, a tenth of the code units must
- * be ASCII. Spaces, line endings and syntax ensure that in our file formats, in any human language.
+ * The byte order if the data is UTF-16, and null otherwise. Data without a byte order mark counts as UTF-16 if at least
+ * a tenth of its code units are ASCII. Our file formats have enough spaces, line endings and syntax for that, whatever
+ * the human language.
  */
 const byteOrderOf = (bytes: Buffer): 'little' | 'big' | null => {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'little'

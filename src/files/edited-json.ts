@@ -19,7 +19,7 @@ export const parseEditedJson = (text: string): unknown => {
   const errors: ParseError[] = []
   let value: unknown
   try {
-    // Without the blank lines at the end, a missing brace is reported at the last line that has text.
+    // Trailing blank lines are trimmed, so that a missing brace is reported at the last line that has text.
     const tree = parseTree(text.trimEnd(), errors, { allowTrailingComma: true, allowEmptyContent: true })
     // Unlike jsonc-parser's `parse`, `getNodeValue` treats "__proto__" as an ordinary key.
     value = tree && getNodeValue(tree)

@@ -14,7 +14,7 @@ export const expandPath = (path: string, extensions: readonly string[]): readonl
     .filter(file => !isFolder(file))
 }
 
-/** Whether a path has `*` or `?` in it. A file that really has such a name is not a pattern. */
+/** Whether a path is a glob pattern: it contains `*` or `?`, and no file really has that name. */
 export const isGlobPattern = (path: string): boolean => /[*?]/.test(path) && !existsSync(path)
 
 const matchesOf = (path: string): readonly string[] => {

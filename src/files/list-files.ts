@@ -1,7 +1,9 @@
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs'
 import { extname, join } from 'node:path'
 
-/** Ignores the case of `path`. The extensions must be in lower case and include the dot. */
+/**
+ * Whether `path` has one of these extensions, ignoring case. The extensions must be in lower case and include the dot.
+ */
 export const hasExtension = (path: string, extensions: readonly string[]): boolean =>
   extensions.includes(extname(path).toLowerCase())
 
@@ -19,7 +21,7 @@ export const listFolder = (folder: string): readonly string[] => {
   }
 }
 
-/** The sorted names in a folder that have one of these extensions, except hidden ones. */
+/** The sorted names in a folder that have one of these extensions. Hidden names are omitted. */
 export const fileNamesIn = (folder: string, extensions: readonly string[]): readonly string[] =>
   listFolder(folder).filter(name => hasExtension(name, extensions))
 
@@ -32,7 +34,7 @@ export const findFile = (folder: string, name: string): string | null => {
 
 export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
 
-/** Folders that npm and macOS archives add to a user's submission. */
+/** Folders that npm and macOS archives add among a user's own files. */
 const IGNORED_FOLDERS = ['node_modules', '__MACOSX']
 
 const DEFAULT_SUBFOLDER_DEPTH = 6

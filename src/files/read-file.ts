@@ -1,7 +1,10 @@
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs'
 import { decodeText } from './decode-text.ts'
 
-/** A file cannot be used. The message is meant to follow the file's name: `is a folder; a regular file is needed`. */
+/**
+ * Thrown for a file that cannot be used. The message is meant to follow the file's name: `is a folder; a regular file
+ * is needed`.
+ */
 export class UnreadableFile extends Error {
   override readonly name = 'UnreadableFile'
 }

@@ -11,7 +11,6 @@ export interface LogEntryDetails {
 /** A node's copy of a replicated log. Indexes start at 1. */
 export interface LogDetails {
   readonly term: number
-  /** The candidate that the node has voted for in its current term. */
   readonly votedFor: NodeId | null
   readonly commitIndex: number
   /** The index of `entries[0]`. A snapshot has replaced everything before it. */
@@ -31,8 +30,8 @@ export interface QuorumDetails {
   }[]
   replicasOf(key: string): readonly NodeId[]
   /**
-   * The value that the node holds for `key`, as a replica or as a stand-in for one (hinted handoff); null if it has
-   * none.
+   * The value that the node holds for `key`, or null if it has none. A value that the node keeps on behalf of another
+   * replica (hinted handoff) counts too.
    */
   storedValue(key: string): Json
 }
@@ -48,7 +47,10 @@ export interface NodeDetails {
   readonly log?: LogDetails
   readonly quorum?: QuorumDetails
   readonly ttlEntries?: readonly ExpiringEntry[]
-  /** The node's concurrent versions of its data, formatted for display: each value, with its vector clock if any. */
+  /**
+   * The node's concurrent versions of its data, formatted for display. Each shows a value and, if there is one, its
+   * vector clock.
+   */
   readonly siblings?: readonly string[]
 }
 
@@ -71,7 +73,10 @@ export interface BlockDetails {
   readonly height: number
   /** Empty for the genesis block. */
   readonly miner: string
-  /** A client pays by writing the payee as a coin's value. `op` is the id of that write, and `value` the payee. */
+  /**
+   * The payments in this block. Each coin is a key, and a client pays by writing the payee's name to that key. `op` is
+   * the id of that write, and `value` is the payee's name.
+   */
   readonly payments: readonly { readonly op: string; readonly value: Json }[]
 }
 
@@ -85,7 +90,6 @@ export interface BlockchainDetails {
   readonly isAttacker: boolean
   /** 0 for a merchant, which is a node that accepts payments and does not mine. */
   readonly hashPowerPercent: number
-  /** How many confirmations a payment needs before the merchant delivers. */
   readonly requiredConfirmations: number
   /** How many confirmations each payment has on the chain that ends at `tip`, by the payment's operation id. */
   readonly confirmationsByPayment: { readonly [op: string]: number }
@@ -114,9 +118,10 @@ export interface BreakerDetails {
 /** A service's pool of workers, as panels see it. A worker blocks while it calls another node. */
 export interface WorkerPoolDetails {
   /**
-   * One element for each worker, which is null if the worker is idle. `caller` sent the request that the worker is
-   * handling. `wait` is set while the worker is blocked on a call to `target`, and `timer` is the name of that call's
-   * timeout timer.
+   * One element for each worker, or null for an idle worker. `caller` sent the request that the worker is handling.
+   *
+   * `wait` is set while the worker is blocked on a call to `wait.target`. `wait.timeoutUs` is the timeout of that one
+   * call, and `wait.timer` is the name of the timer that enforces it.
    */
   readonly workers: readonly ({
     readonly caller: NodeId
@@ -126,7 +131,10 @@ export interface WorkerPoolDetails {
   readonly queue: readonly NodeId[]
   /** The nodes that the workers may call. */
   readonly targets: readonly NodeId[]
-  /** The configured timeout of a call. If timeouts are adaptive, a particular call may have a different one. */
+  /**
+   * The timeout that is configured for all calls. If timeouts are adaptive, a particular call's `wait.timeoutUs` may
+   * differ from it.
+   */
   readonly timeoutUs: number
   /** How many workers may wait for one target; 0 for no limit. */
   readonly bulkhead: number

@@ -1,6 +1,9 @@
 import type { Fact } from './view.ts'
 
-/** Creates a labelled number for a node's card. `suffix` is a unit such as `%`, or a total as in `3/4`. */
+/**
+ * Creates a labelled number for a node's card. `suffix` is shown after the number, such as the unit in `25%` or the
+ * `/4` in `3/4`.
+ */
 export const numberFact = (label: string, amount: number, suffix = ''): Fact => ({
   label,
   value: `${amount}${suffix}`,

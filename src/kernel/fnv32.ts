@@ -1,6 +1,6 @@
 /**
- * FNV-1a (Fowler, Noll, Vo), 32 bits, over UTF-16 code units. The result must never change, or saved run codes would
- * replay differently and quiz options would be reordered.
+ * The 32-bit FNV-1a hash (Fowler, Noll, Vo) of a text's UTF-16 code units. The result must never change, or saved run
+ * codes would replay differently and quiz options would be reordered.
  */
 export const fnv1a32 = (text: string): number => {
   let hash = 0x811c9dc5

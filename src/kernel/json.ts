@@ -26,8 +26,8 @@ export const isSameJson = (a: Json = null, b: Json = null): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && canonicalJson(a) === canonicalJson(b))
 
 /**
- * Freezes a value deeply. Copies of a node's state share frozen values, so it pays to freeze what a protocol keeps for
- * a long time and never changes, such as log entries.
+ * Freezes a value deeply. `copyJson` shares frozen values instead of copying them, so it pays to freeze data that a
+ * protocol keeps for a long time and never changes, such as log entries.
  */
 export const freezeJson = <T>(value: T): T => {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value

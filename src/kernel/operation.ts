@@ -8,9 +8,9 @@ import type { Json } from './json.ts'
  *   swapped.
  * - `get`, `put` and `append` act on a key-value store of strings.
  * - `add` and `read` act on a counter or a set.
- * - `txn` reads and writes several keys. Its input is `[{f: 'r', key} | {f: 'w', key, value} | {f: 'add', key,
- *   value}]`. An `add` step reads a number and writes back the sum, and its output has both: `{f: 'add', key, from,
- *   value}`.
+ * - `txn` reads and writes several keys. Its input is a list of steps, each `{f: 'r', key}`, `{f: 'w', key, value}` or
+ *   `{f: 'add', key, value}`. An `add` step increments a number. That step's output is `{f: 'add', key, from, value}`,
+ *   where `from` is the old number and `value` the new one.
  */
 export const OPERATION_KINDS = ['read', 'write', 'cas', 'get', 'put', 'append', 'add', 'txn'] as const
 export type OperationKind = (typeof OPERATION_KINDS)[number]
@@ -30,14 +30,17 @@ export interface Operation {
   readonly input: Json
   readonly output: Json
   readonly outcome: Outcome
-  /** Why the outcome is `fail` or `unknown`, in a few words. A failed `cas` has none if its comparison failed. */
+  /**
+   * Why the outcome is `fail` or `unknown`, in a few words. A `cas` that failed only because it found an unexpected
+   * value has no reason.
+   */
   readonly reason?: string
   readonly invokedUs: number
   /** When the reply arrived; null if the outcome is `unknown`. */
   readonly returnedUs: number | null
   /**
-   * When the client stopped waiting without a reply (outcome `unknown`). Null or absent while it still waits, and once
-   * it has a reply.
+   * When the client gave up waiting for a reply, leaving the outcome `unknown`. Null or absent if the client is still
+   * waiting or has received a reply.
    */
   readonly gaveUpUs?: number | null
   /** The node that replied, if the client's protocol reports it. */

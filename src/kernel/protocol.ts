@@ -32,12 +32,12 @@ export type NodeEvent<Message, Timer extends string, Config> =
    * the node next boots.
    */
   | { readonly type: 'configured'; readonly now: number; readonly config: Config }
-  /** An earlier `Outbox.sync` has finished, so what it covered is durable. */
+  /** The fsync requested by an earlier `Outbox.sync` has finished, so the disk contents from that time are durable. */
   | { readonly type: 'synced'; readonly now: number }
 
 /**
- * The range of a timer's delay, in integer microseconds of the node's own clock. The simulator samples it uniformly, so
- * protocols need no randomness of their own.
+ * The range of a timer's delay, in integer microseconds of the node's own clock. The simulator draws the delay
+ * uniformly from this range, so protocols need no randomness of their own.
  */
 export interface TimerRange {
   readonly minUs: number
@@ -58,19 +58,19 @@ export interface Outbox<Message, Timer extends string> {
   /** Requests an fsync of all of `disk`, as it is at the end of this event. A `synced` event reports completion. */
   sync(): void
   /**
-   * Adds a note to the trace. `text` says what happened, and the checkers understand these values of it:
+   * Adds a note to the trace. `text` says what happened. The checkers understand the following texts:
    *
    * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`, on top of the earlier write
    *   `over` (null for the initial value). A second note for the same write means that the replica did the work twice.
-   *   `keeps: true` says that the replica still holds the old value too, as after an append. `by` names the node that
-   *   ordered the write, such as a lease holder, if that is not the replica itself.
+   *   `keeps: true` says that the replica still holds the old value too, as after an append. If another node decided
+   *   the write's place in the order, such as a lease holder, `by` names that node.
    * - `rolled back` with `{key, op}`: this replica undid the write `op` to `key`.
    * - `suspect` and `trust` with `{node}`: this node's failure detector changed its mind about `node`.
    * - `decided` with `{about, value}`: this node decided `value` in the consensus instance named `about`, such as the
    *   generals' order or a sequence number.
    *
-   * Any note with the data `{mark, stamp}` labels an event on the node's lane: `mark` is the event's name, and `stamp`
-   * its timestamp.
+   * Any note with the data `{mark, stamp}` labels the event in the space-time diagram. `mark` is the event's name, and
+   * `stamp` is a timestamp to show beside it, such as a Lamport time.
    */
   note<Text extends string>(text: Text, ...data: NoteData<Text>): void
   /** Signs a payload as this node. The simulator keeps the keys, so no node can sign as another. */
@@ -84,9 +84,12 @@ export interface Outbox<Message, Timer extends string> {
 }
 
 /**
- * What a message is for. The map always shows a `request`, a `reply` and an `election`. It shows most other messages
- * only if they serve a client operation (`MessageInfo.op`), and otherwise treats them as background traffic. The token
- * of a token ring counts as an `election`, because it decides whose turn it is.
+ * What a message is for. The purpose decides whether the message is background traffic, which the map hides by default:
+ * - A `request`, a `reply` or an `election` never is.
+ * - A `heartbeat` always is.
+ * - Any other message is, unless it serves a client operation (`MessageInfo.op`).
+ *
+ * The token of a token ring counts as an `election`, because it decides whose turn it is.
  */
 export type MessagePurpose =
   | 'request'
@@ -125,18 +128,21 @@ export interface MessageInfo {
  */
 export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   readonly name: string
-  /** Increase this with every change that can alter a trace. It is part of the hash of the lab in a run code. */
+  /**
+   * The version of the protocol's behaviour. Increase it with every change that can alter a trace. A run code contains
+   * a hash of its lab, and this number goes into that hash.
+   */
   readonly revision: number
   /**
-   * Creates the state of a starting node, from the disk that survived if there is one. `peers` are the other nodes with
-   * the same `role` in the lab file.
+   * Creates the state of a starting node. `disk` is what survived the node's last crash, if anything did. `peers` are
+   * the other nodes with the same `role` in the lab file.
    */
   boot(self: NodeId, peers: readonly NodeId[], disk: Disk | undefined, config: Config): ProtocolState<Disk, Memory>
   on(state: ProtocolState<Disk, Memory>, event: NodeEvent<Message, Timer, Config>, out: Outbox<Message, Timer>): void
   view(state: ProtocolState<Disk, Memory>): NodeView
   /**
-   * Structured data about the node, for panels only. It is kept out of `view`, which runs after every event and must be
-   * cheap. The result must share nothing mutable with `state`.
+   * Structured data about the node, for panels only. It is separate from `view`, because `view` runs after every event
+   * and must be cheap. The result must share nothing mutable with `state`.
    */
   details?(state: ProtocolState<Disk, Memory>): NodeDetails
   /**
@@ -146,13 +152,13 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   authority?(state: ProtocolState<Disk, Memory>): NodeView['authority']
   describe(message: Message): MessageInfo
   /**
-   * Whether the node's behaviour is independent of what its clock reads; it may still set timers. If so, the search of
-   * the state space (lab/explore) need not distinguish states that differ only in when things happened.
+   * Whether the node's behaviour is independent of what its clock reads. Such a node may still set timers. If true, the
+   * search of the state space (lab/explore) need not distinguish states that differ only in when things happened.
    */
   ignoresClock?(config: Partial<Config>): boolean
   /**
-   * Set if the protocol always waits for its fsync before it acknowledges a write, and so has no `awaitSync` option. It
-   * suppresses the warning that a lab's slow disk may lose acknowledged writes.
+   * Set if the protocol always waits for its fsync before it acknowledges a write, and so has no `awaitSync` option.
+   * This flag suppresses the warning that a lab's slow disk may lose acknowledged writes.
    */
   readonly alwaysAwaitsSync?: true
   /**

@@ -1,9 +1,12 @@
 /**
- * The format of an id under which a learner's progress is saved, such as that of a page or a quiz option. It admits the
- * ids that `idFromText` generates, so an author can copy one into the lesson file and then reword the title without
- * losing saved progress.
+ * Matches a valid id for something whose progress is saved, such as a page or a quiz option: any text without white
+ * space.
+ *
+ * An item without an explicit id gets one from its title (`idFromText`), so rewording the title would lose saved
+ * progress. To prevent that, an author can write the generated id into the lesson file. The pattern is lenient so that
+ * it accepts those ids.
  */
-export const STABLE_ID = /^\S+$/
+export const STABLE_ID_PATTERN = /^\S+$/
 
 const slug = (text: string, separators: RegExp): string =>
   [...text.toLowerCase().replace(separators, '-').replace(/^-|-$/g, '')].slice(0, 48).join('')
@@ -22,8 +25,10 @@ const SLUGIFIERS: readonly ((text: string) => string)[] = [
 
 /**
  * Generates an id from the title or label of an item that has no explicit id, such as a page or a quiz option.
- * `siblingTexts` are the texts of the items in the same list. Ever less lossy slugs are tried, until one is not empty
- * and is unique in the list. The last resort is the text itself.
+ * `siblingTexts` are the texts of the items in the same list.
+ *
+ * It tries several kinds of slug, each keeping more of the text than the last, and takes the first that is neither
+ * empty nor shared with a sibling. The last resort is the text itself.
  */
 export const idFromText = (text: string, siblingTexts: readonly string[]): string => {
   const others = siblingTexts.filter(other => other !== text)
@@ -34,8 +39,9 @@ export const idFromText = (text: string, siblingTexts: readonly string[]): strin
 }
 
 /**
- * Finds the index of the item whose id was saved as `stored`, or -1. Legacy progress holds only the ASCII slug of an
- * id, so `stored` also matches an item that is the only one with that slug, even if the slug is empty.
+ * Finds the index of the item whose id was saved as `stored`, or -1. Progress in the legacy format holds only the ASCII
+ * slug of each id. So if no id matches exactly, this looks for a single item whose ASCII slug is `stored`, even if that
+ * slug is empty.
  */
 export const indexOfStoredId = (
   list: readonly { readonly id: string }[],

@@ -10,7 +10,10 @@ export interface MessageRecord {
   readonly to: NodeId
   readonly info: MessageInfo
   readonly sentUs: number
-  /** Not a time, but the `TraceEvent.index` of the event that sent the message. The name is part of the JSON output. */
+  /**
+   * The index in the trace (`TraceEvent.index`) of the event that sent the message. The field appears under this name
+   * in the JSON output, so renaming it would change that format.
+   */
   readonly sentAt: number
 }
 
@@ -46,11 +49,17 @@ export type TraceCause =
    */
   | { readonly type: 'arrive'; readonly node: NodeId; readonly message: MessageRecord }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
-  /** A client invokes an operation. `waited` marks the later event in which a paused or busy client handles it. */
+  /**
+   * A client invokes an operation. If the client is paused or busy, it handles the request in a second, later `invoke`
+   * event, which has `waited` set.
+   */
   | { readonly type: 'invoke'; readonly node: NodeId; readonly request: ClientRequest; readonly waited?: boolean }
   /** The client stops waiting for the operation `op`, whose outcome stays `unknown`. */
   | { readonly type: 'deadline'; readonly node: NodeId; readonly op: RequestId }
-  /** An fsync finishes. `waited` marks the later event in which a paused or busy node learns of it. */
+  /**
+   * An fsync finishes. If the node is paused or busy, it is told in a second, later `synced` event, which has `waited`
+   * set.
+   */
   | { readonly type: 'synced'; readonly node: NodeId; readonly waited?: boolean }
   /**
    * An intervention from outside: a fault, a repair, a change of a knob, or interference with a message. `label`

@@ -19,14 +19,20 @@ export interface Fact {
   readonly label: string
   /** The text to display. Code that needs the data reads `amount` or `Protocol.details` instead. */
   readonly value: string
-  /** The number that `value` starts with, in the unit shown: 25 for `25%`. facts.ts keeps the two consistent. */
+  /**
+   * The number that `value` starts with, in the unit shown: 25 for `25%`. The helpers in facts.ts keep `amount` and
+   * `value` consistent.
+   */
   readonly amount?: number
 }
 
 /**
- * Every role that a node's card can show, named as in the protocol's paper if there is one. Labs select nodes by role,
- * as in `crash(leader)`, so a new protocol must add its roles here. The list ends with states that protocols report as
- * roles, so that labs can select nodes by state too.
+ * Every role that a node can report about itself, to be shown on its card. The names follow the protocol's paper if
+ * there is one. These roles can change during a run, unlike the fixed `role` that a lab file assigns to a node.
+ *
+ * A lab command such as `crash(leader)` selects nodes by the role that they report, so a new protocol must add its
+ * roles here. The last entries are really states. Protocols report them as roles so that labs can select nodes by state
+ * too.
  */
 export const ROLES = [
   'leader',
@@ -55,8 +61,11 @@ export const ROLES = [
   'lieutenant',
   'miner',
   'merchant',
-  // The phases of rotating a root certificate: a node trusts only the old root (`old`), trusts both (`ready`), also
-  // presents a new certificate (`moved`), and finally trusts only the new root (`new`).
+  // How far a node has got in rotating a root certificate:
+  // - `old`: it trusts only the old root.
+  // - `ready`: it trusts both roots.
+  // - `moved`: it trusts both roots, and presents a new certificate.
+  // - `new`: it trusts only the new root.
   'old',
   'ready',
   'new',
@@ -78,17 +87,21 @@ export interface NodeView {
    * keys), and `term` is the term or epoch in which it does so.
    */
   readonly authority?: { readonly over: string; readonly term: number }
-  /** The node's current term or epoch, if its protocol has them. Unlike `authority.term`, followers have it too. */
+  /**
+   * The node's current term or epoch, if its protocol has them. Followers have this field too, whereas only leaders
+   * have `authority.term`.
+   */
   readonly term?: number
   /** For a client, the server that it is talking to. */
   readonly currentServer?: NodeId | null
   /**
-   * The correction that a clock synchronisation protocol adds to the node's clock. The stage compares the corrected
-   * clock with simulation time, which no node knows, and a card's template can show that error as `{clock}`.
+   * The correction that a clock synchronisation protocol adds to the node's clock. The stage computes the remaining
+   * error by comparing the corrected clock with simulation time, which no node knows. A card's template can show that
+   * error as `{clock}`.
    */
   readonly clockCorrectionUs?: number
   /** The node's copies of the stored data, by key. */
   readonly values: { readonly [key: string]: KeyCopy }
-  /** The most important come first. */
+  /** The labelled values to show on the node's card, the most important first. */
   readonly facts: readonly Fact[]
 }

@@ -7,12 +7,15 @@ import { withFileLock } from './file-lock.ts'
 import { makeFolder } from './journal-file.ts'
 import { writeFileDurably } from './write-file-durably.ts'
 
-// The list of folders in which exercises were opened, most recent first. It is kept out of the journal, which people
-// export, because paths are specific to one machine and often contain a person's name.
+// How many recent exercise folders are remembered.
 
 const MAX_FOLDERS = 20
 const MAX_BYTES = 2 ** 20
 
+/**
+ * The list of recent folders has a file of its own. It is kept out of the progress journal, which people export,
+ * because paths are specific to one machine and often contain a person's name.
+ */
 const pathOf = (directory: string): string => join(directory, 'exercise-folders.json')
 
 /**
@@ -42,7 +45,7 @@ const prepend = async (directory: string, latest: readonly string[]): Promise<vo
   const known = readRecentExerciseFolders(directory)
   if (latest.every((folder, index) => folder === known[index])) return
   const all = [...new Set([...latest, ...known])]
-  // Forget folders that no longer exist only when the list is full, because their drive may just be unplugged.
+  // A missing folder may just be on an unplugged drive, so forget missing folders only when the list is full.
   const kept = all.length > MAX_FOLDERS ? all.filter(existsSync).slice(0, MAX_FOLDERS) : all
   await writeFileDurably(pathOf(directory), `${JSON.stringify(kept, null, 2)}\n`, true)
 }

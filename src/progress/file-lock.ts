@@ -7,8 +7,8 @@ const RETRY_MS = 10
 const STALE_MS = 5_000
 
 /**
- * Runs a short update of a file while no other process does. The lock is a folder beside the file, because creating
- * one is atomic even on network file systems.
+ * Runs a short update of a file while holding a lock against other processes. The lock is a folder beside the file,
+ * because creating a folder is atomic even on network file systems.
  */
 export const withFileLock = async (path: string, update: () => Promise<void>): Promise<void> => {
   const lock = `${path}.lock`

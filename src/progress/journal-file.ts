@@ -15,7 +15,7 @@ import {
   writerIdOf,
 } from './journal.ts'
 
-/** The file system calls that write, injectable so that tests can make them fail like a full or read-only disk. */
+/** The file system calls that write the journal. Tests replace them to simulate a full or read-only disk. */
 export interface JournalFileSystem {
   readonly mkdir: typeof mkdir
   readonly open: typeof open
@@ -32,16 +32,17 @@ export class JournalFile {
   readonly #records = new Map<string, StoredEvent>()
   /** The keys of the `#records` that are in the file on disk. The others have yet to be written. */
   readonly #keysInFile = new Set<string>()
-  // Device, inode and creation time, to detect that the file was replaced.
+  // The file's device, inode and creation time at the last read. A change means that the file was replaced.
   #fileIdentity = ''
   #readOffset = 0
   /**
-   * A random id that tags this process's events. A reset lists the writer ids to discard, so with an id per process it
-   * spares the work of processes that it has not seen, such as those on another computer.
+   * A random id that tags the events of this process (`epoch` in the file format). Resetting the progress discards
+   * events by their writer id. Because each process has its own id, a reset leaves alone any events from processes that
+   * it has not seen, such as those on another computer.
    */
   #writerId = randomId()
-  // Whether the file has corrupt lines that are not yet followed by a `damage-known` marker. The next write appends the
-  // marker, so that the learner is not warned about the same lines again.
+  // Whether the next write must append a `damage-known` record. That record marks the corrupt lines above it as
+  // reported, so that the learner is not warned about them again.
   #needsDamageMarker: boolean
 
   constructor(path: string, { records, damaged }: Journal, fileSystem: JournalFileSystem = { mkdir, open }) {
@@ -52,8 +53,8 @@ export class JournalFile {
   }
 
   /**
-   * Every record read or written so far. This includes `reset` records, which clear the learner's progress, and the
-   * events that they have discarded.
+   * Every record read or written so far. This includes the `reset` records, and the events that those resets have
+   * discarded.
    */
   get records(): readonly StoredEvent[] {
     return [...this.#records.values()]
@@ -62,8 +63,8 @@ export class JournalFile {
   /**
    * Appends events, reads what other processes have appended, and resolves once the events are fsynced.
    *
-   * It also writes the records that are in memory but not in the file, unless a reset has discarded them. These may
-   * come from a legacy `progress.json`, or from a journal that has since been removed or replaced.
+   * It also writes any records that are in memory but not in the file, unless a reset has discarded them. Such records
+   * may come from a legacy `progress.json`, or from a journal that has since been removed or replaced.
    */
   async append(events: readonly StoredEvent[]): Promise<void> {
     const file = await this.#open()
@@ -71,8 +72,9 @@ export class JournalFile {
       await this.#readNewLines(file)
       const isNew = this.#readOffset === 0
       do {
-        // If a reset lists our writer id, anything written under it is ignored, so take a new id. If another process
-        // resets just after our write, the loop writes `events` again. (On disk, the writer id is called `epoch`.)
+        // A reset of the progress may have discarded our writer id. Events written under that id would be ignored, so
+        // take a new id. Another process may also reset just after our write, in which case this loop writes `events`
+        // again.
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
         const missing = liveEventsAndResets(this.records).filter(record => !this.#keysInFile.has(recordKeyOf(record)))
         const records = [...missing, ...events.map(event => ({ ...event, epoch: this.#writerId }))]
@@ -86,9 +88,12 @@ export class JournalFile {
   }
 
   /**
-   * Discards all progress, by appending a `reset` record that lists every writer id seen so far (as `epochs`). Readers
-   * ignore all events with a listed id, so a process that is still running takes a new one. Call `append` first: it
-   * also reads the file, and so learns the ids of other processes.
+   * Discards all progress by appending a `reset` record. The record's `epochs` field lists the id of every process
+   * known to have written events. Readers ignore all events with a listed id, so a process that is still running takes
+   * a new id.
+   *
+   * The list is built from the records in memory. Call `append` first, to read what other processes have written since
+   * the last read.
    */
   async reset(): Promise<void> {
     const writerIds = [...new Set(liveEvents(this.records).map(writerIdOf))]
@@ -129,9 +134,9 @@ export class JournalFile {
     const bytes = Buffer.alloc(stats.size - this.#readOffset)
     await file.read(bytes, 0, bytes.length, this.#readOffset)
     const lineEnd = bytes.lastIndexOf('\n') + 1
-    // Stop at the last newline, because another process may still be writing the line after it. But a zero byte there
-    // means that another program has saved the file as UTF-16. That text is complete, and cutting it at the newline
-    // byte could split a character, so read to the end.
+    // Stop at the last newline, because another process may still be writing the line after it. The exception is a file
+    // that another program has saved as UTF-16, which has a zero byte after the newline. Such a file is complete, and
+    // cutting it at the newline byte could split a character, so read it to the end.
     const end = bytes.includes(0, lineEnd) ? bytes.length : lineEnd
     const { records } = parseJournal(decodeText(bytes.subarray(0, end)).text)
     this.#addRecords(records)
@@ -141,8 +146,8 @@ export class JournalFile {
 
   /**
    * Appends the records in a single write, so that other processes see all of them or none. The write starts with a
-   * newline, so that an earlier torn line (from a full disk or a killed process) cannot corrupt these. A partial write
-   * counts as a failure.
+   * newline, so that an earlier torn line (from a full disk or a killed process) cannot corrupt the new records. A
+   * partial write counts as a failure.
    */
   async #write(file: FileHandle, records: readonly StoredEvent[]): Promise<void> {
     const damageMarker = this.#needsDamageMarker ? [{ id: randomId(), kind: 'damage-known' }] : []
@@ -180,8 +185,8 @@ export const randomId = (): string => randomBytes(9).toString('base64url')
 const recordKeyOf = (record: StoredEvent): string => `${writerIdOf(record)} ${record.id}`
 
 /**
- * Creates a folder and its parents. It avoids mkdir's `recursive`, with which Node 20 loops for ever under /proc and
- * hides the real error in a read-only home folder.
+ * Creates a folder and its parents. It avoids mkdir's `recursive` option, because in Node 20 that option loops for ever
+ * under /proc, and hides the real error in a read-only home folder.
  */
 export const makeFolder = async (fileSystem: Pick<JournalFileSystem, 'mkdir'>, folder: string): Promise<void> => {
   const make = async (): Promise<void> => {

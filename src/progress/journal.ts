@@ -1,14 +1,15 @@
 import type { StoredEvent } from '../course/learner/progress-event.ts'
 
-/** Larger files are not read. Completing the whole course produces well under one megabyte. */
+/** A journal larger than this is not read. Completing the whole course produces well under one megabyte. */
 export const MAX_JOURNAL_BYTES = 64 * 2 ** 20
 
 /**
  * The parsed journal: the append-only log of a learner's progress, with one JSON record per line. Most records are
- * events. Each has a writer id, chosen at random by the process that wrote it. The file format calls this id `epoch`,
- * but it has no order. Two kinds of record refer to others:
- * - `reset` clears the progress. It lists writer ids, whose events no longer count, whether they come before or after
- *   it in the file. A reset therefore still applies after the journals of two computers are merged.
+ * events. Each event has a writer id, chosen at random by the process that wrote it. The file format calls this id
+ * `epoch`, but the ids have no order. Two kinds of record refer to other lines:
+ * - `reset` clears the progress by listing writer ids. Events with those ids no longer count, wherever they are in the
+ *   file, so a reset still applies after the journals of two computers are merged. A running process whose id is listed
+ *   takes a new id for its later events.
  * - `damage-known` marks the corrupt lines above it as already reported to the learner.
  */
 export interface Journal {
@@ -54,14 +55,19 @@ export const parseProgressFile = (text: string): Journal => {
 export const formatJournal = (records: readonly StoredEvent[]): string =>
   records.map(record => `${JSON.stringify(record)}\n`).join('')
 
-/** The random id of the process that wrote a record (`epoch` in the file format); '' if an old record has none. */
+/**
+ * The random id of the process that wrote a record (`epoch` in the file format). Empty for an old record without an id.
+ */
 export const writerIdOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
 
 /** The writer ids whose events no longer count, because a `reset` record lists them (`epochs` in the file format). */
 export const discardedWriterIds = (records: readonly StoredEvent[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
-/** The `reset` records, and the events whose writer id none of them lists. */
+/**
+ * Drops the events that a reset of the progress has discarded. The remaining (live) events and the `reset` records
+ * themselves are returned.
+ */
 export const liveEventsAndResets = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
   const discarded = discardedWriterIds(records)
   return records.filter(record => record.kind === 'reset' || !discarded.has(writerIdOf(record)))
@@ -81,8 +87,8 @@ export const liveEvents = (
 
 const parseLine = (text: string): StoredEvent | null => {
   try {
-    // Strip a trailing comma. A damaged legacy progress.json is also parsed line by line, and has commas between its
-    // events. A manual edit may leave a comma before the closing brace.
+    // Strip a trailing comma, which has two possible sources. A damaged legacy progress.json is parsed line by line,
+    // and has commas between its events. A manual edit may leave a comma before the closing brace.
     const value: unknown = JSON.parse(text.replace(/,\s*(\}?)$/, '$1'))
     return isJournalRecord(value) ? withUtcTime(value) : null
   } catch {
@@ -94,8 +100,8 @@ const ZONED_TIME = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:?\
 const STORED_TIME = /T.{8}\.\d{3}Z$/
 
 /**
- * Normalises the timestamp to UTC with milliseconds. Other tools may write an offset or another precision, and times
- * are compared as strings.
+ * Normalises the timestamp to UTC with milliseconds, because times are compared as strings. Other tools may write an
+ * offset or another precision.
  */
 const withUtcTime = (record: StoredEvent): StoredEvent => {
   const { at } = record

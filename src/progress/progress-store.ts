@@ -25,10 +25,13 @@ export interface ProgressStoreOptions {
   readonly saveTimeoutMs?: number
 }
 
-/** The save timeout is split into this many ticks of an interval timer, 100 ms each by default (see `#withTimeout`). */
+/**
+ * The save timeout is counted in this many ticks of an interval timer, 100 ms each by default. Unlike a single timer,
+ * ticks do not count time during which the process is busy or suspended.
+ */
 const TICKS_PER_SAVE_TIMEOUT = 30
 /**
- * A large save gets more time: one extra timer tick (100 ms by default) per this many events. At about 200 bytes an
+ * The timeout of a large save is extended by one tick (100 ms by default) per this many events. At about 200 bytes an
  * event, that allows for a disk that writes 500 kB a second.
  */
 const EVENTS_PER_EXTRA_TICK = 250
@@ -47,8 +50,8 @@ export class ProgressStore {
   /** The tail of the save queue: each save waits for the previous one. */
   #saving: Promise<unknown> = Promise.resolve()
   /**
-   * Non-null while a save that has timed out is still pending. Later saves return this status at once, so that the
-   * learner waits for an unresponsive disk only once.
+   * The status of a save that has timed out and is still pending, or null if there is no such save. Later saves return
+   * this status at once, so that the learner waits for an unresponsive disk only once.
    */
   #timeoutStatus: SaveStatus | null = null
 
@@ -74,16 +77,17 @@ export class ProgressStore {
   }
 
   /**
-   * Gives new events an id, a time and a version, and saves them. Resolves once they are on disk, or with the reason
-   * why they are not. Either way they count in memory, and the next save retries any that failed.
+   * Stamps new events with an id, a time and the version of the event format, and saves them. Resolves once they are on
+   * disk, or with the reason why they are not. Either way the events count in memory, and the next save retries any
+   * that failed.
    */
   append(newEvents: readonly NewProgressEvent[]): Promise<SaveStatus> {
     return this.appendStamped(newEvents.map(event => ({ id: randomId(), at: this.#now(), v: EVENT_VERSION, ...event })))
   }
 
   /**
-   * Saves events that already have an id, a time and a version, such as imported ones. Like every save, it also picks
-   * up the events of other processes, so an empty list serves as a refresh.
+   * Saves events that already have an id, a time and a format version, such as imported events. Like every save, it
+   * also reads the events of other processes, so an empty list serves as a refresh.
    */
   appendStamped(events: readonly StoredEvent[]): Promise<SaveStatus> {
     this.#unsaved = [...this.#unsaved, ...events]
@@ -100,8 +104,8 @@ export class ProgressStore {
   }
 
   /**
-   * Backs the progress up to a file, and then resets it, for other running processes too. `copy` is the backup's path.
-   * It is null, and nothing is reset, if there are no events or they could not be saved first.
+   * Backs the progress up to a file, and then resets the progress, for other running processes too. `copy` is the
+   * backup's path. If there are no events, or they could not be saved first, nothing is reset and `copy` is null.
    */
   async reset(): Promise<{ readonly status: SaveStatus; readonly copy: string | null }> {
     const before = await this.appendStamped([])
@@ -117,8 +121,9 @@ export class ProgressStore {
   }
 
   /**
-   * The timestamp for a new event. It is later than the previous one, so that events keep their order. But if the clock
-   * goes back by more than `CLOCK_TOLERANCE_MS`, it is assumed to have been corrected, and timestamps go back too.
+   * The timestamp for a new event. It is later than the previous timestamp, so that events keep their order. The
+   * exception is a clock that goes back by more than `CLOCK_TOLERANCE_MS`: it is assumed to have been corrected, so
+   * timestamps go back too.
    */
   #now(): string {
     const nowMs = Date.now()
@@ -142,9 +147,9 @@ export class ProgressStore {
   }
 
   /**
-   * Applies the save timeout, because a dead network mount never responds, not even with an error. It counts ticks
-   * rather than elapsed time: no tick fires while the process is busy with a long journal or suspended, so the disk is
-   * not blamed for that.
+   * Applies the save timeout, because a dead network mount never responds, not even with an error. The timeout counts
+   * ticks of an interval timer rather than elapsed time. No tick fires while the process is suspended or busy with a
+   * long journal, so the disk is not blamed for those delays.
    */
   async #withTimeout(saving: Promise<SaveStatus>): Promise<SaveStatus> {
     if (this.#timeoutStatus) return this.#timeoutStatus
@@ -165,8 +170,8 @@ export class ProgressStore {
   }
 
   /**
-   * Renames the legacy `progress.json` once its events are in the journal. If that fails, the next start reads it
-   * again, which is harmless.
+   * Renames the legacy `progress.json` once its events are in the journal. If the rename fails, the next start reads
+   * the file again, which is harmless.
    */
   async #retireLegacyFile(): Promise<void> {
     const path = legacyProgressPath(this.#directory)

@@ -6,7 +6,7 @@ import { type Journal, liveEvents, MAX_JOURNAL_BYTES, parseJournal, parseProgres
 
 /** The progress as read from disk, with any warning about its files. */
 export interface StoredProgress extends Journal {
-  /** The `records` that still count as progress: without `reset` records, and without the events that they discard. */
+  /** The events that still count as progress, because no reset has discarded them. Excludes the `reset` records. */
   readonly events: readonly StoredEvent[]
   /** A warning for the learner if a progress file is damaged or unreadable; null otherwise. */
   readonly notice: string | null
@@ -17,7 +17,10 @@ export interface StoredProgress extends Journal {
 /** The path of the journal, the append-only log of progress events, in the config folder `directory`. */
 export const journalPath = (directory: string): string => join(directory, 'progress.jsonl')
 
-/** Where progress was kept before there was a journal. The store imports this file and then renames it. */
+/**
+ * The path of the legacy progress file, `progress.json`. `ProgressStore` imports this file into the journal and then
+ * renames it.
+ */
 export const legacyProgressPath = (directory: string): string => join(directory, 'progress.json')
 
 /** The file name prefix of the backups that `ProgressStore.reset` writes into the config folder. */
@@ -25,7 +28,7 @@ export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
 
 /**
  * Reads the progress from the config folder without writing anything. A file that is unreadable or damaged gives a
- * `notice` rather than an error. The home screen waits for this, so it imports few modules.
+ * `notice` rather than an error. The home screen waits for this function, so this file imports few modules.
  */
 export const readProgress = (directory: string): StoredProgress => {
   const journal = readRecords(journalPath(directory), parseJournal)

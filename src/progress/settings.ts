@@ -15,8 +15,8 @@ export interface Settings {
 export const DEFAULT_SETTINGS: Settings = { speed: 1, theme: { colour: true, unicode: true } }
 
 /**
- * The settings in the config folder, with the default for whatever is missing or invalid. `report` gets one sentence
- * about what was ignored.
+ * Reads the settings from the config folder, and uses the default for whatever is missing or invalid. If anything is
+ * ignored, `report` is called with one sentence that says so.
  */
 export const readSettings = async (directory: string, report?: (notice: string) => void): Promise<Settings> => {
   const path = pathOf(directory)
@@ -35,8 +35,9 @@ export const readSettings = async (directory: string, report?: (notice: string) 
 }
 
 /**
- * Saves the settings, and preserves unknown fields. Returns a message if the user has to edit the file by hand, because
- * it is unreadable or has comments. Otherwise returns null, even if the write fails, as on a full disk.
+ * Saves the settings, and preserves unknown fields. If the file is unreadable or has comments, nothing is saved, and
+ * the result is a message that tells the user why. Otherwise the result is null, even if the write fails, as on a full
+ * disk.
  *
  * Call this only after progress was saved, which shows that the folder is writable. Without write permission, the
  * `conf` package blocks the process for a whole second while it retries.
@@ -45,12 +46,13 @@ export const saveSettings = async (directory: string, settings: Settings): Promi
   const path = pathOf(directory)
   try {
     const text = readText(path)
-    // Throws on invalid JSON, which is more urgent to report than the comments that saving would lose.
+    // Parse only to throw on invalid JSON. That error is more urgent than the warning about comments below.
     parseJsonObject(text)
     if (hasJsonComments(text)) return `This setting is not saved: ${path} would lose its comments; change it there.`
     const conf = await openConf(directory, DEFAULT_SETTINGS)
     conf.set('speed', settings.speed)
-    // A mistyped theme is read as the default. Write the theme only if it has changed, or the default would replace it.
+    // An invalid theme in the file is read as the default theme. Write the theme only if it has changed, so that saving
+    // the speed does not overwrite what the user typed.
     if (!isDeepStrictEqual(validateSettings(conf).settings.theme, settings.theme)) {
       const theme = conf.get('theme')
       conf.set('theme', { ...(isRecord(theme) ? theme : {}), ...settings.theme })
@@ -80,8 +82,8 @@ const openConf = async (directory: string, defaults?: Settings): Promise<Conf<Un
     cwd: directory,
     configName: 'settings',
     defaults: { ...defaults },
-    // The `conf` package decodes every file as UTF-8, which turns the bytes of other encodings into U+FFFD. In that
-    // case, read the file again with our own decoder.
+    // The `conf` package decodes every file as UTF-8, which turns the bytes of other encodings into U+FFFD. If the text
+    // contains that character, read the file again with our own decoder.
     deserialize: text =>
       parseJsonObject(text.includes('\ufffd') ? readText(pathOf(directory)) : decodeTextOrThrow(Buffer.from(text))),
   })

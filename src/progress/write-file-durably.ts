@@ -2,10 +2,11 @@ import { realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { requireRegularFile, systemErrorCode } from '../files/read-file.ts'
 
 /**
- * Writes and fsyncs a new file, and removes it again if that fails. An existing file causes EEXIST.
+ * Writes and fsyncs a new file, and removes the file again if the write fails. Throws EEXIST if the file already
+ * exists.
  *
- * With `mayReplace`, it atomically replaces any existing file instead, by renaming a temporary file. Devices and
- * folders are never replaced (UnreadableFile).
+ * With `mayReplace`, an existing file is replaced atomically instead, by renaming a temporary file. Throws
+ * UnreadableFile rather than replace a device or a folder.
  */
 export const writeFileDurably = async (path: string, text: string, mayReplace = false): Promise<void> => {
   const target = mayReplace ? await resolveReplaceTarget(path) : path
@@ -19,7 +20,10 @@ export const writeFileDurably = async (path: string, text: string, mayReplace = 
   }
 }
 
-/** Resolves symbolic links, so that a link itself is not replaced. Throws UnreadableFile unless it is a file. */
+/**
+ * Resolves symbolic links, so that a link itself is not replaced. Throws UnreadableFile if the path exists but is not a
+ * regular file.
+ */
 const resolveReplaceTarget = async (path: string): Promise<string> => {
   try {
     requireRegularFile(await stat(path), Number.POSITIVE_INFINITY)

@@ -27,7 +27,7 @@ type OptionTable = { readonly [name: string]: ProtocolOption<Json> }
 /** The config that a protocol works with, in which every option has a value: `ConfigOf<typeof raftOptions>`. */
 export type ConfigOf<Of extends { readonly defaults: unknown }> = Of['defaults']
 
-/** An error in a config: its path, and one sentence that says how to fix it. */
+/** An error in a config. `path` locates the faulty option, and `message` is one sentence that says how to fix it. */
 export interface ConfigProblem {
   readonly path: readonly string[]
   readonly message: string
@@ -178,7 +178,10 @@ export const textListOption = <Text extends string = string>(spec: {
   accepts: value => Array.isArray(value) && value.every(item => typeof item === 'string'),
 })
 
-/** Declares an option that names a node or an address. If its default is empty, it may name none. */
+/**
+ * Declares an option that names a node or an address. If the default is empty, the option may be left empty to name no
+ * node.
+ */
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
   readonly doc: string

@@ -17,8 +17,8 @@ type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly
 const refuse = (refused: string): RefusedAction => ({ refused })
 
 /**
- * Performs an action, such as a fault or a client request, and returns it as the cause of the step's trace event. A
- * refused action leaves the world unchanged. From outside the simulator, call `applyAction` instead.
+ * Performs an action, such as a fault or a client request, and returns a description of it for the trace. A refused
+ * action leaves the world unchanged. From outside the simulator, call `applyAction` instead.
  */
 export const performActionInStep = (step: StepContext, action: SimAction): TraceCause | RefusedAction => {
   switch (action.act) {
@@ -106,7 +106,10 @@ const omit = (step: StepContext, action: ActionOfKind<'omit'>): TraceCause => {
   return causeOf(action, `${action.node} loses ${percent} % of what it ${verb}`)
 }
 
-/** A jump (`stepUs`) moves only the wall clock. A new rate also changes when pending timers fire. */
+/**
+ * Makes a node's clock jump, changes its rate, or both. A jump (`stepUs`) moves only the wall clock, whereas a new rate
+ * also changes when pending timers fire.
+ */
 const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCause | RefusedAction => {
   const { ratePpm, stepUs = 0 } = action
   if (ratePpm !== undefined && ratePpm <= -1e6)
@@ -155,7 +158,7 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
   return causeOf(action, `${action.path.join('.')} of ${action.node} is corrupted`)
 }
 
-/** Flipping any bit up to this one leaves a safe integer safe. */
+/** The highest bit that may be flipped. The result is then still a safe integer (`Number.isSafeInteger`). */
 const MAX_FLIPPABLE_BIT = 51
 
 /** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */

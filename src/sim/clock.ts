@@ -19,7 +19,8 @@ export const wallClockUs = (clock: ClockState, atUs: number): number => monotoni
 
 /**
  * The global simulation time at which a node's monotonic clock first reaches `dueUs`. As in operating systems (POSIX
- * CLOCK_MONOTONIC), timers run on the monotonic clock, so drift stretches them and a step of the wall clock does not.
+ * CLOCK_MONOTONIC), timers run on the monotonic clock. They are therefore affected by drift, but not by a jump of the
+ * wall clock.
  */
 export const simulationTimeOf = (clock: ClockState, dueUs: number): number => {
   const elapsedUs = dueUs - clock.monotonicUs

@@ -4,7 +4,7 @@ import type { Distribution } from './spec.ts'
 
 /**
  * Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds. A larger `u` need
- * not give a larger sample; use `distributionQuantileMs` for that.
+ * not give a larger sample, so use `distributionQuantileMs` if you need a quantile.
  *
  * Powers are computed as `exp(a * log(b))`, because the last bit of `**` differs between versions of V8.
  */
@@ -47,8 +47,8 @@ export const distributionQuantileMs = (distribution: Distribution, p: number): n
 }
 
 /**
- * One uniform number `u` makes both choices: the weights divide 0..1 into intervals, the interval that holds `u`
- * selects the component, and the position of `u` within that interval selects the value.
+ * Samples a mixture of distributions with a single uniform number `u`. The weights divide 0..1 into intervals. The
+ * interval that holds `u` selects the component, and the position of `u` within that interval selects the value.
  */
 const sampleMixtureMs = (
   parts: readonly { readonly weight: number; readonly of: Distribution }[],
@@ -66,7 +66,10 @@ const sampleMixtureMs = (
   return 0
 }
 
-/** Samples a duration in integer microseconds, at least `minMs` and 0. A plain number needs no random draw. */
+/**
+ * Samples a duration in integer microseconds. A sample below `minMs` is raised to `minMs`. `drawUniform` is not called
+ * if the distribution is a plain number.
+ */
 export const sampleUs = (distribution: Distribution, minMs: number, drawUniform: () => number): number =>
   msToUs(
     Math.max(minMs, typeof distribution === 'number' ? distribution : sampleFromUniformMs(distribution, drawUniform())),

@@ -8,9 +8,11 @@ export interface Word64 {
 export const FNV_OFFSET_BASIS: Word64 = { hi: 0xcbf29ce4, lo: 0x84222325 }
 
 /**
- * The 64-bit FNV-1a hash of the UTF-8 bytes of `text`, continuing from `from`: hash(a + b) = hash(b, hash(a)). Source:
- * Fowler, Noll, Vo and Eastlake, draft-eastlake-fnv. The prime is 2^40 + 0x1b3, so each step is a small product and a
- * shift. The hash tells traces apart, but it does not resist deliberate collisions.
+ * The 64-bit FNV-1a hash of the UTF-8 bytes of `text`. To hash a text in pieces, pass the hash of the earlier pieces as
+ * `from`. The hash tells traces apart, but it does not resist deliberate collisions.
+ *
+ * The FNV prime is 2^40 + 0x1b3, so multiplying by it takes only a small product and a shift. Source: Fowler, Noll, Vo
+ * and Eastlake, draft-eastlake-fnv.
  */
 export const fnv1a64 = (text: string, from: Word64 = FNV_OFFSET_BASIS): Word64 => {
   let hi = from.hi
@@ -49,6 +51,6 @@ const encodeUtf8 = (codePoint: number, emit: (byte: number) => void): void => {
   emit(0x80 | (codePoint & 0x3f))
 }
 
-/** Sixteen hexadecimal digits. */
+/** Formats a 64-bit value as sixteen hexadecimal digits. */
 export const word64ToHex = ({ hi, lo }: Word64): string =>
   hi.toString(16).padStart(8, '0') + lo.toString(16).padStart(8, '0')

@@ -16,9 +16,9 @@ const flipLowestBit = (value: Json): Json | undefined => {
 }
 
 /**
- * Simulates a single bit error: returns a copy of the message with one bit flipped in its application data, which is
- * anything under one of the `PAYLOAD_FIELDS` (`body`, `value` and so on). Returns undefined if the message has no such
- * data. Only the recursion passes `isPayload`.
+ * Simulates a single bit error by returning a copy of the message with one bit flipped in its payload. The payload is
+ * anything under one of the `PAYLOAD_FIELDS` (`body`, `value` and so on). Returns undefined if the message has no
+ * payload. Only recursive calls pass `isPayload`.
  */
 export const garble = (message: Json, isPayload = false): Json | undefined => {
   if (message === null || typeof message !== 'object') return isPayload ? flipLowestBit(message) : undefined

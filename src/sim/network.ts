@@ -35,8 +35,10 @@ const resolveAddress = (step: StepContext, address: NodeId): NodeId | null => {
 
 /**
  * Hands a message to the network. `address` is a node's id or an alias in `World.addresses`. The message leaves
- * `afterUs` from now, once the sender's CPU has finished. A cut is checked only during this call, so messages already
- * in flight travel on. The receiver gets `content` uncopied, so nothing else may refer to it.
+ * `afterUs` from now, once the sender's CPU has finished.
+ *
+ * The message is lost if its link is cut now, but cutting the link later does not stop it. `content` is not copied for
+ * the receiver, so the caller must not keep a reference to it.
  */
 export const transmit = (step: StepContext, from: NodeId, address: NodeId, content: Json, afterUs: number): void => {
   const { world } = step
@@ -55,8 +57,8 @@ export const transmit = (step: StepContext, from: NodeId, address: NodeId, conte
 }
 
 /**
- * Puts a message on its link, or says why it is lost. A node's message to itself bypasses the link, so it has no
- * latency and is not lost here.
+ * Puts a message on its link, or returns the reason why the message is lost. A message from a node to itself bypasses
+ * the link, so it has no latency and the link cannot lose it.
  */
 const enterLink = (
   step: StepContext,
@@ -92,7 +94,10 @@ const enterLink = (
   return undefined
 }
 
-/** Why a message is lost before it is transmitted, if it is: a send omission, a cut, or the MTU. */
+/**
+ * The reason why a message is lost before it is transmitted: a send omission, a cut link, or a size above the MTU.
+ * Undefined if none of these applies.
+ */
 const lossAtSender = (
   step: StepContext,
   link: LinkState,
@@ -176,8 +181,8 @@ const scheduleArrival = (
 
 /**
  * Sends duplicate number `copy` of a message, counting from 1, with an id like `n1>n2#5+1`. The duplicate sets off at
- * `transmittedUs`, with a random latency of its own. It skips the link's cut, loss and bandwidth, which the original
- * has already passed.
+ * `transmittedUs`, with a random latency of its own. Cuts, random loss and the bandwidth limit do not apply to it,
+ * because the original has already got past them.
  */
 export const sendDuplicate = (
   step: StepContext,

@@ -84,8 +84,8 @@ const runStrategy = (
 }
 
 /**
- * Takes a snapshot of the disk and schedules `synced` for when it is durable. A disk with `syncMs: 0` needs no
- * snapshot, and is durable at once.
+ * Starts an fsync: takes a snapshot of the disk, and schedules a `synced` event for the time at which the snapshot
+ * becomes durable. A disk with `syncMs: 0` needs no snapshot, and is durable at once.
  */
 const startSync = (step: StepContext, id: NodeId): void => {
   const { world } = step
@@ -102,7 +102,7 @@ const startSync = (step: StepContext, id: NodeId): void => {
 
 /**
  * Boots a node that is down, and passes a `started` event to its protocol. The node gets its durable disk back if
- * `diskKept`. `restarted` is false only for its first boot.
+ * `diskKept`. `restarted` is false only for the node's first boot.
  */
 export const startNode = (step: StepContext, id: NodeId, restarted: boolean, diskKept: boolean): void => {
   const { protocol, spec } = compiledNodeOf(step, id)
@@ -161,8 +161,8 @@ export const resumeNode = (step: StepContext, id: NodeId): void => {
 }
 
 /**
- * Queues a `wake` event, at which the node handles the first item in its inbox, for when the node is no longer busy. A
- * node that is up and whose inbox is not empty has exactly one such event in the queue.
+ * Schedules a `wake` event for the time at which the node stops being busy. At that event, the node handles the first
+ * item in its inbox. A node that is up and has items in its inbox always has exactly one `wake` event in the queue.
  */
 export const scheduleWake = (step: StepContext, id: NodeId, node: NodeState): void =>
   scheduleEvent(step, Math.max(step.world.nowUs, node.busyUntilUs), { type: 'wake', node: id })

@@ -11,19 +11,22 @@ import type { OutgoingMessage } from './strategy.ts'
 import { cancelTimer, setTimer } from './timers.ts'
 
 /**
- * The outbox that a node writes to while it handles one event. It carries out each effect at once, except for an fsync,
- * which must cover the disk as it is at the end of the event.
+ * The outbox that a node writes to while it handles one event. It carries out each effect at once, except for an fsync.
+ * An fsync waits, because it must cover the disk as it is at the end of the event.
  */
 export class NodeOutbox implements Outbox<Json, string> {
   /** Whether the protocol has requested an fsync. */
   wantsSync = false
-  /** Set while a Byzantine strategy runs the honest protocol. `send` then puts messages here, not on the network. */
+  /**
+   * While this array is set, `send` collects messages in it instead of sending them. A Byzantine strategy uses that to
+   * see what the honest protocol would send.
+   */
   intercepted: OutgoingMessage[] | undefined
   readonly #step: StepContext
   readonly #self: NodeId
   readonly #costUs: number
 
-  /** `costUs` is the CPU time of the event. Messages leave once it has passed. */
+  /** `costUs` is the CPU time that the event takes. Messages leave the node only after that time. */
   constructor(step: StepContext, self: NodeId, costUs: number) {
     this.#step = step
     this.#self = self
@@ -36,7 +39,10 @@ export class NodeOutbox implements Outbox<Json, string> {
     else transmit(this.#step, this.#self, to, content, this.#costUs)
   }
 
-  /** Sends a Byzantine strategy's message to the network, even while `send` collects messages in `intercepted`. */
+  /**
+   * Sends a message for a Byzantine strategy. Unlike messages from the protocol's `send`, which the strategy may
+   * intercept, it always goes to the network.
+   */
   sendWithoutInterception(outgoing: OutgoingMessage): void {
     const delayUs = Math.max(0, Math.round(outgoing.delayUs ?? 0))
     transmit(this.#step, this.#self, outgoing.to, copyJson(outgoing.message), this.#costUs + delayUs)

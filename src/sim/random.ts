@@ -24,8 +24,8 @@ export const RANDOM_STREAMS = {
 const words = new Uint32Array(4)
 
 /**
- * Gives a link, a node or a message its own sequence of random numbers, independent of all others. The sequence is
- * identified by a hash of the name.
+ * The id of the sequence of random numbers that belongs to the link, node or message with this name. The id is a hash
+ * of the name, and each sequence is independent of all others.
  */
 export const randomSubstreamOf = (name: string): Word64 => fnv1a64(name)
 

@@ -28,7 +28,10 @@ const bytesOf = (text: string): number[] => {
 const tagOf = (seed: number, purpose: string, text: string): string =>
   word64ToHex(sipHash(secretOf(seed, purpose), bytesOf(text)))
 
-/** Signs a payload as `signer`. The simulator calls it only from that node's own outbox. */
+/**
+ * Signs a payload as `signer`, with a secret key that is derived from the run's `seed`. Nodes cannot forge signatures,
+ * because they can sign only through their outbox, which always passes their own id.
+ */
 export const signPayload = <P extends Json>(seed: number, signer: NodeId, payload: P): Signed<P> => ({
   signer,
   payload,
@@ -73,8 +76,8 @@ const boxTag = (seed: number, readers: readonly NodeId[], nonce: string, cipher:
   tagOf(seed, 'box tag', canonicalJson([readers, nonce, cipher]))
 
 /**
- * Encrypts and authenticates a payload for the given readers. `nonce` is unique within the run: the sealing node and a
- * counter.
+ * Encrypts and authenticates a payload for the given readers. `nonce` must be unique within the run, so the outbox
+ * builds it from the node's id and a counter.
  */
 export const sealPayload = <P extends Json>(
   seed: number,

@@ -80,7 +80,10 @@ export const copyWorld = (world: World): World => ({
   history: [...world.history],
 })
 
-/** Advances the time to `us` without running an event; it never goes back. Throws if an event is due before then. */
+/**
+ * Advances the simulation time to `us` without running an event. It does nothing if `us` is in the past, and throws if
+ * an event is due before `us`.
+ */
 export const idleUntil = (world: World, us: number): void => {
   const nextUs = nextEventUs(world)
   if (nextUs !== undefined && nextUs < us) throw new Error(`an event is due at ${nextUs} µs, before ${us} µs`)
@@ -127,12 +130,14 @@ export const countMessages = (world: World, matches: (message: MessageRecord) =>
   return count
 }
 
-/** Whether the directed link is cut. */
 export const isCut = (world: World, from: NodeId, to: NodeId): boolean => world.links[from]?.[to]?.cut === true
 
 /**
- * Whether any fault is active: a cut or changed link, a held message, or a node that is down, paused, slow, omitting
- * messages or Byzantine, or whose clock was changed.
+ * Whether any fault is active. The faults are:
+ * - a link that is cut or changed;
+ * - a message that a `hold` action has stopped;
+ * - a node that is down, paused, slow, omitting messages or Byzantine;
+ * - a node whose clock was changed.
  */
 export const hasActiveFault = (spec: SimSpec, world: World): boolean =>
   world.held.length > 0 || spec.nodes.some(node => isNodeFaulty(world, node)) || isAnyLinkFaulty(spec, world.links)

@@ -25,16 +25,19 @@ export interface LinkSpec {
   readonly loss: number
   /** Probability that a message arrives twice, 0 to 1. */
   readonly duplicate: number
-  /** Probability, 0 to 1, of an extra random delay of up to `reorderMs`, which lets other messages overtake. */
+  /**
+   * The probability, 0 to 1, that a message gets an extra random delay of up to `reorderMs`, so that other messages can
+   * overtake it.
+   */
   readonly reorder: number
   readonly reorderMs: number
   /** Whether messages arrive in the order in which they were sent, as on a TCP connection. */
   readonly fifo: boolean
-  /** In bytes per second; null for no limit. Messages are transmitted one after the other. */
+  /** The bandwidth in bytes per second; null for no limit. Messages are transmitted one after the other. */
   readonly bandwidth: number | null
   /** The capacity of the link's queue; null for no limit. A message that does not fit is lost (`queue-full`). */
   readonly queueBytes: number | null
-  /** Larger messages are lost (`too-big`). Null for no limit. */
+  /** The largest message that the link carries, in bytes; null for no limit. A larger message is lost (`too-big`). */
   readonly mtu: number | null
   /** The name of a physical line whose queue the link shares with others. By default, a link has its own line. */
   readonly line?: string | null
@@ -54,12 +57,18 @@ export interface NodeSpec {
   readonly id: NodeId
   readonly protocol: AnyProtocol
   readonly config: Json
-  /** The other nodes with the same `role` in the lab file, which is fixed, unlike a role such as leader. */
+  /**
+   * The other nodes to which the lab file assigns the same `role`. That role is fixed, unlike a protocol's role such as
+   * leader.
+   */
   readonly peers: readonly NodeId[]
   /** Whether the node provides the service or invokes operations on it. The stage draws the two kinds separately. */
   readonly kind: 'server' | 'client'
   readonly clock: ClockSpec
-  /** How long a sync takes. With 0, the usual idealised model, all of `disk` is durable at the end of every event. */
+  /**
+   * How long an fsync takes. With 0, the usual idealised model, all of the node's disk is durable at the end of every
+   * event.
+   */
   readonly syncMs: Distribution
   /** How many messages may wait while the node is paused or busy. Further ones are lost. */
   readonly inboxLimit: number
@@ -74,11 +83,14 @@ export interface SimSpec {
   /** Overrides of `network` for single directed links, keyed like `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   /**
-   * Movable addresses, like virtual IPs, each with the node that it points to at the start. An `address` action points
-   * one at another node.
+   * Movable addresses, like virtual IPs. Each is mapped to the node that it points to at the start. An `address` action
+   * can point an address at another node.
    */
   readonly addresses: { readonly [address: string]: NodeId }
-  /** How long a client waits for a reply before the operation's outcome is `unknown`, in microseconds. */
+  /**
+   * The time limit of each client operation, in microseconds. If no reply has come by then, the client gives up and the
+   * outcome is `unknown`.
+   */
   readonly deadlineUs: number
   /** Strategies that a `byzantine` action can name, in addition to the generic ones in `strategies.ts`. */
   readonly strategies?: readonly ByzantineStrategy[]

@@ -5,7 +5,10 @@ import { heapPush, heapReplaceFirst } from './queue.ts'
 import type { SimSpec } from './spec.ts'
 import type { NodeState, ScheduledEvent, World } from './world.ts'
 
-/** The context of a simulation step, which processes one event: the world that it mutates, and its effects so far. */
+/**
+ * The context of one simulation step, in which a single event is processed. It holds the world that the step mutates,
+ * and the effects that the step has had so far.
+ */
 export interface StepContext {
   readonly spec: SimSpec
   readonly compiledSpec: CompiledSpec
@@ -36,7 +39,6 @@ export const compiledNodeOf = (step: StepContext, id: NodeId): CompiledNode => {
   return compiledNode
 }
 
-/** The mutable state of a node. */
 export const nodeStateOf = (step: StepContext, id: NodeId): NodeState => {
   const node = step.world.nodes[id]
   if (node === undefined) throw new Error(`no node ${id} in this run`)
@@ -48,11 +50,11 @@ export const scheduleEvent = (step: StepContext, us: number, event: ScheduledEve
   heapPush(step.world.queue, { us, seq: step.world.nextSeq++, event })
 
 /**
- * Postpones the entry at the head of the queue, again and again, until the head has the time at which its event will
- * really run. Entries are corrected only here, so that a timer keeps a single entry however often it is reset. Three
- * kinds of entry can be too early:
+ * Makes sure that the head of the queue is really the next event to run. While the head's time is too early, that entry
+ * is moved to its correct time. Entries are postponed only here, so that a timer keeps a single entry however often it
+ * is reset. Three kinds of entry can be too early:
  * - a timer that has been reset to a later time;
- * - a timer whose node is busy, which must wait until the node has handled earlier events;
+ * - a timer that must wait because its node is busy with earlier events;
  * - a `wake` entry (a node's turn to handle its inbox) whose node has become busy again.
  */
 const refreshQueueHead = (step: StepContext): void => {

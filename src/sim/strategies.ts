@@ -27,8 +27,8 @@ const mapFields = (fields: JsonObject, change: (value: Json, name: string) => Js
   )
 
 /**
- * Alters the payload of a message. What this node signed is signed again. What other nodes signed cannot be changed,
- * and is passed on as it is.
+ * Alters the payload of a message. A part that this node signed is altered and signed again. A part that another node
+ * signed cannot be changed, and is passed on as it is.
  */
 const falsify = (context: ByzantineContext, message: Json): Json => {
   if (message === null || typeof message !== 'object') return message
@@ -68,8 +68,9 @@ const equivocate: ByzantineStrategy = {
 }
 
 /**
- * Splits the nodes into two audiences, to which Byzantine nodes tell different things. Nodes are assigned alternately,
- * as they are first met. Colluding nodes share the assignment, so they never contradict each other.
+ * The audience that `node` belongs to, `group-a` or `group-b`. Byzantine nodes tell the two audiences different things.
+ * Nodes are assigned alternately, in the order in which this function is first called for them. Colluding nodes share
+ * the assignment, so they never contradict each other.
  */
 const audienceOf = (context: ByzantineContext, node: NodeId): Json => {
   const entryName = `side of ${node}`
@@ -129,7 +130,10 @@ const twins: ByzantineStrategy = {
   },
 }
 
-/** The half of the nodes that an honest node is in. Undefined for a colluding node, which talks to both twins. */
+/**
+ * The audience of an honest node, `group-a` or `group-b`. In the `twins` strategy, a Byzantine node runs two copies of
+ * itself, one for each audience. Undefined for a colluding node, because it talks to both copies.
+ */
 const audienceUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
   context.colluders.includes(node) ? undefined : audienceOf(context, node)
 

@@ -33,8 +33,8 @@ export interface ByzantineContext {
   /** The next number between 0 and 1 in this node's own deterministic random stream. */
   random(): number
   /**
-   * Runs the honest protocol on the event (or on another one), and returns the messages that it would send. If this is
-   * not called, the protocol never sees the event.
+   * Runs the honest protocol on `event`, which defaults to the current event, and returns the messages that the
+   * protocol would send. The protocol sees an event only if the strategy calls this method.
    */
   runHonestly(event?: NodeEvent<Json, string, Json>): OutgoingMessage[]
   send(outgoing: OutgoingMessage): void

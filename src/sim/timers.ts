@@ -7,9 +7,9 @@ import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { NodeState, TimerState } from './world.ts'
 
 /**
- * A timer's random delay is a function of the seed, the timer's name and a count of earlier draws. A protocol may use
- * any number of names, so a count for each would make a node's state grow. Instead, names are hashed into this many
- * buckets, with one count each.
+ * How many counters of random draws a node keeps for its timers. A timer's random delay depends on the seed, the
+ * timer's name and a count of earlier draws. A protocol may use any number of timer names, so one counter per name
+ * would make the node's state grow. Instead, the names are hashed into this many buckets, with one counter each.
  */
 export const TIMER_BUCKETS = 32
 
@@ -69,8 +69,9 @@ const queueIndexOf = (step: StepContext, id: NodeId, name: string): number =>
   step.world.queue.findIndex(({ event }) => event.type === 'timer' && event.timer === name && event.node === id)
 
 /**
- * Draws the next random number for a timer. Timers share counters (see `TIMER_BUCKETS`), but a counter only goes up, so
- * no two draws have the same inputs.
+ * Draws the next random number for a timer. A counter selects the number from the timer's own random sequence. Several
+ * timers may share that counter (see `TIMER_BUCKETS`). This is harmless: a timer then skips some of its numbers, but
+ * never gets the same one twice.
  */
 const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: string): number => {
   const substream = compiledNodeOf(step, id).timerRandomSubstream(name)

@@ -5,10 +5,11 @@ import type { ProtocolState } from '../kernel/protocol.ts'
 import type { MessageRecord, NodeStatus } from '../kernel/trace.ts'
 import type { LinkSpec } from './spec.ts'
 
-/** A message in flight: its record for the trace, its content, and how many duplicates it has (`copies`). */
+/** A message in flight: its record for the trace, and its content. */
 export interface Envelope {
   readonly message: MessageRecord
   readonly content: Json
+  /** How many duplicates of this message have been made so far, not counting the message itself. */
   readonly copies: number
 }
 
@@ -18,7 +19,8 @@ export type ScheduledEvent =
   | { readonly type: 'deliver'; readonly node: NodeId; readonly envelope: Envelope }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
   /**
-   * An fsync finishes, and the snapshot `disk` becomes durable. With `syncMs: 0` no snapshot is needed, so it is null.
+   * An fsync finishes, and the snapshot `disk` becomes durable. `disk` is null if the node has `syncMs: 0`, because no
+   * snapshot is needed then.
    */
   | { readonly type: 'synced'; readonly node: NodeId; readonly disk: Json }
   /** A node that was paused for a fixed time runs again. */
@@ -82,10 +84,13 @@ export interface NodeState {
   config?: Json
   clock: ClockState
   timers: TimerState[]
-  /** How many random delays the node's timers have drawn, for each hash bucket of timer names (`TIMER_BUCKETS`). */
+  /**
+   * How many random delays the node's timers have drawn. A count is the position of the latest draw in a timer's random
+   * sequence. To keep the state small, timers share a fixed number of counts, chosen by a hash of their names (see
+   * `TIMER_BUCKETS`).
+   */
   timerSampleCounts: number[]
   inbox: InboxItem[]
-  /** Until when the node's CPU is busy. */
   busyUntilUs: number
   // The CPU time that a `slow` fault adds to each event.
   slowUs: number
@@ -112,7 +117,10 @@ export interface LinkState {
   cut: boolean
   /** When the link will have finished transmitting its queue. Used only with a `bandwidth`. */
   busyUntilUs: number
-  /** The latest arrival that has been scheduled. With `fifo`, no further message may arrive before it. */
+  /**
+   * The latest arrival time of any message sent on the link so far. With `fifo`, no further message may arrive before
+   * that time.
+   */
   lastArrivalUs: number
   /** The properties that have been changed during the run. They replace those in the link's specification. */
   overrides?: Partial<LinkSpec>
@@ -138,7 +146,7 @@ export interface World {
   /** The scheduled events, as a binary heap with the earliest first. */
   queue: QueueEntry[]
   nodes: { [node: string]: NodeState }
-  /** By sender, then receiver. It has only the links that have been used or changed. */
+  /** The state of each link that has been used or changed, keyed by sender and then by receiver. */
   links: { [from: string]: { [to: string]: LinkState } }
   held: HeldMessage[]
   /**
@@ -148,7 +156,10 @@ export interface World {
   history: Operation[]
   /** Aliases to which messages can be sent, each with the node that it now leads to, or null if it leads nowhere. */
   addresses: { [address: string]: NodeId | null }
-  /** When each shared physical line (`LinkSpec.line`) will have transmitted its queue. Absent until one is used. */
+  /**
+   * When each shared physical line (`LinkSpec.line`) will have transmitted its queue. Absent until a shared line is
+   * used.
+   */
   lineBusyUntilUs?: { [line: string]: number }
   /** The state that colluding Byzantine nodes share, by the name of the strategy that they follow. */
   sharedStateByStrategy: { [strategy: string]: Json }

@@ -5,7 +5,7 @@ import { isNarrowCodeUnit, stringWidth } from './width.ts'
 const NO_STYLE = -1
 
 /**
- * A grid of terminal cells on which text can be drawn at any position, and then read back as lines of styled spans.
+ * A grid of terminal cells. Text can be drawn at any position, and the result read back as lines of styled spans.
  * Anything outside the grid is clipped.
  */
 export class Canvas {

@@ -1,6 +1,6 @@
 /**
- * The glyphs used on the screen, each one column wide, as [Unicode, ASCII fallback]. A glyph never carries meaning
- * alone: there is a word beside it or in the legend.
+ * The glyphs used on the screen, as pairs of a Unicode character and its ASCII fallback. Each is one column wide. A
+ * glyph is never the only clue to a meaning: there is a word beside it or in the legend.
  */
 const GLYPH_FORMS = {
   ok: ['✓', '+'],
@@ -70,13 +70,13 @@ const glyphsInColumn = (column: 0 | 1): Glyphs =>
 export const UNICODE_GLYPHS: Glyphs = glyphsInColumn(0)
 export const ASCII_GLYPHS: Glyphs = glyphsInColumn(1)
 
-/** The glyphs for eighths of a cell from empty to full, for charts that grow upwards. */
+/** The nine glyphs for a vertical bar. The glyph at index n fills n eighths of a cell, from the bottom. */
 export const verticalBarGlyphs = (unicode: boolean): readonly string[] => [...(unicode ? ' ▁▂▃▄▅▆▇█' : ' ..::||##')]
 
-/** The glyphs for eighths of a cell from empty to almost full, for bars that grow to the right. */
+/** The eight glyphs for the tip of a horizontal bar. The glyph at index n fills n eighths of a cell, from the left. */
 export const PARTIAL_BLOCKS: readonly string[] = [...' ▏▎▍▌▋▊▉']
 
-/** ASCII fallbacks for the other characters that may occur in prose. */
+/** ASCII fallbacks for characters that may occur in prose and are not in `GLYPH_FORMS`. */
 const PROSE_FALLBACKS: Readonly<Record<string, string>> = {
   '“': '"',
   '”': '"',
@@ -116,8 +116,8 @@ const asciiFallbacks = new Map<string, string>([
 ])
 
 /**
- * Converts text to ASCII of the same width. Letters lose their accents, and a character without a fallback becomes one
- * `?` for each of its columns, which `widthOf` measures.
+ * Converts text to ASCII of the same width. Letters lose their accents. A character without a fallback becomes as many
+ * question marks as it has columns, according to `widthOf`.
  */
 export const toAscii = (text: string, widthOf: (character: string) => number): string => {
   let ascii = ''

@@ -4,8 +4,8 @@ const MAX_ENTRIES = 64
 export type KeyedCache<Value> = (key: string, create: () => Value) => Value
 
 /**
- * Creates a cache of at most `MAX_ENTRIES` values. When it is full, it evicts the one that was added first, however
- * recently it was used.
+ * Creates a cache of at most `MAX_ENTRIES` values. A full cache evicts the value that was added first, even if it was
+ * used recently.
  */
 export const createKeyedCache = <Value>(): KeyedCache<Value> => {
   const entries = new Map<string, Value>()

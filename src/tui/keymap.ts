@@ -1,6 +1,6 @@
 /**
- * What a key does. `keymap` binds and describes each action. Keys that are not in it, such as digits and a lab's
- * letters, are handled by their `PressedKey.id`.
+ * What a key does. `keymap` binds and describes each action. Keys outside the keymap, such as digits and a lab's
+ * letters, have no action and are recognised by their `PressedKey.id`.
  */
 export type KeyAction =
   | 'help'
@@ -26,11 +26,12 @@ export type KeyAction =
   | 'toggle-verbose'
   // In a workshop, shows the learner's vote as a banner that fills the screen.
   | 'vote-banner'
-  // In a workshop, shows a banner that says that the learner is done, or needs help.
+  // In a workshop, shows a banner with which the learner signals "done" or "help" to the instructor.
   | 'status-banner'
   | 'leave-out-latest-fault'
   | 'toggle-causes'
-  // Enters the sandbox's mode in which everything on the stage is labelled with a letter that selects it.
+  // Labels everything on the sandbox's stage with a letter, so that the learner can select an item by typing its
+  // letter.
   | 'letters'
   | 'sweep'
   | 'edit'
@@ -40,7 +41,8 @@ export type KeyAction =
   // Goes on to the next part of a multi-part exercise, or to a workshop's next step.
   | 'next-part'
   | 'solution'
-  // Lets the learner choose a finding, such as a stale read, and searches for a similar run that shows it.
+  // Lets the learner choose a finding, such as a stale read, and searches for a run like the current one in which that
+  // finding occurs.
   | 'search-for-finding'
 
 /** A key that was pressed, with its action from `keymap` if it has one. */

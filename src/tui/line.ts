@@ -10,6 +10,7 @@ export interface Span {
 /** One row of styled text. `paintLine` turns it into terminal output. */
 export type Line = readonly Span[]
 
+/** Creates a line that consists of a single span. */
 export const line = (text: string, style: Style = 'plain'): Line => [{ text, style }]
 
 export const blankLine: Line = []
@@ -18,7 +19,7 @@ export const lineWidth = (spans: Line): number => spans.reduce((width, { text })
 
 export const plainText = (spans: Line): string => spans.map(({ text }) => text).join('')
 
-/** Created on first use, because creating it would delay the start. */
+/** Created on first use, because constructing an `Intl.Segmenter` would slow down the app's start-up. */
 let segmenter: Intl.Segmenter | undefined
 
 /** The longest prefix of the text that fits in `columns`. It never splits a grapheme. */
@@ -70,15 +71,15 @@ export const fitToWidth = (spans: Line, columns: number, theme: Theme): Line => 
 }
 
 /**
- * Puts two lines at the left and right ends of a row that is `columns` wide. If they do not fit, the left one is
- * truncated first.
+ * Puts two lines at the left and right ends of a row that is `columns` wide. If there is no room for both, the left
+ * line is truncated first.
  */
 export const alignLeftAndRight = (left: Line, right: Line, columns: number, theme: Theme): Line => {
   const end = truncateLine(right, columns, theme)
   return [...fitToWidth(left, columns - lineWidth(end), theme), ...end]
 }
 
-/** A block of lines for `joinColumns`, which pads or truncates each one to `width` terminal columns. */
+/** A block of lines for `joinColumns`. Each line is padded or truncated to `width` terminal columns. */
 export interface TextColumn {
   readonly lines: readonly Line[]
   readonly width: number

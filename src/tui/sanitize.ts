@@ -3,8 +3,10 @@ const BEL = String.raw`\x07`
 const ST = String.raw`\x9c`
 
 /**
- * The escape sequences that a terminal would act on: CSI; OSC, DCS, APC, PM and SOS up to their terminator; and all
- * other escapes.
+ * Matches the escape sequences that a terminal would act on. The three alternatives are:
+ * - CSI sequences
+ * - OSC, DCS, APC, PM and SOS strings, up to their terminator
+ * - all other escapes
  */
 const SEQUENCES = new RegExp(
   [
@@ -15,7 +17,7 @@ const SEQUENCES = new RegExp(
   'g',
 )
 
-/** All C0 and C1 controls but newline, plus DEL and the format characters that no terminal displays. */
+/** Matches DEL, all C0 and C1 controls except newline, and the format characters that no terminal displays. */
 const CONTROLS = /(?!\n)\p{Cc}|[\ufeff\ufff9-\ufffb]/gu
 
 /** Controls that reorder what a reader sees (Unicode Bidirectional Algorithm; "Trojan Source", 2021). */

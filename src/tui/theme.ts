@@ -40,7 +40,10 @@ const YELLOW = 33
 /** The terminal's own yellow is hard to read on white, so yellow text is drawn in a dark amber. */
 const AMBER = '38;5;136'
 
-/** SGR (ANSI style) codes from the terminal's own sixteen colours, so that light and dark backgrounds both work. */
+/**
+ * The SGR (ANSI style) codes of each tone. The colours come from the terminal's own palette of sixteen, so that they
+ * work on both light and dark backgrounds.
+ */
 const COLOUR_CODES: Readonly<Record<Tone, readonly number[]>> = {
   plain: [],
   ok: [32],
@@ -98,8 +101,8 @@ export interface Theme {
 export const tonesOf = (style: Style): readonly Tone[] => (typeof style === 'string' ? [style] : style)
 
 /**
- * How much a style stands out, from 0 (dimmed) to 4 (selected). Emphasised text and text that has just changed
- * (`fresh`) get 3. Where connecting lines on the stage overlap, the more prominent one is drawn on top.
+ * How much a style stands out, from 0 (dimmed) to 4 (selected). Where connecting lines on the stage overlap, the more
+ * prominent line is drawn on top.
  */
 export const prominenceOf = (style: Style): number => {
   const tones = tonesOf(style)

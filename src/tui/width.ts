@@ -1,9 +1,10 @@
 import slowWidth from 'string-width'
 
 /**
- * The UTF-16 code units that are one column wide and never form a grapheme cluster with each other, as inclusive
- * [first, last] pairs: Latin, Greek, Cyrillic, punctuation, arrows, mathematics, boxes, blocks and braille. The width
- * of a string of these equals its length, which covers nearly everything that netsplit shows.
+ * The UTF-16 code units that are one column wide and never form a grapheme cluster with each other. The list is flat,
+ * and each pair of numbers is an inclusive range. It covers Latin, Greek, Cyrillic, punctuation, arrows, mathematics,
+ * boxes, blocks and braille, which is nearly everything that netsplit shows. The width of a string of these code units
+ * equals its length.
  */
 // biome-ignore format: a table
 const NARROW_RANGES = [
@@ -21,13 +22,19 @@ const NARROW_RANGES = [
 const narrow = new Uint8Array(0x10000)
 for (let i = 0; i < NARROW_RANGES.length; i += 2) narrow.fill(1, NARROW_RANGES[i], (NARROW_RANGES[i + 1] ?? 0) + 1)
 
-/** Whether a UTF-16 code unit is always one column wide, unless a combining character follows it. */
+/**
+ * Whether a UTF-16 code unit is known to be one column wide. The answer may not hold if a combining character follows
+ * it.
+ */
 export const isNarrowCodeUnit = (unit: number): boolean => narrow[unit] === 1
 
 const ESC = 0x1b
 const BRACKET = 0x5b
 
-/** The index after the escape sequence `ESC [ ... final` that starts at `start`, or -1 if none starts there. */
+/**
+ * The index just after the CSI escape sequence (such as `ESC [ 1 m`) that starts at `start`, or -1 if none starts
+ * there.
+ */
 export const endOfControlSequence = (text: string, start: number): number => {
   if (text.charCodeAt(start) !== ESC || text.charCodeAt(start + 1) !== BRACKET) return -1
   for (let i = start + 2; i < text.length; i++) {
@@ -41,9 +48,11 @@ export const endOfControlSequence = (text: string, start: number): number => {
 type Options = NonNullable<Parameters<typeof slowWidth>[1]>
 
 /**
- * The width of the text in terminal columns; escape sequences have none. It stands in for the string-width package, in
- * Ink too, with the same options and results. The package is called only for unusual text or options, because it
- * compiles its emoji tables on first use (30 to 60 ms).
+ * The width of the text in terminal columns, not counting escape sequences.
+ *
+ * This function replaces the string-width package, both here and inside Ink, and has the same options and results. It
+ * calls the package only for unusual text or options, because the package takes 30 to 60 ms to compile its emoji tables
+ * on first use.
  */
 export const stringWidth = (text: string, options?: Options): number => {
   if (typeof text !== 'string') return 0

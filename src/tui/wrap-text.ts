@@ -60,8 +60,8 @@ const needsNoWrapping = ([first, second]: Line, width: number): boolean =>
   stringWidth(first.text) <= width
 
 /**
- * Wraps prose at spaces, in the `columns` that are available. `maxColumns` caps the width so that prose stays readable
- * on a wide screen. Raise the cap for text that may fill the whole row, such as a notice.
+ * Wraps prose at spaces, to the smaller of `columns` and `maxColumns`. The default `maxColumns` keeps prose readable on
+ * a wide screen. Pass a larger value for text that may fill the whole row, such as a notice.
  */
 export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX_PROSE_COLUMNS): Line[] => {
   const width = Math.max(1, Math.min(columns, maxColumns))
@@ -92,7 +92,7 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
   return lines
 }
 
-/** The space between two words is styled only if both have the same style. */
+/** Creates the space between two words. It is styled only if the text on both sides has the same style. */
 const spaceBetween = (before: Span | undefined, after: Span | undefined): Span =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 

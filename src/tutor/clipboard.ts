@@ -14,8 +14,8 @@ const hasLocalClipboard = ({ env, platform }: NodeJS.Process): boolean =>
   (platform !== 'linux' || Boolean(env.DISPLAY || env.WAYLAND_DISPLAY || env.WSL_DISTRO_NAME))
 
 /**
- * The entry point of the process that `writeInBackground` starts. It puts its standard input on the clipboard, and
- * exits with 0 if it could, or else with 1.
+ * The entry point of the process that `writeInBackground` starts. It puts its standard input on the clipboard. The exit
+ * code is 0 on success and 1 on failure.
  */
 export const runClipboardWriter = (): Promise<never> =>
   readText(process.stdin)
@@ -26,9 +26,11 @@ export const runClipboardWriter = (): Promise<never> =>
     )
 
 /**
- * Writes to the clipboard (with the package tinyclip) in a separate process, so that quitting neither waits for a slow
- * clipboard program nor cancels it. xclip and wl-copy stay alive to serve the text, and the process is detached so that
- * ctrl+z or closing the terminal does not reach them. Resolves to whether it succeeded.
+ * Writes to the clipboard with the package tinyclip, and resolves to whether that succeeded. The write happens in a
+ * separate process, so that quitting neither waits for a slow clipboard program nor cancels it.
+ *
+ * xclip and wl-copy stay alive to serve the text. The process is detached so that ctrl+z or closing the terminal does
+ * not reach them.
  */
 const writeInBackground = (text: string): Promise<boolean> =>
   new Promise<boolean>(resolve => {
@@ -48,8 +50,8 @@ const writeInBackground = (text: string): Promise<boolean> =>
 let latestWrite = Promise.resolve(false)
 
 /**
- * Puts a text on the clipboard, and returns whether it is known to be there. Where no clipboard program can do it, the
- * terminal is asked instead, which gives no answer and may ignore the request.
+ * Puts a text on the clipboard, and returns whether it is known to be there. If no clipboard program can be used, the
+ * terminal is asked to do it. The terminal gives no answer, and may ignore the request.
  */
 export const copyToClipboard = async (text: string, terminal: Terminal): Promise<boolean> => {
   if (hasLocalClipboard(process)) {

@@ -21,7 +21,6 @@ import { openEditor } from './editor/open-editor.ts'
 import { resolveExerciseLocation } from './exercise-location.ts'
 import type { ExerciseOptions } from './exercise-options.ts'
 
-/** What the exercise effects need from the running tutor. */
 export interface ExerciseEffectContext {
   readonly terminal: Terminal
   readonly options: ExerciseOptions
@@ -36,7 +35,8 @@ const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence:
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedTask(exercise, text)) return null
-  // `!` resets the file and `r` toggles the task. An untouched starter already shows its task, so `r` would hide it.
+  // The task is the exercise's problem statement. `!` resets the file, and `r` shows or hides the task. The screen
+  // starts with the task shown if the file is untouched, so suggesting `r` would then hide it.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }
@@ -74,8 +74,9 @@ const openExercise = async (
 }
 
 /**
- * Opens an exercise, opens its file in the editor, resets the file to the starter, or replays a run. Returns the
- * message that tells the app the result. The text of any error that it throws is meant for the learner.
+ * Performs one of the exercise effects: opening an exercise, opening its file in the editor, resetting the file to the
+ * starter, or replaying a run. Returns the message that tells the app the result. The text of any error thrown here is
+ * meant for the learner.
  */
 export const performExerciseEffect = async (
   effect: ExerciseEffect,

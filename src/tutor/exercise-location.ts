@@ -10,10 +10,17 @@ import { EXERCISE_FOLDER } from '../exercise/judging-setup.ts'
 import { solutionFile } from '../exercise/workspace.ts'
 import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
 
-/** Where an exercise's files go, and whether the learner has newer work somewhere else. */
+/**
+ * The folder for an exercise's files. If the learner has newer work in another folder, they may have to choose between
+ * the two.
+ */
 export interface ExerciseLocation {
   readonly folder: string
-  /** The path of the learner's solution in another folder, if it is newer than any edited solution in `folder`. */
+  /**
+   * The path of the learner's most recently edited solution, if it is not in `folder`. This includes the case in which
+   * `folder` has no edited solution. The search covers the recently used folders and the nearby `netsplit-exercises`
+   * folders.
+   */
   readonly newerFileElsewhere: string | null
   /**
    * Whether to ask the learner, before anything is written, to choose between `folder` and `newerFileElsewhere`. They
@@ -27,7 +34,10 @@ interface LocationOptions {
   readonly chosen: string | undefined
   /** The directory that holds progress and settings, or null if nothing should be saved. */
   readonly configDir: string | null
-  /** Whether a learner is at the terminal. False for a script, which cannot be asked which folder to use. */
+  /**
+   * Whether a learner is at the terminal. False when a shell script or another program runs netsplit, as it cannot be
+   * asked which folder to use.
+   */
   readonly interactive: boolean
 }
 
@@ -53,7 +63,8 @@ export const resolveExerciseLocation = (
 ): ExerciseLocation => {
   if (chosen !== undefined) return { folder: chosen, newerFileElsewhere: null, needsChoice: false }
   const enclosingWorkspace = findEnclosingWorkspace(resolve())
-  // A script expects the files below its current folder, so it never gets a `netsplit-exercises` further up the path.
+  // A non-interactive caller, such as a shell script, expects the files below its current folder. So only an
+  // interactive user is given an enclosing `netsplit-exercises` folder.
   const folder = interactive && enclosingWorkspace !== null ? shortPath(enclosingWorkspace) : EXERCISE_FOLDER
   const recentFolders = configDir === null ? [] : readRecentExerciseFolders(configDir)
   const newerFileElsewhere = findNewerSolutionElsewhere(exercise, folder, [

@@ -1,4 +1,3 @@
-/** The exercise options from the command line. */
 export interface ExerciseOptions {
   /** The exercise to open. If omitted, the list of exercises opens. */
   readonly id?: string | undefined
@@ -8,6 +7,6 @@ export interface ExerciseOptions {
   readonly file?: string | undefined
   /** The judge's seed (default: `DEFAULT_JUDGE_SEED`). */
   readonly seed?: number | undefined
-  /** On how many runs the solution is judged. By default the exercise decides. */
+  /** The number of runs on which the solution is judged. By default the exercise decides. */
   readonly runs?: number | undefined
 }

@@ -7,14 +7,14 @@ import { requestsToInterleave, searchStartUs } from '../lab/explore/requests.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
 import type { RunInputs } from '../lab/run/run-state.ts'
 import { startRun } from '../lab/run/start-run.ts'
-import { shortenRunStepwise } from '../lab/session/shorten-run.ts'
+import { shrinkCommandsStepwise } from '../lab/session/shrink-commands.ts'
 import type { FindingSearchProgress, FindingSearchTask } from '../tui/sandbox/finding-search.ts'
 import { sweepRuns, type WorkerPoolOptions } from './parallel-sweep.ts'
 
 /** How long the search runs before it yields to the event loop, so that keys are handled. */
 const TIME_SLICE_MS = 15
 const PROGRESS_INTERVAL_MS = 250
-/** More states than this would not fit in memory alongside the app. */
+/** The most states that the exhaustive search may store. More would not fit in memory alongside the app. */
 const MAX_EXHAUSTIVE_SEARCH_STATES = 3_000_000
 
 /** The time limits of the search for a run in which a finding, such as a stale read, occurs. */
@@ -82,7 +82,7 @@ const shrinkCommands = async (
   finding: FindingName,
   signal: AbortSignal,
 ): Promise<readonly ScheduledCommand[]> => {
-  const work = shortenRunStepwise(lab, run, finding)
+  const work = shrinkCommandsStepwise(lab, run, finding)
   let next = work.next()
   while (!next.done && !signal.aborted) {
     await setImmediate()
@@ -134,8 +134,8 @@ async function* searchExhaustively(
     if (nowMs - lastProgressMs >= PROGRESS_INTERVAL_MS) {
       const { states, isReplaying } = next.value('')
       if (isReplaying) yield inProgress('Checking that the lab can reproduce the steps found')
-      // The search first tries runs with client requests and no faults. Meanwhile it has stored no state but the
-      // initial one.
+      // `explore` begins by trying runs with client requests and no faults. It stores only the initial state during
+      // that phase, so `states <= 1` identifies the phase.
       else if (states <= 1) yield inProgress('Trying runs in which nothing breaks')
       else yield inProgress(`All runs of the lab: ${formatWithCommas(states)} states so far`)
       lastProgressMs = nowMs

@@ -7,8 +7,8 @@ import type { AppModel } from '../tui/app/model.ts'
 import { openFullQuiz, openQuiz } from '../tui/app/open.ts'
 
 /**
- * Opens a quiz on the topic with this id, or on the whole course if `id` is null. A large topic is normally asked one
- * round of questions at a time, but `all` asks every question. Throws ContentError for an unknown topic.
+ * Opens a quiz on the topic with this id, or on the whole course if `id` is null. For a large topic, the quiz normally
+ * has only one round of questions. With `all`, it has every question. Throws ContentError for an unknown topic.
  */
 export const openTopicQuiz = (model: AppModel, course: CourseIndex, id: string | null, all = false): UpdateResult => {
   const topic = findTopic(course, id ?? 'everything')

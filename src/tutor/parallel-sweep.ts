@@ -7,7 +7,10 @@ import type { WarsModel } from '../lab/staleness/wars.ts'
 import { type LabRunResults, mergeRunResults, type SeedSweep } from '../lab/sweep/lab-runs.ts'
 import { createBatchRunner, type SweepTask } from '../lab/sweep/task.ts'
 
-/** The part of a sweep that a worker runs at once: `count` consecutive runs or trials, from index `first`. */
+/**
+ * The part of a sweep that a worker runs at once: `count` consecutive repetitions, from index `first`. A repetition is
+ * either a full run of a lab (`sweepRuns`) or one random trial of the staleness model (`sweepStalenessTrials`).
+ */
 interface Batch {
   readonly first: number
   readonly count: number
@@ -65,7 +68,8 @@ async function* runBatches<Result>(
     worker.on('error', error => results.emit('error', error))
     return { worker, dispatchNext }
   })
-  // The workers keep every core busy, so this thread may be slow to send more. Each gets a second batch in advance.
+  // The workers keep every core busy, so this thread may be slow to send the next batch. Each worker therefore starts
+  // with two.
   for (const { dispatchNext } of [...workers, ...workers]) dispatchNext()
   try {
     let merged: Result | undefined

@@ -14,8 +14,9 @@ import type { LoadedQuizItem } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
 /**
- * Prepares a quiz item to be asked. An item of the kind `run` asks the learner to predict a run, so it needs a page to
- * show that run on: the lesson's page for the same prediction, or else a made-up one.
+ * Prepares a quiz item to be asked. An item of the kind `run` asks the learner to predict a run, and needs a page on
+ * which to show that run. It gets the lesson's page for the same prediction or, if there is none, a page created for
+ * the purpose.
  */
 const loadQuizItem = (lesson: Lesson, item: QuizItem): LoadedQuizItem => {
   if (item.kind !== 'run') return item
@@ -32,9 +33,9 @@ const loadQuizItem = (lesson: Lesson, item: QuizItem): LoadedQuizItem => {
 }
 
 /**
- * Loads or generates the quiz item that `source` identifies. It may be a lesson's question or prediction, a question
- * from a track's own quiz (`source.lesson` is then the track's id), or a question generated from a new run. Throws if
- * the lesson has no such item.
+ * Loads or generates the quiz item that `source` identifies. The item may be a lesson's question or prediction, a
+ * question from a track's own quiz (`source.lesson` is then the track's id), or a question generated from a new run.
+ * Throws if the lesson has no such item.
  */
 export const resolveQuestion = (course: Course, source: QuestionSource): LoadedQuizItem => {
   if (source.kind === 'generated') return generateQuizQuestion(source.generatedKind, source.seed)

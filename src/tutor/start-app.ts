@@ -31,14 +31,17 @@ import type { ExerciseOptions } from './exercise-options.ts'
 import { openTopicQuiz } from './open-topic-quiz.ts'
 import { loadTrackRecap, resolveQuestion } from './resolve-question.ts'
 
-/** The screen on which the app opens. A lab comes loaded, because only the CLI can read run codes and lab files. */
+/**
+ * The screen on which the app opens. A lab is passed already loaded, because only the CLI can read run codes and lab
+ * files.
+ */
 export type AppStart = {
-  /** `--fresh`: saved progress is ignored, and neither progress nor settings are saved. */
+  /** True with `--fresh`. Saved progress is then ignored, and neither progress nor the user's preferences are saved. */
   readonly fresh?: boolean
   readonly role?: WorkshopRole
 } & (
   | { readonly kind: 'home' }
-  /** `page` is the position among all of the lesson's pages, from 1. */
+  /** `page` is a position among all of the lesson's pages, counted from 1. */
   | { readonly kind: 'lesson'; readonly lesson: string; readonly page?: number }
   | { readonly kind: 'route'; readonly id: string; readonly from?: RoutePage }
   | ({ readonly kind: 'exercise' } & ExerciseOptions)
@@ -120,7 +123,7 @@ export const startApp = async (
   return app
 }
 
-/** These three import their modules on first use, so that they do not delay the first frame. */
+/** `sweep`, `judge` and `searchForFinding` import their modules on first use, to avoid delaying the first frame. */
 const sweep: AppPorts['sweep'] = async function* (...args) {
   const { sweepRuns } = await import('./parallel-sweep.ts')
   yield* sweepRuns(...args)
@@ -138,8 +141,8 @@ const flushProgress = async (store: ProgressStore | undefined): Promise<void> =>
   const status = await store?.flush()
   if (status === undefined || status.saved) return
   process.stderr.write(`netsplit: ${status.message}\n`)
-  // The timer is unreferenced, so it fires only if a pending write to an unresponsive disk keeps Node alive. That write
-  // may still save the latest progress.
+  // The timer is unreferenced, so this message appears only if a pending write to an unresponsive disk keeps Node
+  // alive. Waiting is worthwhile, because that write may still save the latest progress.
   setTimeout(() => process.stderr.write('netsplit is waiting for the disk; press ctrl+c to give up.\n'), 1000).unref()
 }
 
@@ -197,7 +200,9 @@ const diskPersistence = (
   }
 }
 
-/** For `--fresh`: keeps progress only until the program ends, and does not save settings. */
+/**
+ * The persistence for `--fresh`. It keeps progress only until the program ends, and does not save the user's settings.
+ */
 const inMemoryPersistence = (): Pick<AppPorts, 'record' | 'saveSettings'> => {
   const events: StoredEvent[] = []
   return {
@@ -221,7 +226,7 @@ const labEntries = ({ labs }: Course): readonly SandboxLabEntry[] =>
  */
 const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEffectContext) => {
   let course = initialCourse
-  /** When the course is reloaded, the app gets the new version of each of these lessons. */
+  /** The lessons opened so far. When the course is reloaded, the app gets the new version of each. */
   const openedLessonIds = new Set<string>()
   const perform: AppPorts['perform'] = async effect => {
     switch (effect.type) {

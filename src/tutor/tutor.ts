@@ -8,7 +8,7 @@ import { openTerminal } from '../tui/terminal/open-terminal.ts'
 import { type AppStart, startApp } from './start-app.ts'
 
 /**
- * Opens the tutor (the full-screen UI), and resolves when it closes. It takes over the terminal first, so that the quit
+ * Opens the tutor (the full-screen UI), and resolves when it closes. The terminal is taken over first, so that the quit
  * key works while progress is still being read. `watchCourse` reports edits to the course's files.
  */
 export const openTutor = (

@@ -50,8 +50,8 @@ const partsOf = (op: Operation): readonly Pick<Access, 'type' | 'key' | 'value'>
 }
 
 /**
- * The reads and writes of a history, each client's in program order. A write without a response may take effect at any
- * later time, so nothing follows it in program order.
+ * The reads and writes of a history. Each access lists its predecessors in program order. A write without a response
+ * may take effect at any later time, so nothing follows it in program order.
  */
 export const accessesOf = (history: History): readonly Access[] => {
   const accesses: Access[] = []

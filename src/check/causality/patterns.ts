@@ -23,7 +23,7 @@ export interface BadPattern {
 /**
  * The causal structure of a history. All fields refer to reads and writes by their index in `accesses`. `sources` has
  * the write that each read saw. `causalOrder` is the transitive closure of program order and reads-from, and `preds`
- * lists each access's direct predecessors in it.
+ * lists each access's direct predecessors in that order.
  */
 export interface Causality {
   readonly accesses: readonly Access[]
@@ -84,8 +84,8 @@ export function* findConvergenceViolation({ accesses, sources, preds, causalOrde
     if (typeof source !== 'number') continue
     yield
     // Each write of the key in the read's causal past must be ordered before the write that the read saw. Only the
-    // causally latest get an edge, because transitivity covers the rest. An edge for every pair of a read and a write
-    // could mean a hundred million edges.
+    // causally latest of those writes get an edge, because transitivity covers the rest. An edge for every pair of a
+    // read and a write could mean a hundred million edges.
     const latest: number[] = []
     for (const write of (writes.get((accesses[read] as Access).key) ?? []).toReversed()) {
       if (write === source || !causalOrder.before(write, read)) continue
@@ -137,8 +137,8 @@ function* findCausalMemoryViolationFor(
 }
 
 /**
- * Finds a violation of causal memory (CM), in which no order explains even what a single client saw. It assumes that
- * `findCausalViolation` has found nothing.
+ * Finds a violation of causal memory (CM): a client whose reads cannot all be explained by one order of the writes. It
+ * assumes that `findCausalViolation` has found nothing.
  */
 export function* findCausalMemoryViolation(causality: Causality): BadPatternSearch {
   for (const client of new Set(causality.accesses.map(access => access.client))) {

@@ -1,14 +1,15 @@
 import type { Access } from './accesses.ts'
 
 /**
- * For each access that is a read, where its value came from: the index of a write, `initial` for the initial value, or
- * `nowhere` if nobody wrote it. The entries of writes are undefined.
+ * Where the value of each read came from, indexed like the list of accesses. An entry is the index of a write,
+ * `initial` for the initial value, or `nowhere` if nobody wrote the value. It is undefined if the access is itself a
+ * write.
  */
 export type ReadsFrom = readonly (number | 'initial' | 'nowhere' | undefined)[]
 
 /**
- * The reads-from relation is ambiguous, because a value that was read was written more than once, or was written and is
- * also the initial value. `ambiguous` is the first read of such a value.
+ * The result when a read cannot be matched to a single source. Its value was either written more than once, or is both
+ * a written value and the initial value. `ambiguous` is the first such read.
  */
 export interface AmbiguousReadsFrom {
   readonly ambiguous: Access

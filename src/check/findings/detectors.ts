@@ -4,7 +4,7 @@ import { dirtyReadDetector } from './dirty-read.ts'
 import { disagreementDetector } from './disagreement.ts'
 import { convergedDetector, divergedDetector } from './diverged.ts'
 import { duplicateAppliedDetector } from './duplicate-applied.ts'
-import { type DetectorWithSkipHint, withEventSkipping } from './event-skipping.ts'
+import { type DetectorWithSkipHint, withSkipHint } from './event-skipping.ts'
 import { falseSuspicionDetector } from './false-suspicion.ts'
 import { invariantBrokenDetector } from './invariant-broken.ts'
 import { lostUpdateDetector } from './lost-update.ts'
@@ -17,30 +17,30 @@ import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
 /**
- * The detector for each kind of finding. `withEventSkipping` saves time by sparing a detector the events in which a
- * node only sends messages and sets timers.
+ * The detector for each kind of finding. A detector wrapped in `withSkipHint` need not be shown the events in which a
+ * node only sends messages and sets timers, which saves time.
  */
 const detectorsByName: { readonly [name in FindingName]: DetectorWithSkipHint } = {
-  'stale-read': withEventSkipping(staleReadDetector),
-  'new-then-old': withEventSkipping(newThenOldDetector),
+  'stale-read': withSkipHint(staleReadDetector),
+  'new-then-old': withSkipHint(newThenOldDetector),
   'acked-write-lost': ackedWriteLostDetector,
   'unacked-but-kept': unackedButKeptDetector,
   'dirty-read': dirtyReadDetector,
-  'lost-update': withEventSkipping(lostUpdateDetector),
-  'invariant-broken': withEventSkipping(invariantBrokenDetector),
+  'lost-update': withSkipHint(lostUpdateDetector),
+  'invariant-broken': withSkipHint(invariantBrokenDetector),
   'split-brain': splitBrainDetector,
   'two-leaders': twoLeadersDetector,
   diverged: divergedDetector,
   converged: convergedDetector,
   'refused-at-live-node': refusedAtLiveNodeDetector,
-  'duplicate-applied': withEventSkipping(duplicateAppliedDetector),
-  'out-of-order': withEventSkipping(outOfOrderDetector),
-  'false-suspicion': withEventSkipping(falseSuspicionDetector),
-  disagreement: withEventSkipping(disagreementDetector),
+  'duplicate-applied': withSkipHint(duplicateAppliedDetector),
+  'out-of-order': withSkipHint(outOfOrderDetector),
+  'false-suspicion': withSkipHint(falseSuspicionDetector),
+  disagreement: withSkipHint(disagreementDetector),
 }
 
 /**
  * All detectors, in the order in which findings and their definitions are listed to the user. Their state types are
- * erased, so each must be given only states that it made itself.
+ * erased, so the caller must take care to give each detector only its own state.
  */
 export const allDetectors: readonly DetectorWithSkipHint[] = Object.values(detectorsByName)

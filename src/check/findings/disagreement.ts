@@ -20,8 +20,8 @@ interface Decisions {
 }
 
 /**
- * Only the latest consensus instances are remembered, which bounds the state. A disagreement in an older instance goes
- * unnoticed.
+ * How many of the latest consensus instances are remembered. The limit bounds the state, and a disagreement in an older
+ * instance goes unnoticed.
  */
 const MAX_CONSENSUS_INSTANCES = 256
 

@@ -11,16 +11,20 @@ import { appliedWritesOf } from './run-notes.ts'
 
 /**
  * How the copies of a key differ. They are `lagging` while a replica may still catch up. They have `diverged` if they
- * hold concurrent writes, or have lagged through a whole settling time without faults or messages in flight.
+ * hold concurrent writes, or if they still differ after a quiet period of `RunContext.settlingUs`. A period is quiet if
+ * it has no faults and no messages in flight.
  *
- * `quietSinceUs` is the start of the current period without faults or messages in flight, and null outside such a
- * period. `writeIdsFingerprint` changes whenever a copy comes to hold a different write.
+ * `quietSinceUs` is the start of the current quiet period, or null if the run is not quiet. `writeIdsFingerprint`
+ * changes whenever a copy comes to hold a different write.
  */
 type Difference =
   | { readonly kind: 'lagging'; readonly quietSinceUs: number | null; readonly writeIdsFingerprint: string }
   | { readonly kind: 'diverged' }
 
-/** Maps each write to its predecessors: the writes that it overwrote or extended on some replica. Oldest first. */
+/**
+ * Maps each write to its predecessors: the writes on top of which some replica applied it, whether by overwriting or by
+ * appending. The map's keys are in the order in which they were added, oldest first.
+ */
 type WritePredecessors = ReadonlyMap<RequestId, readonly RequestId[]>
 
 /** `divergedDetector` and `convergedDetector` share this state, so that the copies are compared only once per event. */
@@ -34,12 +38,13 @@ interface DivergenceState {
 }
 
 /**
- * How many of a key's latest writes keep a record of what they overwrote. It is a heuristic to keep the state small.
+ * For how many of a key's latest writes the predecessors are remembered. The limit is a heuristic to keep the state
+ * small.
  */
 const MAX_WRITES_PER_KEY = 48
 
 /**
- * Records that the write `op` overwrote or extended the write `predecessor`, and forgets the oldest writes beyond
+ * Records that the write `op` was applied on top of the write `predecessor`, and forgets the oldest writes beyond
  * `MAX_WRITES_PER_KEY`. Returns the same map if nothing is new.
  */
 const withPredecessor = (predecessors: WritePredecessors, op: RequestId, predecessor: RequestId): WritePredecessors => {
@@ -128,9 +133,10 @@ const noPredecessors: WritePredecessors = new Map()
 
 /**
  * The keys whose copies must be compared after this event:
- * - keys that the event may have changed;
- * - keys with a lagging copy, whose time to catch up may have run out;
- * - diverged keys, to see whether they have converged. That has to wait until there are no faults or messages in
+ * - Keys that the event may have changed.
+ * - `lagging` keys, of which one copy is merely behind. If that lasts for `context.settlingUs`, the key counts as
+ *   diverged.
+ * - `diverged` keys, to see whether they have converged. These are checked only when there are no faults or messages in
  *   flight, because a crashed node or a message may still carry another value.
  */
 const keysToCheck = (state: DivergenceState, event: TraceEvent, context: RunContext): Iterable<string> => {
@@ -185,7 +191,10 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
   return next
 })
 
-/** While copies differ, the mere passing of time can turn a lag into a divergence, so every event is needed. */
+/**
+ * The time from which the two detectors must be shown every event: 0 (now) while any copies differ, and otherwise
+ * Infinity (never). While copies differ, the mere passing of time can turn a lag into a divergence.
+ */
 const needsAllEventsFromUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 
 const initial: DivergenceState = {
@@ -195,7 +204,10 @@ const initial: DivergenceState = {
   converged: NO_FINDINGS,
 }
 
-/** Detects servers that are up and hold different values for a key, other than because an update is in flight. */
+/**
+ * Detects servers that are up and hold different values for a key. A difference does not count if it is only due to an
+ * update that is still in flight.
+ */
 export const divergedDetector: DetectorWithSkipHint<DivergenceState> = {
   name: 'diverged',
   definition:

@@ -12,17 +12,20 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
 /** A detector that can tell the run which events it does not need to see, which saves time. */
 export interface DetectorWithSkipHint<State = unknown> extends Detector<State> {
   /**
-   * The time from which the detector needs every event; Infinity for never, and 0 by default. Until then, the run may
-   * skip the events in which a node only sends messages and sets timers. Nothing is skipped once the run has ended.
+   * The time from which the detector must be shown every event. Infinity means never, and the default is 0.
+   *
+   * Before that time, the run need not call `observe` for an event in which a node only sends messages and sets timers.
+   * The event itself still takes place. An event with which the run ends is always observed.
    */
   needsAllEventsFromUs?(state: State): number
 }
 
 /**
- * Marks a detector as never needing the events in which a node only sends messages and sets timers. This suits a
- * detector that reads only operations, faults and what protocols report with `Outbox.note`.
+ * Returns the detector with a hint for the run: there is never a need to call `observe` for an event in which a node
+ * only sends messages and sets timers. This suits a detector that reads only operations, faults and what protocols
+ * report with `Outbox.note`.
  */
-export const withEventSkipping = (detector: Detector): DetectorWithSkipHint => ({
+export const withSkipHint = (detector: Detector): DetectorWithSkipHint => ({
   ...detector,
   needsAllEventsFromUs: () => Infinity,
 })

@@ -6,14 +6,17 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { type AppliedWriteReport, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
 interface BrokenInvariants {
-  /** For each of the lab's invariants, the servers on which its keys currently add up to too little. */
+  /**
+   * The servers that currently break each invariant. Every invariant of a lab demands a minimum for the sum of some
+   * keys.
+   */
   readonly violators: ReadonlyMap<MinimumSumInvariant, readonly NodeId[]>
   readonly findings: FindingList
 }
 
 /**
- * The sum of an invariant's keys on a server; null if one of them is missing, not a number, or may still be rolled
- * back.
+ * The sum of an invariant's keys on a server. Null if the value of any key is missing, is not a number, or may still be
+ * rolled back.
  */
 const sumOn = (node: NodeId, { keys }: MinimumSumInvariant, context: RunContext): number | null => {
   const { values } = context.view(node)

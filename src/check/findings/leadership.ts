@@ -13,14 +13,17 @@ type Authority = NonNullable<NodeView['authority']>
 export interface TwoLeaderPeriod {
   readonly a: NodeId
   readonly b: NodeId
-  /** The key that both servers believe they control; `*` for all keys. */
+  /** The key for which both servers believe that they are the leader or hold the lock; `*` for all keys. */
   readonly scope: string
   readonly sinceUs: number
   /** The terms (leader epochs) of `a` and `b` when the period began. */
   readonly terms: readonly [number, number]
 }
 
-/** The servers that now believe they are a leader or lock holder, and an open period for each two that share a key. */
+/**
+ * The servers that currently believe that they are a leader or lock holder. `twoLeaderPeriods` has an entry for each
+ * pair of these servers that claim the same key.
+ */
 export interface Leadership {
   readonly leaders: ReadonlyMap<NodeId, Authority>
   readonly twoLeaderPeriods: readonly TwoLeaderPeriod[]

@@ -17,7 +17,10 @@ interface ReadModifyWrite {
 }
 
 interface LostUpdateState {
-  /** The value that each client last read from each key, until it next tries to write it. Keyed like `alice x`. */
+  /**
+   * The value that each client last read from each key, keyed like `alice x`. An entry is removed when the client next
+   * tries to write that key.
+   */
   readonly lastReads: ReadonlyMap<string, string>
   readonly updates: readonly ReadModifyWrite[]
   readonly findings: FindingList
@@ -27,8 +30,9 @@ interface LostUpdateState {
 const MAX_UPDATES = 64
 
 /**
- * The updates that a completed operation made. A plain write builds on `lastRead`, the value that its client last read
- * from the key. A cas builds on the value that it expected, and a transaction on what it read itself.
+ * The read-modify-write updates that a completed operation made, each with the value on which it was based. A plain
+ * write is based on `lastRead`, the value that its client last read from the key. A cas is based on the value that it
+ * expected, and a transaction on what it read itself.
  */
 const updatesOf = (op: Operation, lastRead: string | undefined): readonly ReadModifyWrite[] => {
   if (op.outcome !== 'ok') return []
@@ -55,8 +59,8 @@ const detect = (
     candidate => candidate.key === key && candidate.valueRead === valueRead && candidate.op.client !== op.client,
   )
   if (conflicting === undefined) return undefined
-  // Transactions on different servers do not count, because replication may still merge both changes. If it discards
-  // one, that is reported as `acked-write-lost`.
+  // Transactions on different servers do not count, because replication may still merge both changes. If replication
+  // discards one of the changes, that is reported as `acked-write-lost`.
   if (op.kind === 'txn' && op.servedBy !== conflicting.op.servedBy) return undefined
   // A value that was written more than once may rightly be read by more than one update. The initial value counts as
   // written once already.

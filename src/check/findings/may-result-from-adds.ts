@@ -3,8 +3,9 @@ import { transactionAccessesOf } from '../transaction.ts'
 import { succeededBefore, valueWrittenBy } from './run-notes.ts'
 
 /**
- * The amounts of an operation's increments of `key` whose resulting value is unknown. These are a plain `add`, and the
- * increments of a transaction without a response, which are the only accesses that have `adds`.
+ * The amounts by which an operation increments `key`, where the history does not record the sum. A plain `add` never
+ * reports its sum. A transaction reports its sums in its response, so its increments count only if it has no response.
+ * Only then is `TransactionAccess.adds` set.
  */
 const amountsOf = (op: Operation, key: string): readonly number[] => {
   if (op.kind === 'txn')
@@ -13,9 +14,12 @@ const amountsOf = (op: Operation, key: string): readonly number[] => {
 }
 
 /**
- * Whether the number that a read (the first argument) returned could be the value of `write` plus later increments, and
- * so only look stale. If 5 was written and 3 was read, the negative increments must total at least 2 in size. They need
- * not give exactly 3.
+ * Whether increments could have turned the value of `write` into the number that a read (the first argument) returned.
+ * If so, the read may only look stale.
+ *
+ * The test is an over-approximation: it asks only whether the increments are large enough. If 5 was written and 3 was
+ * read, clients' `add` operations with negative amounts must subtract at least 2 in total. No combination of them has
+ * to give exactly 3.
  */
 export const mayResultFromAdds = ({ key, output }: Operation, write: Operation, history: History): boolean => {
   if (typeof output !== 'number') return false

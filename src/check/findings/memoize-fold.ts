@@ -4,8 +4,9 @@ import type { RunContext } from '../run-context.ts'
 type Fold<State> = (state: State, event: TraceEvent, context: RunContext) => State
 
 /**
- * Memoizes the last call of a fold. Detectors that share the fold and its initial state then share every later state,
- * and the fold runs once per event. It must depend only on the state, the event, and the run just after the event.
+ * Memoizes the last call of a fold. If several detectors share the fold and its initial state, they then share every
+ * later state, and the fold runs only once per event. The fold must depend only on the state, the event, and the run
+ * just after the event.
  */
 export const memoizeFold = <State>(fold: Fold<State>): Fold<State> => {
   let last: { readonly state: State; readonly event: TraceEvent; readonly next: State } | undefined

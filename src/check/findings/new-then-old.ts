@@ -16,8 +16,8 @@ import {
 } from './run-notes.ts'
 
 /**
- * A value that reads have returned. The first of them to return shows since when the value has been visible, and the
- * last to be invoked shows until when.
+ * A value that one or more reads have returned. `firstReturnedRead` is the read that finished first, and shows since
+ * when the value has been visible. `lastInvokedRead` is the read that began last, and shows until when it was visible.
  */
 interface SeenValue {
   readonly value: string
@@ -25,7 +25,7 @@ interface SeenValue {
   readonly lastInvokedRead: Operation
 }
 
-/** Records that the write `op` overwrote or extended the write `predecessor` on some replica. */
+/** Records that some replica applied the write `op` on top of the write `predecessor`. */
 interface PredecessorEdge {
   readonly op: RequestId
   readonly predecessor: RequestId
@@ -44,8 +44,9 @@ interface NewThenOldState {
   readonly findings: FindingList
 }
 
-// Only a key's latest values, writes and edges are remembered. These limits are heuristics that keep the state small,
-// at the cost of missing an anomaly that involves older ones.
+// How much is remembered for each key: the latest values read, writes invoked, and records of which write was applied
+// on top of which. These limits are heuristics that keep the state small, at the cost of missing an anomaly that
+// involves older entries.
 const MAX_SEEN_VALUES_PER_KEY = 24
 const MAX_INVOKED_WRITES_PER_KEY = 48
 const MAX_PREDECESSOR_EDGES_PER_KEY = 48
@@ -61,16 +62,19 @@ const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
 }
 
 /**
- * A read that returned the value and finished before `read` began; the caller has checked that `firstReturnedRead` did.
- * `lastInvokedRead` is preferred, because more writes are known to precede it.
+ * Picks a read that returned the given `SeenValue` and finished before `read` began. The caller must ensure that
+ * `firstReturnedRead` finished in time. `lastInvokedRead` is preferred if it did too, because the later a read begins,
+ * the more writes are known to have finished before it.
  */
 const earlierReadOf = ({ firstReturnedRead, lastInvokedRead }: SeenValue, read: Operation): Operation =>
   succeededBefore(lastInvokedRead, read) ? lastInvokedRead : firstReturnedRead
 
 /**
- * Whether `value` (canonical JSON), which `read` returned, is older than `alreadySeen`, which an earlier read returned.
- * The order of their writes decides or, if that is unknown, which of the two values was read first. The result is false
- * if either value was written more than once, because it is then unclear which write a read saw.
+ * Whether `value` (canonical JSON) is older than `alreadySeen`. `read` returned `value`, and an earlier read returned
+ * `alreadySeen`.
+ *
+ * The order of the two writes decides. If that order is unknown, the value that was read first counts as older. The
+ * result is false if either value was written more than once, because it is then unclear which write a read saw.
  */
 const isOlder = (
   read: Operation,
@@ -91,15 +95,16 @@ const isOlder = (
   const isInitial = (candidate: string): boolean => ['null', '""', canonicalJson(context.initial)].includes(candidate)
 
   const isOlderWrite = (write: Operation): boolean => {
-    // If `alreadySeen` equals the initial value, its reader may have seen the initial state, which is older than
-    // `write`. That is ruled out only if `write` finished before that reader began.
+    // Suppose that x starts at 0, is set to 1 (`write`), and is then set to 0 again. An earlier read of 0
+    // (`alreadySeen`) may have seen the initial 0, and then reading 1 afterwards is no anomaly. The earlier read is
+    // known to have seen the second 0 only if `write` finished before that read began.
     if (isInitial(alreadySeen.value) && !succeededBefore(write, earlierReadOf(alreadySeen, read))) return false
     if (succeededBefore(write, writeOfAlreadySeen)) return true
     const edges = state.predecessorEdges.get(key) ?? []
     if (succeededBefore(writeOfAlreadySeen, write) || isBuiltOn(edges, write.id, writeOfAlreadySeen.id)) return false
     if (isBuiltOn(edges, writeOfAlreadySeen.id, write.id)) return true
-    // Nothing orders the two writes, so the value that became visible first counts as older. If consecutive reads
-    // return 1, 2 and 1, then 1 is older than 2.
+    // Nothing orders the two writes, so the value that was read first counts as older. If consecutive reads return 1, 2
+    // and 1, then 1 was read before 2, so the third read has gone back to an older value.
     const firstReadOfValue = state.seenValues.get(key)?.find(entry => entry.value === value)?.firstReturnedRead
     if (firstReadOfValue === undefined || isInitial(value)) return false
     return (
@@ -109,7 +114,7 @@ const isOlder = (
   }
   if (!(writeOfValue === undefined ? isInitial(value) : isOlderWrite(writeOfValue))) return false
 
-  // The value is not old if another operation, such as a transaction or an add, may have produced it again after it was
+  // `value` is not old if another operation, such as a transaction or an add, may have produced it again after it was
   // overwritten.
   const isRestored = writersOf(context.history, key, value).some(
     op => op !== writeOfValue && !succeededBefore(op, writeOfAlreadySeen),
@@ -152,7 +157,10 @@ const withRead = (seen: readonly SeenValue[], read: Operation): readonly SeenVal
   return [...seen.filter(candidate => candidate !== known), entry].slice(-MAX_SEEN_VALUES_PER_KEY)
 }
 
-/** Detects a new/old inversion: a read returns an older value than a read, by any client, that had already finished. */
+/**
+ * Detects a new/old inversion: one read returns a value, and a read that begins afterwards returns an older value. The
+ * two reads may be by different clients.
+ */
 export const newThenOldDetector: Detector<NewThenOldState> = {
   name: 'new-then-old',
   definition: 'Two reads, one after the other: the first saw the new value, the second saw the old one again.',

@@ -2,7 +2,7 @@ import type { History } from '../../kernel/operation.ts'
 import type { Finding, FindingName } from '../finding.ts'
 import { writtenKeys } from './written-keys.ts'
 
-/** How many of a run's operations had each fate. One operation may be in several counts. */
+/** How many of a run's operations were kept, lost, stale and so on. One operation may be in several counts. */
 export interface OperationTally {
   /** Acknowledged writes that survived, as far as is known. */
   readonly ackedAndKept: number
@@ -15,8 +15,8 @@ export interface OperationTally {
 }
 
 /**
- * Counts operations by fate. One with several findings of a kind, such as a transaction that lost two keys, counts
- * once.
+ * Counts a run's operations by what became of them, such as lost writes and stale reads. An operation counts once even
+ * if it has several findings of the same kind, like a transaction that lost two keys.
  */
 export const tallyOperations = (history: History, findings: readonly Finding[]): OperationTally => {
   const count = (name: FindingName): number =>

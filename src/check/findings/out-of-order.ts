@@ -18,7 +18,7 @@ interface OutOfOrderState {
 }
 
 /**
- * How many of a client's sequence numbers are remembered for each server. An operation whose number is among them is a
+ * How many of a client's sequence numbers are remembered for each server. An operation whose number is remembered is a
  * duplicate, and is not reported as out of order.
  */
 const MAX_RECENT_SEQUENCE_NUMBERS = 64
@@ -54,8 +54,9 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
           ? { ...before, recentSequenceNumbers }
           : { highestSequenceNumber: sequenceNumber, highestOp: op, recentSequenceNumbers },
       )
-      // An operation more than `MAX_RECENT_SEQUENCE_NUMBERS` behind the oldest remembered one may be a duplicate of a
-      // forgotten one, so it is not reported.
+      // A very old operation is not reported, because it may be a duplicate whose original has been forgotten. As a
+      // heuristic, very old means more than `MAX_RECENT_SEQUENCE_NUMBERS` below the oldest remembered number. An
+      // operation within that margin is still reported.
       if (!isOvertaken || sequenceNumber < (before.recentSequenceNumbers[0] ?? 0) - MAX_RECENT_SEQUENCE_NUMBERS)
         continue
       findings = appendFinding(findings, {

@@ -38,7 +38,6 @@ const withPhase = (
   return new Map(openRequests).set(op, { ...request, phaseByServer: new Map(request.phaseByServer).set(node, phase) })
 }
 
-/** Advances the `ExchangePhase` of open requests, from the messages that this event sent or delivered. */
 const trackExchanges = (
   openRequests: AvailabilityState['openRequests'],
   event: TraceEvent,
@@ -83,7 +82,8 @@ const describeRequest = (op: Operation): string =>
 
 /**
  * The servers that were unavailable, in the sense of the CAP theorem, for an operation that failed or got no response.
- * They have been up since the invocation and received the request. If one replied with a failure, only it counts.
+ * A server counts as unavailable if it received the request and has been up ever since the invocation. If the operation
+ * failed with a reply from a server, no other server is considered.
  */
 const findUnavailableServers = (
   op: Operation,
@@ -143,7 +143,10 @@ const without = (openRequests: AvailabilityState['openRequests'], id: RequestId)
   return rest
 }
 
-/** Detects a request refused or ignored by a server that was up throughout: a violation of CAP availability. */
+/**
+ * Detects a violation of availability in the sense of the CAP theorem: a server that was up throughout did not serve a
+ * request. Both an error reply and no reply at all count as refusing.
+ */
 export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> = {
   name: 'refused-at-live-node',
   definition:

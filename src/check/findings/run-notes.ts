@@ -17,11 +17,17 @@ export interface AppliedWriteReport {
   readonly index: Json | undefined
   /** Whether the write adds to the old value instead of replacing it, as an append does. */
   readonly keepsOldValue: boolean
-  /** The node that sent the write to this replica, such as a lease holder; null if the replica acted on its own. */
+  /**
+   * The node that asked this replica to apply the write, such as a lease holder. Null unless the protocol reports it,
+   * which only `fencedStore` does.
+   */
   readonly requestedBy: NodeId | null
 }
 
-/** The writes that replicas reported applying during an event, in order. */
+/**
+ * The writes that replicas reported applying during an event, in order. Each report is an `applied` note, in which
+ * `over` is the `predecessor`, `keeps` is `keepsOldValue`, and `by` is `requestedBy`.
+ */
 export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteReport[] => {
   const notes: AppliedWriteReport[] = []
   for (const effect of event.effects) {

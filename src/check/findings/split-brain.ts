@@ -26,14 +26,24 @@ interface SplitBrainState {
    * a write that was sent under an expired lease.
    */
   readonly endedPeriods: readonly TwoLeaderPeriod[]
-  /** For each pending operation, the replies sent during a two-leader period, to the client or to a forwarding node. */
+  /**
+   * The replies that either leader sent during a two-leader period, keyed by the pending operation that they answer. A
+   * reply may be addressed to the client or to a forwarding node. When the operation completes, its replies show which
+   * leader served it.
+   */
   readonly repliesInTransit: ReadonlyMap<RequestId, readonly LeaderReply[]>
-  /** The first operation of each leader in each two-leader period. Two for the same period make a split brain. */
+  /**
+   * The first operation that each leader carried out in each two-leader period. If both leaders have an entry for the
+   * same period, that is a split brain.
+   */
   readonly firstOperations: readonly LeaderOperation[]
   readonly findings: FindingList
 }
 
-/** Bounds `repliesInTransit` and `firstOperations`. It keeps the state small, at the cost of missing older cases. */
+/**
+ * The most entries that the detector keeps in `repliesInTransit`, and likewise in `firstOperations`. Beyond this limit
+ * the oldest entry is dropped, so a split brain that involves the dropped operation may be missed.
+ */
 const MAX_TRACKED_OPERATIONS = 64
 
 const concerns = (period: TwoLeaderPeriod, op: Operation): boolean => period.scope === '*' || period.scope === op.key
@@ -65,10 +75,14 @@ const withReplies = (
 }
 
 /**
- * The replies of the competing leader that served `op`, one for each two-leader period. That leader is `op.servedBy`,
- * unless that node only forwarded a reply; then it is taken to be the last leader to reply.
+ * Finds which leader served `op`, and during which two-leader periods. A leader can overlap with several others at
+ * once, so the result has one entry for each such period.
  *
- * An operation invoked before the period does not count: it may already be committed, so either node may reply to it.
+ * The serving leader is normally `op.servedBy`. If that node only forwarded a reply, the last leader to reply is taken
+ * instead.
+ *
+ * A period does not count if `op` was invoked before it began: `op` may already have been committed, so either leader
+ * may reply to it.
  */
 const servingLeaderRepliesOf = (
   op: Operation,
@@ -78,7 +92,8 @@ const servingLeaderRepliesOf = (
   const known = repliesInTransit.get(op.id) ?? []
   const node = known.length === 0 || known.some(reply => reply.node === op.servedBy) ? op.servedBy : known.at(-1)?.node
   if (node === undefined) return []
-  // Protocols that do not tag messages with an operation id leave no recorded replies. `node` is then `op.servedBy`.
+  // `known` is empty if the protocol does not tag its messages with an operation id. In that case, assume that
+  // `op.servedBy` replied during the current periods.
   const replies =
     known.length === 0 ? periods.map(period => ({ period, node })) : known.filter(reply => reply.node === node)
   return replies.filter(
@@ -98,13 +113,16 @@ const withoutOp = (
 
 const MAX_ENDED_PERIODS = 16
 
-/** Whether a node still claims to lead in the term that it had during a period with two leaders. */
+/** Whether `node` still claims to be the leader, with the same term that it had during the given two-leader period. */
 const isStillInTerm = ({ leaders }: Leadership, { a, terms }: TwoLeaderPeriod, node: NodeId): boolean =>
   leaders.get(node)?.term === (node === a ? terms[0] : terms[1])
 
 /**
- * The writes that a storage node applied in this event at the request of one of two competing leaders, such as lease
- * holders. A write that arrives after the two-leader period still counts if its sender claims to lead in the same term.
+ * The writes that a storage node applied in this event at the request of either leader of a two-leader period, such as
+ * a lease holder.
+ *
+ * A write that was sent under an expired lease may arrive after the period has ended. It still counts if its sender
+ * claims to lead with the term that it had during the period.
  */
 const writesAppliedForLeaders = (
   event: TraceEvent,
@@ -145,8 +163,8 @@ const createFinding = (
 })
 
 /**
- * Detects two nodes that were the leader or lock holder for the same data at once, and that both acted as such. A node
- * acts by completing a client operation, or by having a separate storage node apply a write.
+ * Detects two nodes that were both the leader or lock holder for the same data at the same time, and that both acted in
+ * that role. A node acts by completing a client operation, or by having a separate storage node apply a write.
  */
 export const splitBrainDetector: Detector<SplitBrainState> = {
   name: 'split-brain',

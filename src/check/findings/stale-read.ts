@@ -17,11 +17,15 @@ import { writtenKeys } from './written-keys.ts'
 
 interface StaleReads {
   /**
-   * For each key, the two acknowledged writes that were invoked last. The second is for a read invoked at the very
-   * moment when the first returns: the two are concurrent, so the read may miss the first.
+   * For each key, the two most recently invoked writes among those acknowledged, newest first. A read that is invoked
+   * just as the newest write returns is concurrent with that write and may miss it. Such a read is checked against the
+   * older write.
    */
   readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
-  /** For each pending read, by id: the last-invoked write acknowledged before it began. An older value is stale. */
+  /**
+   * The write that each pending read must see, keyed by the read's id. It is the most recently invoked of the writes
+   * that were acknowledged before the read began. A read that returns an older value is stale.
+   */
   readonly mustSee: ReadonlyMap<string, Operation>
   readonly findings: FindingList
 }

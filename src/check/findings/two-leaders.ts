@@ -9,8 +9,8 @@ interface TwoLeaders {
 }
 
 /**
- * Detects two nodes that believe they are in charge of the same thing. That is harmless by itself; `splitBrainDetector`
- * reports when both act on it.
+ * Detects two nodes that believe they are in charge of the same thing. The belief alone is harmless.
+ * `splitBrainDetector` reports the cases in which both nodes act on it.
  */
 export const twoLeadersDetector: Detector<TwoLeaders> = {
   name: 'two-leaders',

@@ -7,7 +7,7 @@ import type { DetectorWithSkipHint } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 import {
-  canTellSurvival,
+  canCheckWriteForLoss,
   INITIAL_WRITE_SURVIVAL,
   isQuiescent,
   settledAtUs,
@@ -20,21 +20,29 @@ import { writtenKeys } from './written-keys.ts'
 /** A write that a detector follows, to see whether the replicas keep it or lose it. */
 export interface TrackedWrite {
   readonly key: string
+  /** The id of the operation that made the write. */
   readonly write: RequestId
   readonly invokedUs: number
-  /** When `clientOp` returned or its client gave up. If neither has happened, its invocation time stands in. */
+  /** When `clientOp` returned or its client gave up. If neither has happened, this is when `clientOp` was invoked. */
   readonly clientOpEndedUs: number
   /** The client that invoked `clientOp`. */
   readonly client: NodeId
-  /** The operation through which a client knows of the write: the write itself, or a read that saw it. */
+  /**
+   * The id of the operation through which a client knows of the write. It is either the same as `write`, or the id of a
+   * read that saw the written value.
+   */
   readonly clientOp: RequestId
 }
 
 interface TrackedWriteState extends TrackedWrite {
-  /** A write is checked for loss once between faults. This is `faultFreeSinceUs` as of its last check, if any. */
+  /**
+   * Identifies the fault-free period in which this write was last checked, by the time at which the period began. Null
+   * if the write has not been checked. Only one check is scheduled in each such period.
+   */
   readonly faultFreeSinceUsAtLastCheck: number | null
 }
 
+/** The state of a detector that follows writes to see whether the replicas keep them or lose them. */
 export interface WriteOutcomeDetectorState {
   readonly survival: WriteSurvival
   readonly tracked: readonly TrackedWriteState[]
@@ -43,8 +51,8 @@ export interface WriteOutcomeDetectorState {
   /** Whether the detector has already seen the end of the run. */
   readonly ended: boolean
   /**
-   * Findings that later events may disprove. A lost write may reappear as long as the system is not quiescent
-   * (`isQuiescent`), and a kept write may vanish until the run ends.
+   * Findings that later events may disprove. A write reported as lost may reappear on a replica until the system is
+   * quiescent (`isQuiescent`). An unacknowledged write that is reported as kept may still be lost before the run ends.
    */
   readonly tentative: readonly Finding[]
   readonly final: FindingList
@@ -71,7 +79,10 @@ export interface WriteOutcomeDetectorOptions {
   describe(write: TrackedWrite, context: RunContext): string
 }
 
-/** One `TrackedWrite` for each key that `op` writes, with `op` itself as the `clientOp`. */
+/**
+ * One `TrackedWrite` for each key that `op` writes. The client knows of these writes because it made them, not because
+ * it read them, so both `write` and `clientOp` are the id of `op`.
+ */
 export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
   writtenKeys(op).map(key => ({
     key,
@@ -82,7 +93,10 @@ export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
     clientOpEndedUs: op.returnedUs ?? op.gaveUpUs ?? op.invokedUs,
   }))
 
-/** A heuristic that keeps the state small. Beyond it, the oldest writes are dropped and no longer checked for loss. */
+/**
+ * The most writes that a detector tracks, a heuristic limit that keeps its state small. Beyond it, the oldest writes
+ * are dropped and no longer checked for loss.
+ */
 const MAX_TRACKED_WRITES = 256
 
 const createFinding = (
@@ -141,7 +155,7 @@ const checkTrackedWrites = (
       stillTracked.push(write)
       continue
     }
-    if (!canTellSurvival(state.survival, write.key, write.invokedUs)) continue
+    if (!canCheckWriteForLoss(state.survival, write.key, write.invokedUs)) continue
     const isFinding = survives(write) === (options.fateToReport === 'kept')
     const earlier = tentative.length === 0 ? undefined : tentative.find(isAbout(write))
     if (earlier !== undefined) tentative = tentative.filter(finding => finding !== earlier)
@@ -189,8 +203,8 @@ const newlyTrackedWrites = (
  * Creates a detector that checks whether writes survive on the replicas. For example, it can report acknowledged writes
  * that were lost.
  *
- * Replicas need time to repair themselves, so a write is checked only when `context.settlingUs` has passed since both
- * the operation and the last fault, or when the run ends. Nothing is checked during a fault.
+ * Replicas need time to repair themselves. So a write is checked only after `context.settlingUs` has passed since its
+ * operation ended and since the last fault ended, or else at the end of the run. Nothing is checked during a fault.
  */
 export const createWriteOutcomeDetector = (
   options: WriteOutcomeDetectorOptions,
@@ -215,7 +229,8 @@ export const createWriteOutcomeDetector = (
     const faultsChanged = survival.faultFreeSinceUs !== state.survival.faultFreeSinceUs
     if (fresh.length > 0 || faultsChanged)
       next = { ...next, nextCheckUs: earliestCheckUs(survival, next.tracked, context) }
-    // A lost write may reappear and a kept one may vanish, so recheck whenever a replica's data may have changed.
+    // A tentative finding says that the replicas have lost a write, or that they still hold one. Either can stop being
+    // true, so check again whenever a replica's data may have changed.
     const copiesMayHaveChanged =
       next.tentative.length > 0 && (appliedWritesOf(event).length > 0 || event.cause.type === 'start' || faultsChanged)
     const canFinalize = next.tentative.length > 0 && isQuiescent(context)

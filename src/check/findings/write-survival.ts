@@ -12,11 +12,15 @@ interface PredecessorEdge {
   readonly node: NodeId
   /** The position of `op` in the replica's log; null if it has no log. */
   readonly index: number | null
-  /** Whether the replica had already applied `op` earlier in its log, and took a retry for a new request. */
+  /**
+   * Whether the replica had already applied `op` earlier in its log, and applied it again because it mistook a retry
+   * for a new request.
+   */
   readonly isReapplied: boolean
   /**
-   * Whether this replica overwrote `predecessor` only after `op` had returned to its client, as when a write that was
-   * accepted elsewhere is replicated late.
+   * Whether `op` had already returned to its client when this replica overwrote `predecessor` with it. This happens
+   * when `op` was accepted elsewhere and replicated late. Such an overwrite can make `predecessor` a lost write (see
+   * `WriteSurvival`).
    */
   readonly replacedAfterResponse: boolean
 }
@@ -25,26 +29,44 @@ interface PredecessorEdge {
  * What detectors record in order to tell whether a write survives, that is, has not been lost. A write survives if a
  * live replica holds it, or if it was superseded by a write that survives.
  *
- * B supersedes A if a replica overwrote A with B before B returned to its client: an ordinary overwrite. If the replica
- * did so only afterwards, B was accepted elsewhere without knowledge of A, so A is lost. But B supersedes A at any time
- * if B never returned, if B is an append (A is still there), or if a retry made B take effect again later in the log.
+ * Suppose that a replica holds write A and then applies write B.
+ * - If B has not returned to its client yet, or never returns, this is an ordinary overwrite, and B supersedes A.
+ * - If B has already returned, B was accepted elsewhere without knowledge of A. B does not supersede A, so A may be
+ *   lost.
+ *
+ * In two cases B supersedes A even though B has already returned:
+ * - B is an append, so the value of A is still there.
+ * - A retry made B take effect a second time, so B does follow A in the replica's log.
  */
 export interface WriteSurvival {
-  /** For each key, the order in which replicas applied its writes, as edges, oldest first. */
+  /**
+   * For each key, a record of which write replaced which on the replicas, oldest first. Each edge links a write to the
+   * write that the replica held just before.
+   */
   readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
-  /** For each key, the time of the last edge dropped to save memory. Writes up to then cannot be checked for loss. */
+  /**
+   * For each key, the time of the newest entry that was dropped from `predecessorsByKey` to save memory. Writes invoked
+   * up to that time cannot be checked for loss.
+   */
   readonly evictedUpToUs: ReadonlyMap<string, number>
-  /** When the last fault ended (0 if there was none, null during one). Replicas get time to settle from then on. */
+  /**
+   * When the last fault ended, which is when the replicas' time to settle begins. It is 0 if there has been no fault,
+   * and null during a fault.
+   */
   readonly faultFreeSinceUs: number | null
 }
 
+/** The record of which writes have survived on the replicas, as it is before a run's first event. */
 export const INITIAL_WRITE_SURVIVAL: WriteSurvival = {
   predecessorsByKey: new Map(),
   evictedUpToUs: new Map(),
   faultFreeSinceUs: 0,
 }
 
-/** A higher limit would let older writes be checked for loss, at the cost of a larger state. */
+/**
+ * The most records of one write replacing another that are kept for each key. Beyond this limit the oldest record is
+ * dropped, and writes invoked up to its time can no longer be checked for loss.
+ */
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
 /**
@@ -59,8 +81,9 @@ export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, cont
     const isReapplied = known.some(
       edge => edge.op === op && edge.node === node && (edge.index ?? index ?? 0) < (index ?? 0),
     )
-    // Of the replicas that apply the same pair of writes, only the first matters: `op` supersedes `predecessor` if any
-    // of them applied it before `op` returned.
+    // Several replicas may each replace `predecessor` with `op`. Record only the first to do so: `op` supersedes
+    // `predecessor` if any replica made the replacement before `op` returned, and the earliest replacement decides
+    // that.
     if (!isReapplied && known.some(edge => edge.op === op && edge.predecessor === predecessor)) continue
     const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
@@ -77,9 +100,11 @@ export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, cont
 })
 
 /**
- * The earliest time at which a write can be declared lost or kept, given when its client stopped waiting (`endedUs`).
- * The replicas get `context.settlingUs` after that, and after the last fault, to repair themselves. Once the run is
- * over, every write is due at once. Undefined while a fault is active.
+ * The earliest time at which a write can be declared lost or kept. Undefined while a fault is active.
+ *
+ * The replicas get `context.settlingUs` to repair themselves. That time starts when the write's client stopped waiting
+ * (`endedUs`) or when the last fault ended, whichever is later. Once the run is over, any write can be judged without
+ * waiting.
  */
 export const settledAtUs = (state: WriteSurvival, endedUs: number, context: RunContext): number | undefined => {
   if (state.faultFreeSinceUs === null || context.faulty) return undefined
@@ -88,7 +113,10 @@ export const settledAtUs = (state: WriteSurvival, endedUs: number, context: RunC
     : Math.max(state.faultFreeSinceUs, endedUs) + context.settlingUs
 }
 
-/** The writes of `key` that are not lost: those that live servers hold, and all that those superseded, transitively. */
+/**
+ * The writes of `key` that are not lost. These are the writes that live servers hold, and every write that a surviving
+ * write has superseded.
+ */
 export const survivingWritesOf = (state: WriteSurvival, key: string, context: RunContext): ReadonlySet<RequestId> => {
   const surviving = new Set<RequestId>()
   for (const node of context.servers) {
@@ -110,12 +138,15 @@ export const survivingWritesOf = (state: WriteSurvival, key: string, context: Ru
 
 /**
  * Whether a write of `key` invoked at `invokedUs` can be checked for loss. The replicas must report the writes that
- * they apply to this key, and the record of those reports must reach back that far.
+ * they apply to this key, and the record of those reports must reach back to `invokedUs`.
  */
-export const canTellSurvival = (state: WriteSurvival, key: string, invokedUs: number): boolean =>
+export const canCheckWriteForLoss = (state: WriteSurvival, key: string, invokedUs: number): boolean =>
   state.predecessorsByKey.has(key) && invokedUs > (state.evictedUpToUs.get(key) ?? -1)
 
-/** Whether all servers are up, with no fault and no messages in flight between them, so no lost write can reappear. */
+/**
+ * Whether all servers are up, no fault is active, and no messages are in flight between servers. In that state a lost
+ * write cannot reappear.
+ */
 export const isQuiescent = (context: RunContext): boolean =>
   context.serverMessagesInFlight === 0 &&
   !context.faulty &&

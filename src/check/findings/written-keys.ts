@@ -2,7 +2,10 @@ import type { Operation } from '../../kernel/operation.ts'
 import { isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/** The keys that an operation writes or tried to write. A cas whose comparison failed counts as a read and has none. */
+/**
+ * The keys that an operation writes or tried to write. A cas whose comparison failed counts as a read, so it writes no
+ * keys.
+ */
 export const writtenKeys = (op: Operation): readonly string[] => {
   switch (op.kind) {
     case 'read':

@@ -14,7 +14,8 @@ export type Edn =
   | { readonly is: 'tagged'; readonly tag: string; readonly value: Edn; readonly line: number }
 
 /**
- * The input syntax of an `EdnReader`. It also reads JSON, because `JSON.parse` loses line numbers and 64-bit integers.
+ * The input syntax of an `EdnReader`. The reader handles JSON too, because `JSON.parse` loses line numbers and 64-bit
+ * integers.
  */
 export type EdnSyntax = 'edn' | 'json'
 
@@ -57,7 +58,7 @@ export const parseEdnAtom = (text: string, line: number): Edn => {
 }
 
 /**
- * Reads a sequence of EDN values from `text`; `file` only names it in errors. The `edn-data` package is not used
+ * Reads a sequence of EDN values from `text`. `file` is used only in error messages. The `edn-data` package is not used
  * because it gives no line numbers, which are needed to find one bad value among thousands.
  */
 export class EdnReader {
@@ -123,7 +124,8 @@ export class EdnReader {
     const closer = closers.get(text)
     if (closer !== undefined) return this.#collection(text, closer, line, depth)
     if (/^[)\]}]$/.test(text)) this.#fail(`"${text}" closes nothing`, line)
-    // ##Inf, the var #'f and the object #<Object> are complete values, not tags.
+    // `#` starts a tag, except in three forms that Clojure prints as complete values: special numbers (`##Inf`),
+    // references to variables (`#'f`) and opaque objects (`#<Object>`).
     if (/^#(?![#'<])/.test(text)) {
       return { is: 'tagged', tag: text.slice(1), value: this.#requiredValue(line, depth), line }
     }

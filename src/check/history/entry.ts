@@ -7,7 +7,9 @@ import { ednToName } from './edn-json.ts'
  */
 export interface JepsenEntry {
   readonly line: number
-  /** Who made the call: a client, usually a number, or the nemesis, which injects faults. */
+  /**
+   * Who made the call. This is either a client, usually identified by a number, or the nemesis, which injects faults.
+   */
   readonly process: Edn
   /** `invoke`, `ok`, `fail` or `info` in a valid file. */
   readonly type: string

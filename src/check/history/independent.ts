@@ -5,7 +5,10 @@ import { ednText, ednToName } from './edn-json.ts'
 import { isNonNil, type JepsenEntry, listItemsOf } from './entry.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
-/** Splits one of Jepsen's independent tuples into key and value. The tuple is `[key value]`, or a map with both. */
+/**
+ * Splits an entry's value into a key and a value, if it is one of Jepsen's independent tuples. Such a tuple is a list
+ * `[key value]`, or a map with a key and a value.
+ */
 const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): JepsenEntry => {
   const marked = entry.value?.is === 'tagged' && entry.value.tag.startsWith('jepsen.independent')
   if (entry.key !== undefined || !(independent || marked)) return entry
@@ -19,8 +22,8 @@ const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): Jep
 
 /**
  * Moves an operation's key from its `[key value]` tuples into the entries' `key` field. Jepsen records such tuples when
- * it tests many independent keys at once. Values count as tuples if tagged `#jepsen.independent`, or with
- * `independent`.
+ * it tests many independent keys at once. A value counts as a tuple if it is tagged `#jepsen.independent`, or if
+ * `independent` is true.
  * @throws BadHistory
  */
 export const extractIndependentKey = (pair: EntryPair, independent: boolean, file: string): EntryPair => {
@@ -36,9 +39,10 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
 
 /**
  * Rejects a history that seems to consist of Jepsen's `[key value]` tuples, but has neither their EDN tag nor the
- * `--independent` option, and so would be checked as one register. A read invoked with `[key nil]` gives it away. So
- * does a nested list, as in a cas of `[key [old new]]`, if every operation is invoked with a pair that starts with a
- * key.
+ * `--independent` option. Such a history would wrongly be checked as one register. Either of two signs gives it away:
+ * - A read is invoked with `[key nil]`.
+ * - Every operation is invoked with a pair, and a read, cas or transaction has a list as the second item, as in `[key
+ *   [old new]]`. No pair may start with nil or a list, which do not count as keys.
  * @throws BadHistory
  */
 export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string): void => {

@@ -3,11 +3,13 @@ import type { Edn } from './edn.ts'
 import { ednText } from './edn-json.ts'
 
 /**
- * Wraps a conversion from EDN, such as `ednToName`, so that different values never get the same result. That plain
- * conversion can merge values, such as `1` and `"1"`, or `:a` and `":a"`. Values that collide within one file are kept
- * as EDN source text instead. All others are converted plainly, so that ordinary reports stay readable.
+ * Wraps a conversion from EDN, such as `ednToName`, so that different values never get the same result. The plain
+ * conversion can give one result for two values, such as `1` and `"1"`, or `:a` and `":a"`. Values that collide like
+ * this within one file are kept as EDN source text instead. All others are converted plainly, so that ordinary reports
+ * stay readable.
  *
- * It takes two passes: convert every value, call `resolveCollisions`, and convert them all again if it returns true.
+ * Use it in two passes: convert every value, call `resolveCollisions`, and convert all values again if that call
+ * returns true.
  */
 export class InjectiveEdnConverter<PlainResult extends Json> {
   readonly #convertPlainly: (value: Edn) => PlainResult
@@ -31,10 +33,15 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
     return converted
   }
 
-  /** Ends the first pass: makes `convert` keep colliding values apart from now on. Returns whether there are any. */
+  /**
+   * Finds the different values for which `convert` has returned the same result, and makes it keep them apart from now
+   * on. Call this after converting every value once. Returns whether there are any such collisions.
+   */
   resolveCollisions(): boolean {
     for (const [text, values] of this.#sourceTextsByResult) if (values.length > 1) this.#collidingResults.add(text)
-    // Source text can collide too. Once the string `"1"` keeps its quotes, it looks like a string that contains quotes.
+    // A colliding value is replaced with its EDN source text, which can cause a new collision. For example, the string
+    // `"1"` collides with the number `1`, so it is returned with its quotes. That is also the plain result for the
+    // string `"\"1\""`, so mark the source texts as colliding too.
     for (const text of this.#collidingResults)
       for (const sourceText of this.#sourceTextsByResult.get(text) ?? []) this.#collidingResults.add(sourceText)
     return this.#collidingResults.size > 0

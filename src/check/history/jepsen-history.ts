@@ -14,10 +14,14 @@ import type { ParsedHistory, ReadHistoryOptions } from './parsed-history.ts'
 import { objectIdOf, rejectUnclearValues } from './unclear-values.ts'
 
 /**
- * How failures and reads of nil are interpreted. With `knossos`, used for EDN and JSON, a failed operation did not take
- * place and observed nothing, not even a cas (`without-failures` in knossos/history.clj), and a read of nil has an
- * unknown result (`Register` and `MultiRegister` in knossos/model.clj). With `log`, used for Jepsen's log and
- * history.txt, a cas that failed without an error found another value, and a read of nil saw the empty register.
+ * How failures and reads of nil are interpreted.
+ *
+ * `knossos` is used for EDN and JSON. A failed operation did not take place, so even a failed cas says nothing about
+ * the register's value (`without-failures` in knossos/history.clj). A read of nil has an unknown result (`Register` and
+ * `MultiRegister` in knossos/model.clj).
+ *
+ * `log` is used for Jepsen's log and history.txt. A cas that failed without an error found a value other than the
+ * expected one. A read of nil saw the empty register.
  */
 type Convention = 'knossos' | 'log'
 
@@ -28,18 +32,22 @@ interface Context {
   readonly keyConverter: InjectiveEdnConverter<string>
   readonly valueConverter: InjectiveEdnConverter<Json>
   /**
-   * Whether the history tests a set or a counter. The items of a collection that is read then go through
-   * `valueConverter` one by one, so that each gets the same JSON as in its `add`.
+   * Whether every operation is an `add` or a read, as in a test of a set or a counter. If so, a set that a read returns
+   * is converted element by element, so that each element gets the same JSON as in its `add`.
    */
   readonly hasOnlyAddsAndReads: boolean
   /**
-   * The objects (by `objectIdOf`) that are appended to. Their values bypass `valueConverter`, which may keep the quotes
-   * of "1" to tell it from the number 1. Appending "1" and "2" with their quotes would not give the "12" that is read.
+   * The objects that are appended to, identified by `objectIdOf`. Their values bypass `valueConverter`, which may add
+   * quotes to a string to tell it from a number. Those quotes would end up inside the joined string: appending 1 and 2
+   * as strings would give `"1""2"` instead of `12`.
    */
   readonly appendedObjects: ReadonlySet<string>
 }
 
-/** `nilSteps` counts a transaction's reads of nil, which are left out because Knossos takes nil as "unknown". */
+/**
+ * The fields of an operation that depend on its kind. `nilSteps` counts a transaction's reads of nil, which are left
+ * out because Knossos takes nil as "unknown".
+ */
 type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
 const isMutex = ({ kind }: EntryPair): boolean => kind === 'acquire' || kind === 'release'
@@ -83,8 +91,8 @@ const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields =
     const result = response?.value ?? EDN_NIL
     return { kind, input: null, output: isAppendedTo ? ednToJson(result) : stateOf(result, context) }
   }
-  // Some clients record what they wrote only in the completion, so its value takes precedence. Knossos does the same
-  // (`complete` in knossos/history.clj).
+  // Some clients record what they wrote only in the completion, so the completion's value takes precedence. Knossos
+  // does the same (`complete` in knossos/history.clj).
   const { value = EDN_NIL, line } = isNonNil(response?.value) ? response : invocation
   if (kind !== 'cas')
     return { kind, input: isAppendedTo ? ednToJson(value) : valueConverter.convert(value), output: null }

@@ -18,18 +18,21 @@ const isWriteStep = (f: string): boolean => f === 'w' || f === 'write'
 const hasStep = (entry: JepsenEntry | undefined, matches: (f: string) => boolean): boolean =>
   (listItemsOf(entry?.value) ?? []).some(step => {
     const [f, ...rest] = listItemsOf(step) ?? []
-    // A step has three items, as in [:r x nil], so a pair like ["r" 255] is ordinary data.
+    // A micro-operation (one step of a transaction) has three items, as in [:r x nil]. A pair like ["r" 255] is
+    // ordinary data.
     return f !== undefined && rest.length >= 2 && matches(keywordNameOf(f))
   })
 
 /**
  * Gives the kind `txn` to the reads and writes whose values are lists of micro-operations like `[:r x nil]`. Changes
- * nothing if the history seems just to store such lists as data, or has an `add` and so tests a set or a counter.
+ * nothing if the history seems just to store such lists as data. A history with an `add` is left alone too, because it
+ * tests a set or a counter.
  */
 export const markTransactions = (pairs: readonly EntryPair[]): readonly EntryPair[] => {
   const isStep = (f: string): boolean => isReadStep(f) || isWriteStep(f) || f === 'append'
-  // A read that is invoked with nil and returns `[[:w x 1]]` cannot be a transaction, because it does not write. It has
-  // read that list as a value, so the history's other lists of this shape are taken to be values too.
+  // Suppose that a read is invoked with nil and returns `[[:w x 1]]`. A read cannot have performed that write, so the
+  // list must be a stored value that merely looks like a transaction. All such lists in the history are then taken to
+  // be plain values.
   const areStepsData = pairs.some(
     pair => pair.kind === 'read' && !isNonNil(pair.invocation.value) && hasStep(okCompletionOf(pair), isWriteStep),
   )
@@ -65,8 +68,10 @@ const signatureOf = (steps: readonly MicroOperation[]): string =>
     .join()
 
 /**
- * The steps of a transaction, taken from its `:ok` completion if that lists them, and otherwise from its call. @throws
- * BadHistory for anything but reads and writes of registers, or if call and completion have different steps.
+ * The steps of a transaction. They are taken from its `:ok` completion if the completion lists them, and otherwise from
+ * its invocation.
+ * @throws BadHistory if a step is not a read or a write of a register, or if the invocation and the completion have
+ * different steps.
  */
 export const microOperationsOf = (pair: EntryPair, file: string): readonly MicroOperation[] => {
   const { invocation, completion } = pair

@@ -20,7 +20,7 @@ export interface EntryPair {
   readonly invocation: JepsenEntry
   /** The position of the invocation in the file, which serves as its time. `PairingResult.times` gives the unit. */
   readonly invokedAt: number
-  /** Of type `ok`, `fail` or `info`. */
+  /** The entry that ended the operation. Its type is `ok`, `fail` or `info`. */
   readonly completion?: JepsenEntry | undefined
   /** The position of the completion, in the same unit as `invokedAt`. */
   readonly completedAt?: number
@@ -29,18 +29,19 @@ export interface EntryPair {
 interface PairingResult {
   readonly pairs: readonly EntryPair[]
   /**
-   * The unit of the pairs' positions: line numbers, or ordinal numbers of entries ('records') if entries share a line.
+   * What `invokedAt` and `completedAt` count, since positions in the file serve as times. They are normally line
+   * numbers (`lines`). If entries share a line, the entries themselves are numbered instead (`records`).
    */
   readonly times: 'lines' | 'records'
   /** How many entries of the nemesis, Jepsen's fault injector, were skipped. */
   readonly nemesis: number
-  /** How many `:info` entries were skipped because their process had no open invocation. */
+  /** How many `:info` entries were skipped because their process had no call in progress for them to end. */
   readonly withoutCall: number
 }
 
 const kindOf = ({ f }: JepsenEntry): RecordedKind | undefined => recordedKinds.find(kind => kind === f)
 
-/** Tests with several nemeses give them names like :clock-nemesis. */
+/** Whether an entry comes from a nemesis. Tests with several nemeses give them names like `:clock-nemesis`. */
 const injectsFault = (entry: JepsenEntry): boolean =>
   isNemesis(entry.process) || (kindOf(entry) === undefined && ednToName(entry.process).includes('nemesis'))
 

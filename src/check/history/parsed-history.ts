@@ -12,15 +12,19 @@ export interface ParsedHistory {
   readonly model?: ModelName
   readonly skipped?: IgnoredByParserCounts
   /**
-   * The user's `--initial` value, converted like the values in the file so that the two can be compared. Present only
-   * if some of those had to be kept as EDN source text to stay distinct, as `:a` and `":a"` do.
+   * The user's `--initial` value, converted in the same way as the file's values so that it can be compared with them.
+   * This is needed only if the parser had to keep look-alike values, such as `:a` and `":a"`, apart by using their EDN
+   * source text. Otherwise it is undefined, and the user's value is used as given.
    */
   readonly initial?: Json
 }
 
 export interface ReadHistoryOptions {
-  /** Values are Jepsen's independent tuples `[key value]`. */
+  /**
+   * Whether the history tests many independent keys at once, as `jepsen.independent` does. Each recorded value is then
+   * a tuple `[key value]`.
+   */
   readonly independent?: boolean
-  /** The initial value (default: the model's). */
+  /** The value that the object under test starts with. The default depends on the type of object. */
   readonly initial?: Json
 }

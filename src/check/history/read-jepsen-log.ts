@@ -6,9 +6,15 @@ import { isNemesis, isNonNil, type JepsenEntry } from './entry.ts'
 
 /** The logger's name before an operation. Depending on the logging pattern, a dash, a colon or a space follows it. */
 const logger = /\bjepsen\.(?:util|print)(?:\s*[-:])?\s+/
-/** Process, type, function, and the value with an optional error (`op->str` in jepsen/util.clj). */
+/**
+ * Matches a logged operation and captures its process, type, function and value. An error may follow the value
+ * (`op->str` in jepsen/util.clj).
+ */
 const operation = /^("[^"]*"|\S+)\s+:(\S+)\s+:(\S+)\s*(.*)$/s
-/** A line that starts like this is meant as an operation. If it is malformed, that is an error and not log noise. */
+/**
+ * Matches the start of a line that is meant as an operation. If the rest of such a line is malformed, the line is
+ * reported as an error instead of being skipped.
+ */
 const operationStart = /^(?:\d+\s+:|\d+$|\S+\s+:(?:invoke|ok|fail|info)\b|[^{]*:(?:invoke|ok|fail|info)\s+:)/
 const testStart = /\bjepsen\.core\b[\s:-]+Running test\b/
 const colour = /\p{Cc}\[[\d;]*m/gu
@@ -25,15 +31,15 @@ export const looksLikeJepsenLog = (text: string): boolean =>
   })
 
 /**
- * Whether a text has a line like those of Jepsen's history.txt, `0 :ok :read 1`: a line of the log without the logger's
- * prefix.
+ * Whether a text has a line like those of Jepsen's history.txt, such as `0 :ok :read 1`. These are log lines without
+ * the logger's prefix.
  */
 export const looksLikeHistoryTxt = (text: string): boolean =>
   /^[^\S\n]*(?:"[^"\n]*"|(?!:type\b):?[\p{L}\d_./-]+)[^\S\n]+:(?:invoke|ok|fail|info)[^\S\n]+:/mu.test(text)
 
 /**
- * Extracts the error from the end of a `:fail` line. The error follows the operation's value, but a cas may have it
- * instead of its `[old new]` pair. Errors need not be valid EDN.
+ * Extracts the error from the end of a `:fail` line. The error normally follows the operation's value. In a cas, it may
+ * take the place of the `[old new]` pair. Errors need not be valid EDN.
  */
 const errorOf = (f: string, text: string, file: string): string | undefined => {
   try {
@@ -101,7 +107,8 @@ export const readJepsenLog = (text: string, file: string): readonly JepsenEntry[
 }
 
 /**
- * Reads Jepsen's history.txt. Every line is an operation or a comment, except that an error may run over several lines.
+ * Reads Jepsen's history.txt, in which each line is an operation or a comment. The error text of a `:fail` or `:info`
+ * entry, such as a stack trace, may continue on further lines. Those lines are skipped.
  * @throws BadHistory
  */
 export const readHistoryTxt = (text: string, file: string): readonly JepsenEntry[] => {

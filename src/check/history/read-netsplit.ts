@@ -35,7 +35,11 @@ const isStep = (step: Json): boolean => {
   return key !== undefined && (f === 'r' || f === 'w' || f === 'add')
 }
 
-/** The error message if a cas or a transaction that may have taken effect has a malformed input or output. */
+/**
+ * The error message for a cas or a transaction with a malformed input or output; undefined if there is nothing wrong.
+ * An operation that failed with a `reason` did not take place, so it is not checked. A cas that failed without a reason
+ * is checked, because it did compare the value.
+ */
 const shapeError = ({ kind, input, output, outcome, reason }: Operation): string | undefined => {
   if (outcome === 'fail' && reason !== undefined) return undefined
   if (kind === 'cas' && asFields(input)?.to === undefined) return 'the input of a cas has to be {"from": …, "to": …}'

@@ -19,9 +19,10 @@ export const objectIdOf = ({ invocation }: EntryPair): string =>
   invocation.key === undefined ? '' : ednText(invocation.key)
 
 /**
- * Rejects values whose meaning the checker would have to guess, such as a write without a value, a collection shortened
- * with `...`, or a collection in a key that is appended to (appends are modelled as joining strings). `appendedObjects`
- * has the `objectIdOf` of each key that is appended to. @throws BadHistory
+ * Rejects values whose meaning the checker would have to guess. Examples are a write without a value, a collection
+ * shortened with `...`, and a collection stored under a key that is appended to (appends are modelled as joining
+ * strings). `appendedObjects` has the `objectIdOf` of each key that is appended to.
+ * @throws BadHistory
  */
 export const rejectUnclearValues = (
   pairs: readonly EntryPair[],
@@ -43,8 +44,9 @@ export const rejectUnclearValues = (
     if (!isNonNil(value) || (isRead && completion === undefined)) continue
     if (isAbridged(value))
       throw new BadHistory(file, line, 'this value was shortened with "..."; print the history without *print-length*')
-    // A read invoked with a collection, such as a list of keys, selects what to read, which the checker cannot
-    // interpret. The exception is a copy of the read's result, which Knossos puts into the invocation.
+    // If a read is invoked with a collection, such as a list of keys, the collection selects what to read. The checker
+    // cannot interpret that. A collection that equals the read's result is allowed, because Knossos copies results into
+    // invocations.
     const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && ednText(argument) !== ednText(value)) {
       const reason = `this ${kind} is called with ${toShortText(ednText(argument))}; call it with nil, or as a transaction [[:r key nil]]`

@@ -13,8 +13,9 @@ import type { SubhistoryChecker } from './subhistory-checker.ts'
 import { WingGongSearch } from './wing-gong-search.ts'
 
 /**
- * The budgets for shrinking a counterexample, in search steps: for each attempt at a smaller history, and for all
- * attempts together. They are heuristics that give up a minimal counterexample for a quick one.
+ * The budgets for shrinking a counterexample, in search steps. The first is for each attempt at a smaller history, and
+ * the second for all attempts together. They are heuristic limits, which favour finding a counterexample quickly over
+ * finding a minimal one.
  */
 const MAX_STEPS_PER_ATTEMPT = 3_000
 const MAX_TOTAL_STEPS = 60_000
@@ -24,8 +25,8 @@ const STEPS_PER_YIELD = 250
 type Pausable<Result> = Generator<void, Result, void>
 
 /**
- * Tests whether smaller versions of a non-linearizable history are still non-linearizable, in `MAX_TOTAL_STEPS` search
- * steps altogether. Running out can leave the counterexample larger, but never changes the verdict.
+ * Tests whether smaller versions of a non-linearizable history are still non-linearizable. All tests share a budget of
+ * `MAX_TOTAL_STEPS` search steps. Running out can leave the counterexample larger, but never changes the verdict.
  */
 class ViolationTester {
   #stepsLeft = MAX_TOTAL_STEPS
@@ -53,14 +54,18 @@ class ViolationTester {
       yield
       result = search.run(STEPS_PER_YIELD)
     }
-    // Setting up a search costs budget too: one step for each operation, or a heuristic five for sets and appendable
-    // strings (the models with `cannotGrowInto`), whose `Lookahead` costs far more to build than the search to run.
+    // Setting up a search is charged to the budget too, at one step per operation. Sets and appendable strings (the
+    // models with `cannotGrowInto`) are charged an estimated five steps per operation, because building their
+    // `Lookahead` takes far longer than the search itself.
     this.#stepsLeft -= search.steps + operations.length * (this.#subhistory.model.cannotGrowInto === undefined ? 1 : 5)
     yield
     return result === 'none'
   }
 
-  /** Prefers the algorithm that refuted the whole history, which is likely to be the quicker on its parts too. */
+  /**
+   * Creates a search. It prefers the algorithm that refuted the whole history, which is likely to be the quicker one on
+   * parts of that history too.
+   */
   #search(
     rankedOps: readonly RankedOperation[],
     startStates: readonly ObjectState[],
@@ -132,7 +137,7 @@ interface Segment {
 }
 
 /**
- * Drops the beginning of `prefix`, the history up to the violation. Returns the shortest suffix that is
+ * Drops the beginning of `prefix`, which is the history up to the violation. Returns the shortest suffix that is
  * non-linearizable whatever the register held before, or a longer one if the budget runs out. Nothing is dropped if
  * there is no such suffix, or if the object's possible states cannot be listed.
  */
@@ -154,16 +159,18 @@ function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: V
 }
 
 /**
- * Shrinks a counterexample. It makes the outcomes of operations unknown, in ever smaller groups, wherever the history
- * stays non-linearizable. Returns the operations whose responses the violation needs.
+ * Shrinks a counterexample by removing responses, which makes the outcomes of those operations unknown. It tries ever
+ * smaller groups of operations, and keeps each removal that leaves the history non-linearizable. Returns the operations
+ * whose responses the violation needs.
  *
  * Removing a response can only allow more linearizations, so the remaining operations are truly in conflict. Removing a
- * whole operation would be unsound, because a read may need that write.
+ * whole operation would be unsound, because it may be a write that explains a read.
  */
 function* shrink({ operations, startStates }: Segment, culprit: Operation, tester: ViolationTester): Pausable<History> {
   let current = operations
-  // Responses are tried for removal in this order, and the later ones are likelier to stay. Reads come first, because a
-  // completed write is clearer evidence. The culprit, whose response is illegal, comes last.
+  // The order in which to try making outcomes unknown. Operations that are tried later are likelier to stay in the
+  // counterexample. Reads go first, because a completed write explains a violation more clearly. The culprit, whose
+  // response is illegal, goes last.
   const removalOrder = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
   let needed = current.filter(op => op.outcome !== 'unknown').sort((a, b) => removalOrder(a) - removalOrder(b))
   for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
@@ -202,7 +209,9 @@ export function* findCounterexample(
   const needed =
     findSimpleConflict(last, prefix, subhistory) ??
     (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), last, tester))
-  // Shrinking may have dropped `last` if another response came at the same moment. Blame an operation that is left.
+  // `last` is the operation whose response ends the non-linearizable prefix. If another response came at the same
+  // moment, that one may be the illegal one, and shrinking may have dropped `last`. In that case, blame an operation
+  // that is left.
   const culprit = needed.find(op => op.id === last.id) ?? needed.at(-1) ?? last
   return createViolationEvidence(subhistory, culprit, needed, last, timeFormat)
 }

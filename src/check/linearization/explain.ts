@@ -39,7 +39,10 @@ const stateFor = (read: Operation, value: Json): ObjectState =>
 
 const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean => stateFor(read, read.output) === initial
 
-/** Whether `op` may have written the value that `read` returned. */
+/**
+ * Whether `read` may have got its result from `op`: `op` is a write or a cas that may have stored exactly the value
+ * that `read` returned. Appends, adds and transactions are not considered.
+ */
 export const mayHaveReadFrom = (read: Operation, op: Operation): boolean =>
   isOverwrite(op) && stateFor(read, intendedValueOf(op)) === stateFor(read, read.output)
 
@@ -47,11 +50,12 @@ export const mayHaveReadFrom = (read: Operation, op: Operation): boolean =>
  * Finds the latest write that proves `read` stale: one that began after every write of the read's value had finished,
  * and finished before the read began. Stale reads are the most common violation.
  *
- * Undefined if the history has appends, adds or transactions, which can produce a value in other ways.
+ * Returns undefined if the history has appends, adds or transactions, because these can produce the read's value
+ * without a plain write of that value.
  */
 const overwriterOf = (read: Operation, history: History, subhistory: Subhistory): Operation | undefined => {
-  const isGrowing = history.some(op => op.kind === 'append' || op.kind === 'add' || op.kind === 'txn')
-  if (isGrowing || !isRead(read)) return undefined
+  const hasOtherWriteKinds = history.some(op => op.kind === 'append' || op.kind === 'add' || op.kind === 'txn')
+  if (hasOtherWriteKinds || !isRead(read)) return undefined
   const writers = history.filter(op => mayHaveReadFrom(read, op))
   if (sawInitialValue(read, subhistory) ? writers.some(op => op.outcome === 'unknown') : writers.length === 0)
     return undefined
@@ -75,7 +79,7 @@ const isThinAirRead = (read: Operation, history: History, subhistory: Subhistory
 /**
  * Finds a conflict that needs no search: `culprit` read a value that was never written, or that had been overwritten.
  * `prefix` is the subhistory up to the violation. Returns the conflicting operations, with `culprit` last, or undefined
- * if neither is the case.
+ * if there is no such conflict.
  */
 export const findSimpleConflict = (
   culprit: Operation,

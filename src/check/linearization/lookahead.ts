@@ -5,24 +5,29 @@ import type { RankedOperation } from './ranked-operation.ts'
 /**
  * Uses the results of later reads to prune the linearizability search of an appendable string or a set. Without it, the
  * search would try every order of the appends and notice a mistake only at the next read. Pruning never changes the
- * verdict. `responseIndex` is the response that the search has reached, going through them in order of time.
+ * verdict.
+ *
+ * The search goes through the history's responses in order of time. The methods' `responseIndex` parameter says which
+ * response it has reached.
  */
 export interface Lookahead {
   /**
-   * A placeholder for all states that no later read returns, even after more appends. Such a state must be overwritten
-   * before the next read, so the search treats them all as one.
+   * A placeholder for any state that cannot lead to the result of a later read. For example, if every later read
+   * returns a string that starts with "a", no appends to the state "b" can explain any of them. Such a state must be
+   * overwritten before the next read, so the search treats all such states as one.
    */
   readonly unreadableState: ObjectState
   /** Replaces `state` with the placeholder `unreadableState` if no read from the current response on can observe it. */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
-   * Whether some remaining read can no longer return its recorded value, in any order of the remaining operations.
-   * `linearizedMask` says which of the operations in progress have been linearized already.
+   * Whether the search can give up on `state`, because some remaining read cannot return its recorded value in any
+   * order of the remaining operations. `responseIndex` is the response that the search has reached. `linearizedMask`
+   * marks the operations that have not returned before that response, but are already linearized.
    */
   isDeadEnd(responseIndex: number, state: ObjectState, linearizedMask: bigint): boolean
   /**
-   * Whether an add to a set may be linearized now, which requires that all reads that lack its element have been
-   * linearized.
+   * Whether `operation`, which adds an element to a set, may be linearized now. Every read whose result lacks the
+   * element must have been linearized first.
    */
   canLinearizeAdd(responseIndex: number, operation: RankedOperation, linearizedMask: bigint): boolean
   /** Whether some read returned the element that `operation` adds to a set. */
@@ -51,9 +56,10 @@ const nextReads = (history: IndexedHistory): readonly (CompletedOperation | unde
 }
 
 /**
- * For each read, the blind writes (those that replace any state) that could explain its result: the write was invoked
- * before the read completed, and appends could turn its value into the one read, as with "ab" and "abc". `bit` is the
- * write's `CompletedOperation.bit`, or 0 for a write without a response.
+ * For each read, the blind writes that could explain its result. A blind write replaces the state, whatever it was. It
+ * could explain a read if it was invoked before the read completed, and appends could turn the written value into the
+ * value read, as with "ab" and "abc". `bit` is the write's `CompletedOperation.bit`, or 0 for a write without a
+ * response.
  */
 const candidateWritesByRead = (
   history: IndexedHistory,
@@ -102,7 +108,10 @@ const createLastReadRankLookup = (
   }
 }
 
-/** A string that is not a prefix of any value that was read. Its lone surrogates do not occur in well-formed text. */
+/**
+ * Creates a string that is not a prefix of any value that was read. It consists of lone surrogates, which do not occur
+ * in well-formed text.
+ */
 const createUnreadableState = (history: IndexedHistory): ObjectState => {
   let text = '\ud800'
   while (history.completed.some(operation => operation.transition.observedState?.startsWith(text))) text += '\ud800'
@@ -130,8 +139,8 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
 }
 
 /**
- * Creates the `Lookahead`, which prunes the search using later reads. It must know every later read, so the history
- * must not be one that is still being recorded. Returns undefined unless the object grows by appends or adds.
+ * Creates the `Lookahead`, which prunes the search using later reads. It needs every later read, so the history must be
+ * complete. Returns undefined unless the object grows by appends or adds.
  */
 export const createLookahead = (
   history: IndexedHistory,
@@ -154,9 +163,11 @@ export const createLookahead = (
   ): boolean => {
     if (!cannotGrowInto(state, read.transition.observedState as ObjectState)) return false
     const now = (history.completed[responseIndex] as CompletedOperation).responseRank
-    // No appends or adds lead from `state` to what `read` returned, so only a blind write that is still to be
-    // linearized can explain the read. A write without a response always counts as still to come: pruning too little is
-    // safe.
+    // No appends or adds lead from `state` to what `read` returned. So the read is possible only if the state is first
+    // replaced by a write that has not been linearized yet.
+    //
+    // A write without a response is always assumed to be still available. At worst, the search then explores a branch
+    // that it could have dropped.
     const isStillToCome = (operation: RankedOperation, bit: bigint) =>
       operation.responseRank === Number.POSITIVE_INFINITY ||
       operation.invocationRank > now ||

@@ -2,9 +2,11 @@ import type { ObjectState } from '../model.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
 /**
- * The earliest response and the latest invocation among some operations, as ranks (see `RankedOperation`). If that
- * response comes first, every linearization spreads the operations over at least the time in between. Gibbons and
- * Korach call this a zone.
+ * The earliest response and the latest invocation in a group of operations, as ranks (see `RankedOperation`). Gibbons
+ * and Korach call this pair a zone.
+ *
+ * Suppose that the earliest response is at 3 and the latest invocation at 8. One operation must take effect by 3 and
+ * another after 8, so the group occupies at least the time from 3 to 8 in every linearization.
  */
 interface TimeBounds {
   readonly earliestResponse: number
@@ -12,8 +14,9 @@ interface TimeBounds {
 }
 
 /**
- * A write, followed by the cas operations that each read the value of the one before. No other write can come between
- * them in a linearization. Most chains are just one write. The bounds cover the writes and the reads that saw them.
+ * A write, followed by any cas operations that each read the value written by the one before. No other write can come
+ * between them in a linearization. Most chains are just one write. The `TimeBounds` are the earliest response and the
+ * latest invocation among these writes and the reads that saw them.
  */
 interface CasChain extends TimeBounds {
   readonly writes: readonly Write[]
@@ -22,10 +25,13 @@ interface CasChain extends TimeBounds {
 /** A write or the writing half of a cas. The initial value is modelled as a write before all operations. */
 interface Write {
   readonly ownBounds: TimeBounds
-  /** The bounds of this write and the reads matched with it so far (a cluster, in Gibbons and Korach). */
+  /**
+   * The bounds of the group made up of this write and the reads matched with it so far. Gibbons and Korach call this
+   * group a cluster.
+   */
   boundsWithReads: TimeBounds
   casChain: CasChain
-  /** The reading half if this write is part of a cas, and otherwise empty. */
+  /** The reading half of the cas that this write belongs to, as a list of one. Empty for a plain write. */
   readonly casReads: Read[]
 }
 
@@ -35,14 +41,16 @@ interface Read extends TimeBounds {
   candidateWrites: readonly Write[]
   /** The writing half, if this read is part of a cas whose comparison did not fail. */
   readonly casWrite: Write | undefined
-  // Whether the read needs no match (any more). The reading half of a cas without a response starts out resolved, as if
-  // the cas never happened, and becomes unresolved if a read is matched with its writing half.
+  // Whether the search need not find a write for this read, usually because it has already found one.
+  //
+  // A cas without a response may never have happened, so its reading half starts out resolved. If another read turns
+  // out to have seen the value that the cas wrote, the cas did happen, and its reading half becomes unresolved.
   isResolved: boolean
 }
 
 /**
- * A point to backtrack to: a read, the writes that it has yet to be tried with, and the length of the undo log before
- * the first try.
+ * A point to backtrack to. It holds a read, the writes that have not yet been tried as its match, and the length of the
+ * undo log before the first try.
  */
 interface ChoicePoint {
   readonly read: Read
@@ -60,8 +68,8 @@ const covers = (a: TimeBounds, b: TimeBounds): boolean =>
 const lengthOf = ({ earliestResponse, latestInvocation }: TimeBounds): number =>
   Math.max(0, latestInvocation - earliestResponse)
 /**
- * Whether two groups of operations would each have to precede the other: in each, some operation completed before some
- * operation of the other was invoked.
+ * Whether two groups of operations would each have to precede the other. A group must precede another if one of its
+ * operations completed before an operation of the other group was invoked.
  */
 const conflicts = (a: TimeBounds, b: TimeBounds): boolean =>
   a.earliestResponse < b.latestInvocation && b.earliestResponse < a.latestInvocation
@@ -75,9 +83,15 @@ const createWrite = (ownBounds: TimeBounds): Write => {
 
 /** The most operations that `ReadsFromSearch` accepts, because it takes at least quadratic time. */
 const MAX_OPERATIONS = 10_000
-/** How many comparisons of two `TimeBounds` take about as long as examining one read, the search budget's unit. */
+/**
+ * How many comparisons of two `TimeBounds` count as one step of the search's budget. A step is the work of examining
+ * one read, and this many comparisons take about as long.
+ */
 const COMPARISONS_PER_STEP = 300
-/** The cost of examining one write that a read may have seen, in comparisons of `TimeBounds`. */
+/**
+ * The estimated work of examining one write that a read may have seen. It is expressed in comparisons, because the
+ * search counts all small pieces of work in that unit (see `COMPARISONS_PER_STEP`).
+ */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
 const BYTES_PER_CANDIDATE_WRITE = 8
 
@@ -86,8 +100,8 @@ const BYTES_PER_CANDIDATE_WRITE = 8
  * Korach, "Testing Shared Memories", 1997).
  *
  * A write and its reads must be adjacent in a linearization, and a cas joins two such groups into a `CasChain`. One
- * chain must precede another if any of its operations completed before one of the other's was invoked. In such an
- * order, any cycle implies a cycle of two, so it is enough to check chains in pairs.
+ * chain must precede another if any of its operations completed before one of the other's was invoked. If these
+ * constraints form a cycle, some two chains must each precede the other, so it is enough to check chains in pairs.
  *
  * If a value was written several times, the search backtracks, starting with the read that has the fewest candidates.
  * Overlapping operations and writes without a response, which slow down `WingGongSearch`, cost next to nothing here.
@@ -99,14 +113,18 @@ export class ReadsFromSearch {
   /** The approximate memory use, counting each read's list of the writes that it may have seen. */
   bytes = 0
   readonly #reads: Read[] = []
-  /** The current chains of the writes that took effect: those with a response, and those that a read has seen. */
+  /**
+   * The chains whose writes are known to have taken effect, because they have a response or a read has seen them. Every
+   * write belongs to one `CasChain`: a write and the cas operations that built on it. `#match` replaces a chain here
+   * whenever it extends that chain.
+   */
   readonly #effectiveChains = new Set<CasChain>()
   readonly #undoLog: (() => void)[] = []
   readonly #work = this.#search()
 
   /**
    * Creates the search for a register that may start in any of the states in `starts`. Returns undefined if there are
-   * more than `MAX_OPERATIONS`, or any other than reads, blind writes and cas operations.
+   * more than `MAX_OPERATIONS` operations, or if any operation is not a read, a blind write or a cas.
    */
   static for(operations: readonly RankedOperation[], starts: readonly ObjectState[]): ReadsFromSearch | undefined {
     const isRegisterHistory = operations.every(
@@ -211,9 +229,11 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Rules out candidate writes that have become impossible because `changedChains` gained reads or writes, and so span
-   * more time. A read with one candidate left is matched with it, which may rule out more. Returns `found` if all reads
-   * are resolved, `none` if one has no candidate left, and otherwise the read with the fewest, to branch on.
+   * Rules out the candidate writes that have become impossible now that `changedChains` have gained reads or writes and
+   * span more time. A read with only one candidate left is matched with it, which may rule out further candidates.
+   *
+   * Returns `found` if all reads are resolved, and `none` if some read has no candidate left. Otherwise it returns a
+   * choice point for the read with the fewest candidates.
    */
   *#propagate(changedChains: ReadonlySet<CasChain>): Generator<void, 'found' | 'none' | ChoicePoint> {
     for (let lastChanged = changedChains; ; ) {
@@ -223,8 +243,9 @@ export class ReadsFromSearch {
         if (read.isResolved) continue
         yield
         this.#unchargedComparisons += COMPARISONS_PER_CANDIDATE_WRITE * read.candidateWrites.length
-        // If a write is known to have taken effect and its bounds already cover this read, matching the two widens no
-        // bounds. It cannot cause a conflict, so no other candidate needs trying.
+        // Suppose that a candidate write is known to have taken effect, and that it and its reads already span enough
+        // time to include this read. Matching the two then adds no ordering constraint, so it cannot cause a conflict
+        // and no other candidate needs trying.
         if (
           read.casWrite === undefined &&
           read.candidateWrites.some(
@@ -246,7 +267,9 @@ export class ReadsFromSearch {
       lastChanged = next
       if (lastChanged.size > 0) continue
       if (best === undefined) return 'found'
-      // Candidates are popped from the end. The first one tried widens its chain least, and so risks fewest conflicts.
+      // Matching the read with a write may lengthen the time that the write's `CasChain` spans, which risks conflicts
+      // with other chains. So try the write with the least growth first. It is sorted last, because candidates are
+      // popped from the end.
       const read = best
       const growth = ({ casChain }: Write) => lengthOf(union(casChain, read)) - lengthOf(casChain)
       return {
@@ -258,8 +281,9 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Like `#canMatch`, for a match that was possible before `changedChains` changed. Only those chains can be new
-   * obstacles, unless the chain of `write` or of `read` is itself among them.
+   * A quicker `#canMatch`, for a match that was possible before `changedChains` changed. Only the changed chains need
+   * to be checked for conflicts. But if the chain of `write` or of `read` has itself changed, it is checked against
+   * every chain that took effect.
    */
   #canStillMatch(read: Read, write: Write, changedChains: ReadonlySet<CasChain>): boolean {
     const changed =
@@ -268,8 +292,10 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Whether `read` can have seen `write`. The operations in the write's `CasChain` must stay in real-time order, and
-   * the chain, once widened by the read, must not have to both precede and follow any of `others`.
+   * Whether `read` can have seen `write`. The read would join the write's `CasChain`, a group of operations that must
+   * be adjacent in a linearization. The match is impossible in two cases:
+   * - The order within the chain would contradict real time.
+   * - With the read added, the chain would have to come both before and after one of the chains in `others`.
    */
   #canMatch(read: Read, write: Write, others: ReadonlySet<CasChain>): boolean {
     const { casChain } = write
@@ -287,7 +313,8 @@ export class ReadsFromSearch {
     const bounds = union(casChain, tail ?? read)
     this.#unchargedComparisons += others.size
     for (const other of others) {
-      // The last test skips outdated chains, which `#match` has replaced. `#propagate` checks their replacements next.
+      // `others` may be a snapshot that still holds chains which `#match` has since replaced. Those are no longer in
+      // `#effectiveChains`, and are ignored. `#propagate` checks their replacements next.
       if (other !== casChain && other !== tail && conflicts(bounds, other) && this.#effectiveChains.has(other))
         return false
     }
@@ -295,8 +322,9 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Records that `read` saw `write`, and returns the `CasChain` that replaces the write's old one. If the read is the
-   * reading half of a cas, the chain that starts with the writing half is appended to it.
+   * Records that `read` saw `write`. The write's `CasChain` (its group of adjacent operations) is replaced with a new
+   * chain that takes the read into account, and the new chain is returned. If `read` is the reading half of a cas, the
+   * new chain continues with the chain of that cas's writing half.
    */
   #match(read: Read, write: Write): CasChain {
     const { casChain } = write
@@ -315,8 +343,8 @@ export class ReadsFromSearch {
   }
 
   /**
-   * A cas without a response turns out to have taken effect, because its write was read. So its own read must now be
-   * matched with a write too.
+   * Marks the reading half of a cas without a response as needing a match. It is called when some read has seen the
+   * value that the cas wrote, which shows that the cas took effect.
    */
   #requireMatch(read: Read): void {
     this.#setWithUndo(read, 'isResolved', false)

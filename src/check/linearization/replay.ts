@@ -26,10 +26,12 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
 }
 
 /**
- * A shortcut for checking the linearizability of registers with transactions, on which the search is slow. It replays
- * the operations in order of invocation, with every register starting in the state `start`. If every response is legal,
- * that order is a linearization. If one is not and no operations overlap, there is no other order, so the history is
- * not linearizable. A write without a response takes effect only when a read needs it.
+ * A shortcut for checking the linearizability of registers with transactions, for which a search is slow. It replays
+ * the operations in order of invocation, with every register starting in the state `start`. A write without a response
+ * takes effect only when a read needs it.
+ *
+ * If every response is legal, that order is a linearization. If a response is illegal and no operations overlap, no
+ * other order is possible, so the history is not linearizable.
  *
  * Returns an empty list if the history is linearizable, and undefined if only a search can tell. Otherwise it returns
  * the operation with the illegal response, followed by the last writer of that register if there is one.

@@ -9,9 +9,9 @@ const elementsOf = (list: Json): ReadonlySet<string> => new Set(Array.isArray(li
  * Decides whether the history of a grow-only set is linearizable, without a search. The set never shrinks, so reads
  * take effect in order of size, and each contains the elements of the previous read.
  *
- * Each read is linearized as early as possible: after its own invocation, after the previous read, and after the first
- * invocation that adds each of its elements. There is a conflict if by then the read has already completed, or an add
- * of an element that the read lacks has completed.
+ * Each read is linearized as early as possible. That is after its own invocation, after the previous read, and after an
+ * add of each of its elements has been invoked. There is a conflict if the read has already completed by then. There is
+ * also a conflict if an add has completed by then, but the read lacks its element.
  *
  * Returns the conflicting operations, starting with a read, or an empty list if the history is linearizable.
  */
@@ -26,7 +26,8 @@ export const findSetConflict = ({ operations, initial }: Subhistory): History =>
   let held: ReadonlySet<string> = new Set(initial === '' ? [] : initial.split('\n'))
   let previous: History = []
   let linearizedAtUs = Number.NEGATIVE_INFINITY
-  // The operations whose invocation set `linearizedAtUs`: a read, or an add and the read that saw its element.
+  // The operations that explain why `linearizedAtUs` cannot be earlier. They are either a read that was invoked at that
+  // time, or an add invoked at that time and the read that saw its element.
   let delayingOps: History = []
   for (const { read } of reads) {
     const saw = elementsOf(read.output)

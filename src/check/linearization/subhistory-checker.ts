@@ -13,8 +13,9 @@ import { WingGongSearch } from './wing-gong-search.ts'
 const headStartFor = (rankedOps: readonly RankedOperation[]): number => 2_000 + 4 * rankedOps.length
 
 /**
- * After the head start of `WingGongSearch`, `ReadsFromSearch` gets this many steps for each of its steps. A history
- * that is still undecided by then is likelier to suit `ReadsFromSearch`.
+ * How many steps `ReadsFromSearch` gets for each step of `WingGongSearch`, once the two take turns. They do so only if
+ * `WingGongSearch` has not decided the history alone (see `headStartFor`), and such a history is likelier to suit
+ * `ReadsFromSearch`.
  */
 const READS_FROM_STEPS_PER_WING_GONG_STEP = 4
 
@@ -85,8 +86,9 @@ export class SubhistoryChecker {
   }
 
   /**
-   * The operation whose response ends the longest prefix of the history that is known to be linearizable. Callers use
-   * its response time as the limit, so responses with equal times are either all in the prefix or all left out.
+   * The operation whose response ends the longest prefix of the history that is known to be linearizable. Callers take
+   * every response up to this operation's response time to be in the prefix. So the prefix is shortened, if necessary,
+   * to avoid ending between two simultaneous responses.
    */
   get endOfLinearizablePrefix(): Operation | undefined {
     const completed = this.#indexedHistory?.completed ?? []
@@ -97,8 +99,11 @@ export class SubhistoryChecker {
   }
 
   /**
-   * The first operation whose response is illegal in every order: the furthest that a failed `WingGongSearch` reached.
-   * Undefined for sets and appendable strings (the models with `cannotGrowInto`), whose `Lookahead` stops it sooner.
+   * The first operation whose response is illegal in every order. It is known only if `WingGongSearch` refuted the
+   * history, and is the furthest response that the search reached.
+   *
+   * Undefined for sets and appendable strings (the models with `cannotGrowInto`). Their `Lookahead` can make the search
+   * give up before it reaches the illegal response.
    */
   get culprit(): Operation | undefined {
     const isExact = this.refutedBy === 'wing-gong' && this.#subhistory.model.cannotGrowInto === undefined
@@ -106,11 +111,12 @@ export class SubhistoryChecker {
   }
 
   /**
-   * Gives each algorithm up to `steps` steps. Returns `found` if there is a linearization, `none` if there is not, and
-   * `unfinished` if more steps are needed.
+   * Continues the check. `WingGongSearch` gets up to `steps` steps while it runs alone. Once `ReadsFromSearch` has
+   * joined in, that search gets up to `steps` steps, and `WingGongSearch` only a fraction of them.
    *
-   * Returns `intractable` if neither algorithm applies: too many operations overlap for `WingGongSearch`, and
-   * `ReadsFromSearch` handles only registers with histories of limited length.
+   * Returns `found` if there is a linearization, `none` if there is not, and `unfinished` if more steps are needed.
+   * Returns `intractable` if neither algorithm applies: too many operations overlap for `WingGongSearch`, and the
+   * history is too long for `ReadsFromSearch` or is not that of a register.
    */
   run(steps: number): 'found' | 'none' | 'unfinished' | 'intractable' {
     const result =

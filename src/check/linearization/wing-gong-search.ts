@@ -5,8 +5,8 @@ import type { Lookahead } from './lookahead.ts'
 
 /**
  * A linearization under construction (a configuration, in Lowe's paper). The search goes through the history's
- * responses in order of time. At each, it needs to know only the object's state and which of the unfinished operations
- * have taken effect.
+ * responses in order of time. At each response, it needs to know only the object's state and which of the unfinished
+ * operations have taken effect.
  */
 export interface PartialLinearization {
   readonly state: ObjectState
@@ -17,18 +17,23 @@ export interface PartialLinearization {
   readonly linearizedMask: bigint
   /**
    * A bit mask of the writes and appends in progress that the search may skip, because a blind write was linearized
-   * after their invocation. Skipping one means that it took effect just before the blind write and was overwritten. The
-   * search may still linearize it later instead, if a read needs its value.
+   * after their invocation. A skipped operation is taken to have happened just before that blind write, which overwrote
+   * it. If a read needs the operation's value, the search may linearize the operation later instead of skipping it.
    */
   readonly skippableMask: bigint
   /**
-   * For each of `IndexedHistory.indeterminateGroups`, how many of its operations have been linearized. A group has
-   * operations without a response that all have the same effect, so a count is enough: the earliest are used first.
+   * For each of `IndexedHistory.indeterminateGroups`, how many of its operations have been linearized. A group consists
+   * of operations without a response that all have the same effect. A count is enough, because the earliest operations
+   * are used first.
    */
   readonly indeterminateCounts: readonly number[]
   /**
-   * Whether the last operation linearized is a write or an append that nothing has read. No blind write is tried next,
-   * because linearizing the blind write alone gives the same state and makes the unread one skippable.
+   * Whether the last operation linearized is a write or an append that nothing has read. If so, the search does not try
+   * a blind write next.
+   *
+   * For example, `write(1)` followed at once by `write(2)` leaves the same state as `write(2)` alone. The branch that
+   * linearizes only `write(2)` covers both orders, because it can still treat `write(1)` as overwritten (see
+   * `skippableMask`).
    */
   readonly endsInUnreadWrite: boolean
 }
@@ -41,8 +46,8 @@ const BYTES_PER_PARTIAL_LINEARIZATION = 300
 const BYTES_PER_NUMBER = 8
 
 /**
- * The search budget is counted in steps, each of which extends one partial linearization. A comparison is one look at a
- * visited partial linearization or a candidate operation, and this many take about as long as a step.
+ * How many comparisons count as one step of the search's budget, because they take about as long. A step extends one
+ * partial linearization. A comparison examines one visited partial linearization or one candidate operation.
  */
 const COMPARISONS_PER_STEP = 64
 
@@ -64,9 +69,12 @@ const dominates = (a: PartialLinearization, b: PartialLinearization): boolean =>
  * - A partial linearization is dropped if one that was already visited allows all of its continuations.
  */
 export class WingGongSearch {
-  /** Scans of operations and of visited partial linearizations that have not been added to `steps` yet. */
+  /** How many operations and visited partial linearizations have been examined but not yet counted in `steps`. */
   #unchargedComparisons = 0
-  /** The work done so far: one step for each partial linearization extended, plus `#chargeComparisons`. */
+  /**
+   * The work done so far: one step for each partial linearization extended, and one for every `COMPARISONS_PER_STEP`
+   * comparisons.
+   */
   steps = 0
   /** The approximate memory use of the partial linearizations visited so far. */
   bytes = 0
@@ -82,12 +90,13 @@ export class WingGongSearch {
   readonly #stateIds = new Map<ObjectState, number>()
   readonly #visited: Map<bigint, PartialLinearization[]>[] = []
   /**
-   * For each response in the history, a stack of the partial linearizations waiting to be extended there. The top one
-   * has used the fewest operations without a response (`indeterminateTotal`), leaving the most to explain later reads.
+   * For each response in the history, a stack of the partial linearizations that are waiting to be extended there.
+   * `indeterminateTotal` counts the operations without a response that an entry has used. The entry with the lowest
+   * count is on top, because it has the most such operations left to explain later reads.
    */
   readonly #stacks: { readonly indeterminateTotal: number; readonly partial: PartialLinearization }[][] = []
   #deepestStack = -1
-  /** The linearizations found so far that get past all `#responseCount` responses. */
+  /** The partial linearizations found so far in which the first `#responseCount` responses are all legal. */
   readonly #solutions: PartialLinearization[] = []
   /**
    * The `indeterminateCounts` arrays whose memory is already included in `bytes`. Many partial linearizations share one
@@ -96,7 +105,9 @@ export class WingGongSearch {
   readonly #countedArrays = new WeakSet<Counts>()
 
   /**
-   * Searches for a way to extend one of `starts` so that the object's model allows the first `responseCount` responses.
+   * Creates a search for an order in which the first `responseCount` responses are legal. It may extend any of the
+   * partial linearizations in `starts`. There are several if the object's initial state is uncertain, or if the search
+   * continues from the results of an earlier one.
    */
   constructor(
     history: IndexedHistory,
@@ -137,8 +148,9 @@ export class WingGongSearch {
   }
 
   /**
-   * Runs the search to its end, and returns every way that it finds to get past the responses, except those that offer
-   * no continuation beyond an earlier result's. Returns undefined if this takes more than `steps` steps.
+   * Runs the search to its end, and returns the partial linearizations in which the first `responseCount` responses are
+   * legal. A result is left out if an earlier result can be continued in every way that it can. Returns undefined if
+   * the search takes more than `steps` steps.
    */
   findAll(steps: number): readonly PartialLinearization[] | undefined {
     for (let left = steps; left > 0; left -= 1 + this.#chargeComparisons()) {
@@ -150,7 +162,10 @@ export class WingGongSearch {
     return undefined
   }
 
-  /** Converts pending comparisons to steps and returns how many, so that long scans count against the budget too. */
+  /**
+   * Adds the uncharged comparisons to `steps`, so that long scans count against the budget too. Returns the number of
+   * steps added.
+   */
   #chargeComparisons(): number {
     const cost = Math.floor(this.#unchargedComparisons / COMPARISONS_PER_STEP)
     this.#unchargedComparisons -= cost * COMPARISONS_PER_STEP
@@ -167,8 +182,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Records a partial linearization as visited and queues it to be extended, unless the search has already visited
-   * another that `dominates` it.
+   * Records a partial linearization as visited and queues it to be extended. It is dropped instead if one that was
+   * already visited can be continued in every way that it can.
    */
   #visit(responseIndex: number, partial: PartialLinearization): void {
     const id = this.#stateIds.get(partial.state) ?? this.#stateIds.size
@@ -217,8 +232,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Linearizes the operations in progress for which going first never rules out a linearization, so that the search
-   * need not branch on them:
+   * Linearizes the operations in progress that can safely go first, so that the search need not branch on them. Putting
+   * these operations first never rules out a linearization:
    * - a read-only operation that is legal in the current state, because it changes nothing;
    * - an add to a set, once all reads that lack its element have been linearized.
    */
@@ -257,7 +272,8 @@ export class WingGongSearch {
           indeterminateCounts = indeterminateCounts.with(at, 1)
         }
       }
-      // This state must be overwritten before any read, so writes and appends could take effect here without a trace.
+      // No later read can result from this state, so it must be overwritten before the next read. The writes and
+      // appends in progress could therefore take effect here without being seen, and may be skipped.
       if (state === this.#lookahead.unreadableState)
         skippableMask = (skippableMask | (this.#history.writeOnlyMaskAt[responseIndex] as bigint)) & ~linearizedMask
     } else {
@@ -277,7 +293,8 @@ export class WingGongSearch {
       : { state, linearizedMask, skippableMask, indeterminateCounts, endsInUnreadWrite: partial.endsInUnreadWrite }
   }
 
-  // The state after `operation` if it is a read or an add that is safe to linearize now, and otherwise undefined.
+  // The state after `operation`, if it can be linearized now without ruling out any linearization; otherwise undefined.
+  // That is true of a read that is legal in `state`, and of an add once all reads that lack its element are linearized.
   #applyEagerly(
     responseIndex: number,
     operation: CompletedOperation,
@@ -362,8 +379,9 @@ export class WingGongSearch {
   }
 
   /**
-   * Tries linearizing one more operation from each group of those without a response. A group is passed over while an
-   * operation with the same effect and a response is waiting, because that one must be linearized anyway.
+   * Tries linearizing an operation without a response. Such operations are grouped by their effect, and the next one of
+   * each group is tried. A group is passed over if an operation in progress has the same effect, has a response and is
+   * not linearized yet. That operation must be linearized anyway, so it goes first.
    */
   #expandIndeterminate(responseIndex: number, from: PartialLinearization): void {
     const inProgress = this.#history.inProgressAt[responseIndex] as readonly CompletedOperation[]
@@ -400,8 +418,11 @@ export class WingGongSearch {
 
   /**
    * Continues the search after one operation has been linearized. `responding` is the operation whose response the
-   * search has reached, and `earlyTransition` is the effect of another one that was linearized ahead of it, if any. An
-   * early write that nothing uses is pruned, because linearizing it later or skipping it loses nothing.
+   * search has reached. If a different operation was linearized, ahead of `responding`, then `earlyTransition` is its
+   * effect.
+   *
+   * The branch is dropped if that operation is a write whose value no operation reads or builds on. Nothing is lost,
+   * because another branch linearizes the write later or treats it as overwritten.
    */
   #continueFrom(
     responseIndex: number,
@@ -419,8 +440,9 @@ export class WingGongSearch {
       !this.#canNextOperationUseState(responseIndex, advanced)
     )
       return
-    // This write went ahead of `responding`, but no read returns the resulting state, so it must be overwritten unseen.
-    // The branch that postpones the write covers that case: it can still be linearized or skipped later.
+    // A write was linearized before it had to be, but no read can result from the new state. So the write would be
+    // overwritten unseen. The branch that postpones the write covers that case too, by linearizing it later or by
+    // treating it as overwritten (`skippableMask`).
     if (endsInUnreadWrite && state === this.#lookahead?.unreadableState) return
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return
     if ((linearizedMask & responding.bit) !== 0n)
@@ -434,7 +456,10 @@ export class WingGongSearch {
     else this.#visit(responseIndex, { state, linearizedMask, skippableMask, indeterminateCounts, endsInUnreadWrite })
   }
 
-  /** Whether an operation that depends on the current state, such as a read, a cas or an append, could go next. */
+  /**
+   * Whether an operation that depends on the current state, such as a read, a cas or an append, could be linearized
+   * next. If none could, the write that produced this state would just be overwritten.
+   */
   #canNextOperationUseState(
     responseIndex: number,
     { state, linearizedMask, indeterminateCounts }: PartialLinearization,

@@ -13,7 +13,7 @@ import {
 import { readSingleInput } from '../read-input.ts'
 import { runWithTimeLimit } from '../run-with-time-limit.ts'
 
-/** A history with more characters than this takes long enough to parse that a status line is shown. */
+/** For a history with more characters than this, a status line is shown, because parsing takes a noticeable time. */
 const LARGE_HISTORY_CHARACTERS = 2 * 1024 * 1024
 
 export const checkCommand = defineCommand({
@@ -73,7 +73,10 @@ export const checkCommand = defineCommand({
   },
 })
 
-/** Parses `--initial` as JSON. It stays a string if that fails, or if the model is `kv`, which holds only strings. */
+/**
+ * Parses `--initial` as JSON. Returns the text unchanged if it is not JSON, or if the model is `kv`, which holds only
+ * strings.
+ */
 const parseInitialValue = (text: string, model: string | undefined): Json => {
   if (model === 'kv') return text
   try {

@@ -2,8 +2,10 @@ import { defineCommand } from '../command.ts'
 
 /**
  * The script that `netsplit completion` prints. It falls back to file names when netsplit offers no completions. Users
- * keep a copy of it, so the arguments of `netsplit --complete` must not change. zsh's `compinit` runs only if it has
- * not run yet, because a second run forgets every completion registered with `compdef`.
+ * keep a copy of the script, so the arguments of `netsplit --complete` must not change.
+ *
+ * The script calls zsh's `compinit` only if nothing else has, because a second call forgets every completion registered
+ * with `compdef`.
  */
 const completionScript = `# Completion of netsplit for bash and zsh: append this to ~/.bashrc or ~/.zshrc.
 if [ -n "\${ZSH_VERSION-}" ]; then

@@ -38,8 +38,8 @@ const printExerciseList = ({ index }: Course, json: boolean, context: CommandCon
 }
 
 /**
- * Judges only the last of the files given with `--check`. Warns if there were several, or a folder or glob pattern, so
- * that one verdict is not mistaken for a verdict on every file.
+ * Judges only the last of the files given with `--check`. Warns if the user gave several files, a folder or a glob
+ * pattern, so that one verdict is not mistaken for a verdict on every file.
  */
 const judgeLastFile = async (
   files: readonly string[],

@@ -47,7 +47,7 @@ export const exploreCommand = defineCommand({
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
     const { exploreLab } = await import('./explore/explore-lab.ts')
-    // A run code includes its seed, knob settings and commands, so with one, --seed, --set and --do are ignored.
+    // A run code has its own seed, knob settings and commands, so --seed, --set and --do are ignored for a run code.
     const run = await resolveRunArguments(options.isRunCode ? { what: args.what } : args, context)
     const report = await runWithTimeLimit(exploreLab(run, options), seconds, context)
     if (args.format === 'json') context.stdout.write(formatExploreJson(report, options.countOrders))

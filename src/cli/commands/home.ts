@@ -4,7 +4,10 @@ import { formatTable } from '../format-table.ts'
 import { loadTrackRows, type TrackRow } from '../tracks.ts'
 import { formatTrackList } from './list.ts'
 
-/** Plain `netsplit`, which yargs calls `$0`. It opens the tutor or, without a terminal, prints an overview. */
+/**
+ * The command that runs when none is named (yargs calls it `$0`). It opens the tutor or, without a terminal, prints an
+ * overview.
+ */
 export const homeCommand = defineCommand({
   command: '$0',
   describe: 'Open the tutor where you left off',

@@ -88,7 +88,8 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     const name = `exercises/${basename(resolve(path))}`
     show(`Judging the solutions of ${name}. Press ctrl+c to stop.`)
     const orderProblems = precedingLessonErrors(path, openCompiledCourse(contentFolder)).map(({ message }) => message)
-    // `precedingLessonErrors` and `checkExercise` both report an unreadable exercise.yaml, hence the set.
+    // The set removes duplicates, because `precedingLessonErrors` and `checkExercise` both report an unreadable
+    // exercise.yaml.
     const problems = [...new Set([...orderProblems, ...(await checkExercise(path))])]
     show('')
     for (const sentence of problems.length === 0 ? [`ok  ${name}`] : problems) print(sentence)

@@ -27,8 +27,9 @@ export const listCommand = defineCommand({
 })
 
 /**
- * The lesson's pages in reading order, for `netsplit list --json`. `number` can differ from the position, because an
- * author may fix it so that it survives reordering. `core` says whether a short workshop shows the page.
+ * The lesson's pages in reading order, for `netsplit list --json`. A page's `number` can differ from its position,
+ * because an author may give a page a permanent number that survives reordering. `core` says whether a short workshop
+ * shows the page.
  */
 const pageRows = (lesson: Lesson) => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))
@@ -55,7 +56,7 @@ const cellsOf = (lesson: LessonRow, glyphs: Glyphs): string[] => {
   ]
 }
 
-/** The tracks in the output of `netsplit list`: a heading for each, and a line for each of its lessons. */
+/** Formats the tracks for `netsplit list`, with a heading for each track and a line for each lesson. */
 export const formatTrackList = (tracks: readonly TrackRow[], unicode: boolean): string => {
   const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const lessons = tracks.flatMap(track => track.lessons)

@@ -57,8 +57,8 @@ const readEvents = (context: CommandContext): readonly StoredEvent[] => {
 }
 
 /**
- * Opens the progress store for writing. Its module is loaded lazily, because showing and exporting do not need it. Pass
- * the status of a write to the returned `requireSaved`, which throws UsageError if the write failed.
+ * Opens the progress store for writing. The store's module is loaded lazily, because showing and exporting progress do
+ * not need it. Pass the status of a write to the returned `requireSaved`, which throws UsageError if the write failed.
  */
 const openStore = async (context: CommandContext) => {
   const { ProgressStore } = await import('../../progress/progress-store.ts')

@@ -3,7 +3,10 @@ import { loadLabNames } from '../names.ts'
 import { joinedOption, outputFormatOption, requiredPositional, stringOption } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
-/** `netsplit run`: simulates one run without opening the tutor, and prints it in the chosen format. */
+/**
+ * The CLI command `netsplit run`. It simulates one run without opening the tutor, and prints the run in the chosen
+ * format.
+ */
 export const runCommand = defineCommand({
   command: 'run <lab>',
   describe: 'Run a lab or replay a run code, and print the result',
@@ -33,7 +36,7 @@ export const runCommand = defineCommand({
     const report = buildRunReport(run)
     if (format === 'text') return stdout.write(formatRunReport(report, unicode))
     if (format === 'json') return stdout.write(formatRunJson(report))
-    // Only the text and JSON formats list the skipped commands. For every other format, they go to stderr.
+    // Only the text and JSON formats list the skipped commands. For every other format, print them on stderr.
     for (const { command, why } of report.skipped) context.warn(`${command} was skipped: ${why}`)
     if (format === 'story') return stdout.write(formatRunStory(report, unicode))
     if (format === 'history') {

@@ -23,7 +23,7 @@ import { studentNamesFromPaths } from './names-from-paths.ts'
 
 /** One person in a workshop or class, as read from the files that they wrote with `netsplit progress export`. */
 export interface WorkshopParticipant {
-  /** Derived from the path of their progress file, because its contents include no name. */
+  /** The name is derived from the path of the person's progress file, because the file itself contains no name. */
   readonly name: string
   /** Oldest first. */
   readonly events: readonly ProgressEvent[]
@@ -32,7 +32,7 @@ export interface WorkshopParticipant {
 
 interface ProgressFile extends ProgressExport {
   /**
-   * Identifies each event that this version of netsplit can read, oldest first, as "ID TIMESTAMP". The id alone is not
+   * An "ID TIMESTAMP" string for each event that this version of netsplit can read, oldest first. The id alone is not
    * enough, because in the legacy format different people have the same event ids.
    */
   readonly eventIdentities: ReadonlySet<string>
@@ -50,10 +50,10 @@ const mayBeExport = (file: string): boolean =>
   hasExtension(file, EXPORT_EXTENSIONS) && !/^(tsconfig|settings|package(-lock)?)\.json$/.test(basename(file))
 
 /**
- * Lists the progress files in a folder or for a glob pattern. Returns null if `path` is a plain file.
+ * Lists the progress files that are in a folder or match a glob pattern. Returns null if `path` is a plain file.
  *
- * A folder without .jsonl files of its own is taken to have one subfolder per person. Otherwise its subfolders are
- * skipped, because they may belong to another class.
+ * A folder without .jsonl files of its own is taken to have one subfolder per person. If it has such files, its
+ * subfolders are skipped, because they may belong to another class.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
   const direct = findExportFiles(path)
@@ -66,7 +66,7 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
   if (fileNamesIn(path, ['.jsonl']).length > 0) {
-    // With several paths on the command line, the user may already have named the subfolders.
+    // Warn only if `path` is the sole argument. Any further arguments may already name the skipped subfolders.
     if (commandLinePaths.length === 1)
       warn(
         `skipped: the folders in ${describeInput(path)}, which has exports of its own; to include them, name them too`,
@@ -95,8 +95,9 @@ const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
 }
 
 /**
- * Whether `superset` has all events of `subset`, which is then redundant. Each damaged line in `superset` excuses one
- * missing event, since it may have held that event. Damage can never excuse half of the events or more.
+ * Whether `superset` has all events of `subset`, which makes `subset` redundant. `superset` may lack one event for each
+ * of its damaged lines, since the line may have held that event. However damaged it is, it must have more than half of
+ * the events of `subset`.
  */
 const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean => {
   const maxMissing = Math.min(superset.damagedLineCount, (subset.eventIdentities.size - 1) / 2)
@@ -107,8 +108,9 @@ const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean
 }
 
 /**
- * Drops each progress file whose events are all in another file, such as a duplicate or an earlier export. Cloned
- * classroom computers share their first events, so this also rightly drops the file of one that nobody used.
+ * Drops each progress file whose events are all in another file, such as a duplicate or an earlier export. This also
+ * rightly drops the export of an unused classroom computer: if the computers were cloned from one image, that export
+ * holds only the events that they all started with.
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
@@ -129,8 +131,10 @@ const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readon
 
 /**
  * Groups the progress files by person, going by their paths, because the events do not say whose they are. Normally
- * each file is one person. But when two folders each hold a single file of the same name, as in ada/progress.jsonl and
- * bob/progress.jsonl, every folder is one person.
+ * each file counts as one person.
+ *
+ * Two folders whose only files have the same name, as with ada/progress.jsonl and bob/progress.jsonl, suggest that
+ * there is a folder per person. If there is even one such pair, every folder counts as one person.
  */
 const groupByPerson = (all: readonly ProgressFile[]): readonly PersonFiles[] => {
   const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]
@@ -154,7 +158,7 @@ const warnOfAmbiguities = (people: readonly PersonFiles[], warn: Warn): void => 
 }
 
 /**
- * Reads the files that a group wrote with `netsplit progress export`, and returns one member per person. `paths` are
+ * Reads the files that a group wrote with `netsplit progress export`, and returns an entry for each person. `paths` are
  * files, folders or glob patterns. Warns on stderr about damaged files, and about files that do not count as a separate
  * person, such as duplicates.
  */

@@ -8,10 +8,14 @@ import type { AtlasPreset } from './system.ts'
 // The atlas puts the simulation of each real system through two experiments, one with a partition and one without. In
 // both, the clients Alice (at n1) and Bob (at n2) read and write one stored value, a price that starts at $200.
 
-/** One row of an atlas experiment's results: a client's request and its outcome. */
+/**
+ * One row in the results of an atlas experiment: a client's request to the simulated system, and the response that the
+ * client got.
+ */
 export interface ExperimentResult {
   /**
-   * When the request was sent.
+   * The phase of the experiment in which the request was sent:
+   *
    * - `no cut`: in the experiment without faults.
    * - `cut`: right after the server n1 is partitioned from the other servers.
    * - `later`: still during the partition, once the system's timeouts have expired.
@@ -19,13 +23,16 @@ export interface ExperimentResult {
    */
   readonly phase: 'no cut' | 'cut' | 'later' | 'healed'
   readonly request: string
-  /** The response as shown to the learner, as in "Alice gets…": `OK`, `no answer`, `$200, stale`. */
+  /** The display text for what the client gets in response, such as `OK`, `no answer` or `$200, stale`. */
   readonly gets: string
-  /** The colour: `bad` for a stale or lost value, and `unknown` for any unsuccessful request, even a refused one. */
+  /**
+   * The name of the row's colour, which is not an operation's outcome. `bad` marks a stale or lost value. `unknown`
+   * marks every request that did not succeed, whether it was refused or went unanswered.
+   */
   readonly tone: 'ok' | 'unknown' | 'bad'
   /** How long the request took; null unless it succeeded. */
   readonly tookMs: number | null
-  /** The moment in the run at which to show this result. */
+  /** The time in the run that playback shows to illustrate this result. */
   readonly atUs: number
 }
 
@@ -39,11 +46,18 @@ export interface AtlasExperiment {
 interface ClientRequest {
   readonly phase: ExperimentResult['phase']
   readonly who: 'Alice' | 'Bob'
-  /** Clients share one stored value, a price in dollars. Absent for a read. */
+  /** The price in dollars that this request writes. Undefined for a read. */
   readonly priceToWrite?: number
 }
 
-/** The requests of the partition experiment, timed from the start of the partition. Alice's write must come first. */
+/**
+ * The requests of the partition experiment, which read and write one stored price. `atMs` counts from the start of the
+ * partition. The `later` requests are sent during the partition, after `waitMs`, when the system's timeouts have
+ * expired.
+ *
+ * Alice's write must stay first in the list, because `partitionScript` drops the first request if her server is
+ * read-only.
+ */
 const partitionRequests = (waitMs: number): readonly (ClientRequest & { readonly atMs: number })[] => [
   { phase: 'cut', who: 'Alice', priceToWrite: 300, atMs: 50 },
   { phase: 'cut', who: 'Alice', atMs: 200 },
@@ -58,8 +72,8 @@ const commandOf = ({ who, priceToWrite }: ClientRequest): string =>
   priceToWrite === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${priceToWrite})`
 
 /**
- * The script of the partition experiment. It isolates n1, which serves Alice, and has both sides write and read. It
- * heals the network once every request has ended. `waitMs` is how long the system's timeouts take to expire.
+ * The script of the partition experiment. It isolates Alice's server n1, and has the clients on both sides write and
+ * read. It heals the network once their requests have ended. `waitMs` is how long the system's timeouts take to expire.
  */
 export const partitionScript = (waitMs: number, aliceWrites: boolean): string => {
   const requests = partitionRequests(waitMs).slice(aliceWrites ? 0 : 1)
@@ -86,7 +100,7 @@ const describeOutcome = (op: Operation | undefined, run: Session): Pick<Experime
   return hasFinding('dirty-read') ? { gets: `${read}, then lost`, tone: 'bad' } : { gets: read, tone: 'ok' }
 }
 
-/** A request that gets no response is illustrated by the moment this long after it was sent. */
+/** For a request that gets no response, playback shows the run this long after the request was sent. */
 const SHOW_PENDING_AFTER_US = 40_000
 
 const resultOf = (
@@ -106,14 +120,15 @@ const runOf = (lab: Lab, script: string, untilUs: number): Session =>
 
 /**
  * Runs the experiment in which the server n1 is partitioned from the others and later rejoins. There is one result per
- * request, and a final one that lists the acknowledged writes that were lost.
+ * request. An extra result at the end lists the acknowledged writes that were lost.
  */
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = labOf(preset.lab)
   const cutMs = lab.openAtMs + 1
-  // Every atlas lab binds `partitionScript` to the key `e` (see parse-atlas.ts). This script presses it at `cutMs`.
+  // Press `e`, the key that starts the partition experiment in every atlas lab.
   const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
-  // `presetLab` sets `openAtMs` to the `waitMs` of the partition script, so this reproduces the script's times.
+  // Each request is found in the history by the time at which it was sent. Those times depend on the system's `waitMs`,
+  // which an atlas lab stores as its `openAtMs` (see parse-atlas.ts).
   const results = partitionRequests(lab.openAtMs).map(request => {
     const op = session.history.find(({ invokedUs }) => invokedUs === (cutMs + request.atMs) * 1000)
     return resultOf(request, op, session)
@@ -135,8 +150,8 @@ export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => 
 }
 
 /**
- * Measures latency and staleness without faults. Alice writes (or Bob, if her server is read-only), and both read right
- * after the acknowledgement.
+ * Measures latency and staleness without faults. Alice writes a price, or Bob does if Alice's server is read-only. Both
+ * clients read the price right after the write is acknowledged.
  */
 export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = labOf(preset.lab)
@@ -146,7 +161,8 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
     { phase: 'no cut', who: 'Alice' },
     { phase: 'no cut', who: 'Bob' },
   ]
-  // The reads wait for this condition. Bob's write would be his second (`#2`), as he also wrote the initial value.
+  // Alice and Bob both read once this condition holds. If Bob is the writer, the condition names his second write
+  // (`#2`), because his first one stored the initial price.
   const writeAcknowledged = aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
   const script = requests.map(
     (request, index) =>
@@ -160,8 +176,8 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
 }
 
 /**
- * Formats a response with its latency: `OK (20 ms)`. The partition experiment shows the latency only of writes that
- * took a second or more: `OK after 3 s`.
+ * Formats a response for display. The fault-free experiment shows the latency of every successful request: `OK (20
+ * ms)`. The partition experiment shows the latency only for writes that took a second or more: `OK after 3 s`.
  */
 export const formatExperimentResult = ({ phase, gets, tookMs }: ExperimentResult): string => {
   if (tookMs === null) return gets

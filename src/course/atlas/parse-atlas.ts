@@ -14,13 +14,15 @@ const sharedSchema = labSchema.omit({ nodes: true, roles: true, untilMs: true, t
 /** How the atlas simulates a real system. The YAML key is `model`. */
 const simulationSchema = z.strictObject({
   /**
-   * How long to wait in a partition until all the system's timeouts have expired. The lab's other times scale with it.
+   * How long a partition must last for all of the system's timeouts to expire. `presetLab` also sets the clients'
+   * timeouts and the length of the run in proportion to this time.
    */
   waitMs: z.int().positive().multipleOf(1000),
-  /** The servers (default: three, configured by the entry `store` of `roles`). */
+  /** The servers. By default there are three, with the role `store`. */
   nodes: labSchema.shape.nodes.optional(),
   roles: labSchema.shape.roles,
-  // In every atlas lab, the client Alice uses the server n1. False if n1 is read-only, as a DNS cache is.
+  // Whether the client Alice can write. She always uses the server n1, so this is false if n1 is read-only, as a DNS
+  // cache is.
   aliceWrites: z.boolean().default(true),
 })
 
@@ -47,7 +49,10 @@ const systemSchema = z.strictObject({
   settings: z.record(z.string(), z.string()),
   failure: z.strictObject({ says: z.string(), source: z.string() }),
   leftOut: z.string(),
-  /** Set if the real product was tested too: its version, and what the atlas `says` about the differences. */
+  /**
+   * Set if the atlas's experiments were also run on the real product. `version` is the version that was tested, and
+   * `says` describes how its results compare with the simulation's.
+   */
   comparedWith: z.strictObject({ version: z.string(), says: z.string() }).nullable().default(null),
   sources: z.array(z.string()).min(1),
   model: simulationSchema,
@@ -58,7 +63,10 @@ const TWO_SERVER_MAP = ['alice       bob   ', 'n1          n2    ']
 
 const HEAD_START_MS = 100
 
-/** Three servers. If they hold elections, n1 gets a head start, so that it is the first leader with every seed. */
+/**
+ * The default servers, n1 to n3. If they hold elections, n1 gets a head start, so that it is the first leader with
+ * every seed.
+ */
 const threeServers = (store: RoleDefinition | undefined): LabDefinition['nodes'] => {
   const range = store?.config?.electionTimeoutMs
   if (!Array.isArray(range)) return { 'n1..n3': { role: 'store' } }
@@ -70,8 +78,9 @@ const threeServers = (store: RoleDefinition | undefined): LabDefinition['nodes']
 }
 
 /**
- * Builds the lab for one configuration of a system. The store holds a price, which Bob sets to $200 before the learner
- * sees the run. The key `e` runs `partitionScript`.
+ * Builds the lab for one configuration of a system. The servers store a price, which Bob sets to $200 before the
+ * learner sees the run. The key `e` starts the partition experiment, which cuts n1 off, sends requests to both sides
+ * and then heals the network.
  */
 const presetLab = (
   shared: z.infer<typeof sharedSchema>,

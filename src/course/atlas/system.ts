@@ -2,16 +2,20 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 
 /** One configuration of a real system, modelled as a lab. */
 export interface AtlasPreset {
-  /** The configuration's display name, in the real system's terms. */
+  /**
+   * The display name of the whole configuration, in the real system's terms, such as `defaults` or `durable writes`.
+   */
   readonly setting: string
-  /** The preset's CAP or PACELC classification, as far as one applies. */
+  /**
+   * How the configuration is classified under PACELC or CAP, such as `PC/EC`. If no class fits, this is a short phrase,
+   * such as `split brain` or `not replicated`.
+   */
   readonly label: string
-  /** Tells the learner what to notice when this configuration is partitioned. */
+  /** A sentence or two for the learner about how this configuration behaves during a partition. */
   readonly says: string
   readonly lab: LabDefinition
 }
 
-/** A real system described in the atlas. */
 export interface AtlasSystem {
   readonly id: string
   readonly name: string
@@ -20,13 +24,16 @@ export interface AtlasSystem {
   readonly about: string
   readonly duringPartition: string
   readonly withoutPartition: string
-  /** What each setting does, by its name in the real system. */
+  /** A description of each configuration option that matters, keyed by the option's name in the real system. */
   readonly settings: { readonly [name: string]: string }
-  /** A way in which the system can go wrong, and the source that reports it. */
+  /** A way in which the system can go wrong. `says` describes the failure, and `source` cites a report of it. */
   readonly failure: { readonly says: string; readonly source: string }
   /** Prose about what the simulation omits or simplifies. */
   readonly leftOut: string
-  /** The real product's tested version, and what the atlas `says` of its behaviour. Null if it was not tested. */
+  /**
+   * The outcome of running the atlas's experiments on the real product; null if that was not done. `version` is the
+   * version that was tested, and `says` describes how its results compare with the simulation's.
+   */
   readonly comparedWith: { readonly version: string; readonly says: string } | null
   readonly sources: readonly string[]
   readonly presets: readonly AtlasPreset[]
@@ -47,7 +54,10 @@ export const ATLAS_HEADINGS = {
 export const SIMULATION_ASSUMPTIONS_NOTE =
   'The results come from a model, not from the product. Alice stays with n1, and Bob with n2. Where there is a leader, it is n1 at first. Only Bob retries. Messages take 10 ms, and disks take no time. Where the product reports an error, the model may just not answer. A Raft follower learns of a commit only with the next heartbeat.'
 
-/** Shown with the partition experiment's results, in which "cut" labels the requests at the partition's start. */
+/**
+ * Tells the learner that the first three requests of the partition experiment overlap. The results list those requests
+ * under the heading "cut".
+ */
 export const OVERLAPPING_REQUESTS_NOTE =
   'The three requests at "cut" start within half a second, and do not wait for each other.'
 
@@ -68,8 +78,13 @@ export const explainPresetLabels = (presets: readonly AtlasPreset[]): string => 
   return [PACELC_NOTE, ...used.map(([, explanation]) => explanation)].join(' ')
 }
 
-/** Tells the learner how the real products were put through the atlas's partition and fault-free experiments. */
-export const COMPARISON_METHOD_NOTE =
+/**
+ * Tells the learner how the real products were tested. The "two experiments" are the atlas's partition experiment and
+ * its fault-free experiment.
+ */
+export const REAL_SERVER_METHOD_NOTE =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'
 
-export const comparisonHeading = ({ name }: AtlasSystem, version: string): string => `Compared with ${name} ${version}`
+/** The heading of the section that compares a system's simulation with this version of the real product. */
+export const realServerComparisonHeading = ({ name }: AtlasSystem, version: string): string =>
+  `Compared with ${name} ${version}`

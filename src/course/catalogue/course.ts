@@ -3,13 +3,16 @@ import type { CourseFile } from '../loading/course-file.ts'
 import type { Misconceptions } from '../quiz/misconceptions.ts'
 import type { BrokenRoute, Route } from '../route/route.ts'
 
-/** A page that learners may skip. The end of its lesson offers it as "going deeper". */
+/** A page that learners may skip. Such pages are offered at the end of their lesson, under "Going deeper". */
 export interface OptionalPage {
   readonly id: string
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
-  /** Whether the page reveals the answer to a prediction, which its title would give away. */
+  /**
+   * Whether the page reveals the answer to a prediction. Such a page is not listed under "Going deeper", because its
+   * title would give the answer away.
+   */
   readonly isAnswer: boolean
 }
 
@@ -35,11 +38,11 @@ export interface LessonSummary {
   readonly pages: number
   readonly optionalPages: readonly OptionalPage[]
   /**
-   * Set if a route or workshop may hide pages: the visible pages' positions in the full lesson, from 1. With `[1, 4,
-   * 5]`, the learner's page 2 is really page 4.
+   * The positions of the visible pages in the full lesson, from 1. With `[1, 4, 5]`, the learner's page 2 is really
+   * page 4. Set only if a route or workshop may hide pages.
    */
   readonly positions?: readonly number[]
-  /** A one-sentence summary, shown beside the list. */
+  /** A one-sentence summary, shown beside the list of lessons. */
   readonly about: string
   /** What the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
@@ -61,7 +64,10 @@ export interface Track {
   readonly about?: string | undefined
   /** The ids of the questions in the track's own `quiz.yaml`. Their answers are saved under the track's id. */
   readonly quizItems?: readonly string[]
-  /** The ids of the track's questions that describe a failure, and have lesson titles as their options. */
+  /**
+   * The ids of the track's questions that describe a failure and ask which lesson covers it. Their options are lesson
+   * titles.
+   */
   readonly whichLessonQuestions?: readonly string[]
   /** The page that covers the material of each of `quizItems`. */
   readonly taughtOn?: TeachingPages
@@ -72,7 +78,10 @@ export interface Track {
 export type GalleryEntry = CourseFile['gallery'][number]
 
 export interface CourseIndex {
-  /** Whether only a workshop plan's lessons and exercises are listed. Enter then leads through them in order. */
+  /**
+   * Whether this index has been narrowed to the lessons and exercises of a workshop's plan. If so, the tutor leads the
+   * learner from each one to the next, in the plan's order.
+   */
   readonly isWorkshopSelection?: boolean
   readonly tracks: readonly Track[]
   readonly routes: readonly Route[]
@@ -90,8 +99,8 @@ export const allLessons = (course: Pick<CourseIndex, 'tracks'>): readonly Lesson
 export type QuestionSet = Pick<LessonSummary, 'id' | 'title' | 'quizItems' | 'predictions' | 'taughtOn'>
 
 /**
- * All questions of these tracks. Each track yields the set from its own `quiz.yaml`, which may be empty, and then one
- * set per lesson.
+ * All questions of these tracks, in sets. Each track contributes the set from its own `quiz.yaml`, which may be empty,
+ * and then one set per lesson.
  */
 export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =>
   tracks.flatMap(({ id, lessons, quizItems = [], taughtOn }) => [

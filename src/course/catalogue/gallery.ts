@@ -5,8 +5,8 @@ import type { Course } from '../loading/load.ts'
 import type { GalleryEntry } from './course.ts'
 
 /**
- * The lab and run of a demo in `netsplit gallery`. The run is the solution of a goal, so `lesson check` verifies that
- * it still works. Throws if the lesson has no such goal.
+ * The lab and run of a demo in `netsplit gallery`. The run is the solution of a goal, so `netsplit lesson check`
+ * verifies that the demo still works. Throws if the lesson has no such goal.
  */
 export const galleryRun = (
   course: Course,

@@ -13,7 +13,8 @@ export const glossarySchema = z.strictObject({
         /** An example or an everyday comparison. */
         example: z.string().min(1).optional(),
         /**
-         * The page that teaches the term (default: one with the term as its title, or else the first to link to it).
+         * The page that teaches the term. The default is a page whose title is the term, or else the first page that
+         * links to the term.
          */
         page: z
           .string()
@@ -22,7 +23,6 @@ export const glossarySchema = z.strictObject({
             'a page is the id of a lesson, a # and the id of the page, as in cap/cp-or-ap#bob-does',
           )
           .optional(),
-        /** Related entries. */
         see: z.array(z.string()).default([]),
         source: z.string().optional(),
       }),

@@ -30,7 +30,10 @@ const panel = z.strictObject({
   solidUpTo: text.optional().describe('The inspected number of items that are drawn solid; the others are dashed'),
 })
 
-/** The schema of exercise.yaml. A project (a series of exercises that extend one program) has one per exercise. */
+/**
+ * The schema of exercise.yaml. In a project (a series of exercises that extend one program), each exercise has its own
+ * exercise.yaml.
+ */
 export const exerciseSchema = z.strictObject({
   title: text.max(40),
   about: text.describe('One sentence for lists'),

@@ -9,13 +9,19 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
   readonly id: string
   readonly mapPositions: MapPositions
   /**
-   * If the exercise belongs to a project (a series of exercises, or stages, that extend one program): the stages before
-   * it, in order. Its judge.ts may import theirs.
+   * The exercises that precede this one in its project, in order. A project is a series of exercises that extend one
+   * program, and each of them is called a project stage. Their judges are kept here because this exercise's judge.ts
+   * may import them. Empty if the exercise continues no other.
    */
   readonly earlierProjectStages: readonly { readonly id: string; readonly judge: TextFile }[]
   /**
-   * `starter` is the code that the learner begins with, and `solution` the reference solution. `machines` implements
-   * the other machines, `judge` checks the runs, and `messages` holds the message typings.
+   * The exercise's source files:
+   *
+   * - `starter`: the code that the learner begins with.
+   * - `solution`: the author's reference solution.
+   * - `machines`: the code of the machines that the learner does not write.
+   * - `judge`: the code that checks the runs.
+   * - `messages`: the type declarations of the messages.
    */
   readonly files: Readonly<Record<'starter' | 'solution' | 'machines' | 'judge' | 'messages', TextFile>>
 }
@@ -31,7 +37,10 @@ export const exerciseSummary = (exercise: Exercise): ExerciseSummary => {
   return { id, title, about, after, minutes, rules, continues, project }
 }
 
-/** The exercise that continues the exercise `id`. Such a series is a project, and each exercise is a project stage. */
+/**
+ * The exercise that follows the exercise `id` in a project, which is a series of exercises that extend one program.
+ * Undefined if none follows.
+ */
 export const nextProjectStage = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
   exercises.find(({ continues }) => continues === id)
 
@@ -47,11 +56,15 @@ export interface SampleSolution extends TextFile {
   readonly breaks: string | null
 }
 
-/** In exercise.yaml, `runs: solution` means that a machine runs the learner's solution, not the reference one. */
+/**
+ * The value of a machine's `runs` in exercise.yaml that makes the machine run the learner's file. Any other value names
+ * a function in machines.ts. Despite its spelling, the value does not refer to the reference solution, solution.ts.
+ */
 export const LEARNER_PROGRAM = 'solution'
 
 /**
- * Reported in place of a broken rule's id if the learner's code throws, hangs or misuses the API: a slip in the code,
- * not a flaw in the algorithm. The value appears in saved progress and in exercise files.
+ * The id that is reported in place of a broken rule's id if the learner's code throws, hangs or misuses the API. It
+ * marks a slip in the code, as opposed to a flaw in the algorithm. The value appears in saved progress and in exercise
+ * files.
  */
 export const CODE_ERROR_RULE = 'slip'

@@ -4,11 +4,11 @@ import { type Exercise, exerciseFileName } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
 /**
- * Parses the exercise.yaml of a project stage: an exercise that continues `previous`. Omitted YAML keys are inherited,
- * except those specific to one stage, such as `title` and `task`. Tables such as `rules` are merged entry by entry, and
- * the learner's `file` always stays the same.
+ * Parses the exercise.yaml of an exercise that continues `previous`, so that the learner extends the same program.
+ * Omitted YAML keys are inherited from `previous`, except those that describe a single exercise, such as `title` and
+ * `task`. Tables such as `rules` are merged entry by entry. The learner's `file` is always inherited.
  */
-export const parseLaterProjectStage = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
+export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
   const { id, mapPositions, files, earlierProjectStages, title, about, task, tips, reasons, starter, ...inherited } =
     previous
   const definition = validateYaml({ ...yaml, value: { ...inherited, ...(yaml.value as object) } }, exerciseSchema)

@@ -11,7 +11,7 @@ import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from '../loading/yaml-file.ts'
 import { CODE_ERROR_RULE, type Exercise, LEARNER_PROGRAM, type SampleSolution } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
-import { parseLaterProjectStage } from './project-stages.ts'
+import { parseContinuingExercise } from './project-stages.ts'
 
 type ExerciseDefinition = Omit<Exercise, 'id' | 'mapPositions' | 'files' | 'earlierProjectStages'>
 
@@ -55,7 +55,10 @@ const mapPositionsOf = ({ machines, map }: ExerciseDefinition, yaml: YamlFile): 
   }
 }
 
-/** Reads the exercise that this one `continues`, from a sibling folder. `visitedIds` detects cycles. */
+/**
+ * Reads the exercise that is named under `continues` in `yaml`, from a sibling folder. `visitedIds` lists the exercises
+ * that are already being read, to detect cycles.
+ */
 const readPreviousProjectStage = (
   folder: string,
   yaml: YamlFile,
@@ -79,7 +82,7 @@ const readWithEarlierProjectStages = (folder: string, visitedIds: readonly strin
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
   const previous = readPreviousProjectStage(folder, yaml, [...visitedIds, id])
-  const definition = previous ? parseLaterProjectStage(previous, yaml) : validateYaml(yaml, exerciseSchema)
+  const definition = previous ? parseContinuingExercise(previous, yaml) : validateYaml(yaml, exerciseSchema)
   checkNames(definition, yaml)
   const read = (name: string, inherited?: TextFile): TextFile =>
     inherited && !findFile(folder, name) ? inherited : readContentFile(folder, name)
@@ -107,7 +110,7 @@ export const checkPrecedingLessonExists = (folder: string, lessonIds: readonly s
   throw new ContentError(yaml.locate(['after']), `there is no lesson "${after}"; ${remedy}`)
 }
 
-/** Reads the exercise in a folder, whose name is its id. Throws ContentError. */
+/** Reads the exercise in a folder. The folder's name is the exercise's id. Throws ContentError. */
 export const readExercise = (folder: string): Exercise => readWithEarlierProjectStages(folder, [])
 
 /** The folders under a course's `exercises/` that contain an exercise.yaml. */
@@ -123,8 +126,8 @@ export const readExercises = (courseFolder: string): readonly Exercise[] =>
     .sort((a, b) => a.order - b.order)
 
 /**
- * Reads the sample solutions in an exercise's `right/` and `wrong/` folders. A wrong one must begin with `// breaks: `
- * and the rule that it breaks. Throws ContentError.
+ * Reads the sample solutions in an exercise's `right/` and `wrong/` folders. Each file in `wrong/` must begin with `//
+ * breaks: ` and the id of the rule that it breaks. Throws ContentError.
  */
 export const readSampleSolutions = (folder: string, { rules }: Exercise): readonly SampleSolution[] => {
   const filesOf = (kind: string) =>

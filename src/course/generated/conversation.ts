@@ -5,7 +5,10 @@ import { labOf } from '../loading/lab-runner.ts'
 import { runForQuestion } from './run-for-question.ts'
 import type { SeededRandom } from './seeded-random.ts'
 
-/** Questions about causal order show three people messaging each other. Each phone is a node, named after its owner. */
+/**
+ * The three people who send each other messages in questions about causal order. Each person's phone is a node, named
+ * after its owner.
+ */
 export const PHONE_OWNERS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
@@ -27,12 +30,13 @@ export const createSkewedPhonesLab = (random: SeededRandom, loss: number): Lab =
   })
 
 /**
- * Simulates a random run of three phones, and returns the events for a space-time diagram. There are three messages and
- * four local writes, A to D. Each event's `stamp` is the time on its own phone's skewed clock.
+ * Simulates a random exchange between Alice, Bob and Carol for a question about causal order, and returns the events
+ * for a space-time diagram. There are three messages and four local writes, A to D. Each person's phone is a node, and
+ * each event's `stamp` is the time on that phone's skewed clock.
  */
 export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): readonly LaneEvent[] => {
   let lastInvolved = random.choose(PHONE_OWNERS)
-  // Each letter is a local write with that name, and each dash is a message.
+  // Each pattern gives the order of the steps. A letter is a local write with that name, and a dash is a message.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
     // Often the author of the last write, or the recipient of the last message, acts next. This creates causal chains.
     const actor = random.next() < 0.5 ? lastInvolved : random.choose(PHONE_OWNERS)
@@ -47,7 +51,10 @@ export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): reado
 export interface WritePair {
   readonly first: LaneEvent
   readonly second: LaneEvent
-  /** The people on the causal path between the writes, including both writers. Empty if the writes are concurrent. */
+  /**
+   * The names of the people along the chain of messages from the first write to the second, including both writers.
+   * Empty if the writes are concurrent.
+   */
   readonly path: readonly string[]
 }
 
@@ -56,7 +63,10 @@ export const writePairsOf = (events: readonly LaneEvent[]): readonly WritePair[]
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []
     const pairs: WritePair[] = []
-    /** For each node or message that knows of the write `first`: the people through whom that knowledge came. */
+    /**
+     * The nodes and messages that know of the write `first`, keyed by id. Each value names the nodes through which the
+     * news travelled, starting with the writer.
+     */
     const causalPathTo = new Map<string, readonly string[]>([[first.node, [toDisplayName(first.node)]]])
     for (const event of events.slice(index + 1)) {
       const path = causalPathTo.get(event.node)

@@ -97,7 +97,10 @@ interface CheckedHistory {
   readonly violation: string | null
 }
 
-/** Searches random runs for a history to ask about. The seed first picks the verdict, so that both are common. */
+/**
+ * Searches random runs for a history to ask about. The seed first decides whether the history should be linearizable,
+ * so that both answers are common.
+ */
 const findHistory = (seed: number): CheckedHistory => {
   const wantsViolation = new SeededRandom(seed, 'linearizable').next() < 0.5
   const labs = QUORUMS.map(([r, w]) => labOf(quorumLab(r, w)))

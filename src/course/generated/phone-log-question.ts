@@ -14,12 +14,13 @@ import { SeededRandom } from './seeded-random.ts'
 
 type Option = GeneratedQuestion['options'][number]
 
-/** The printed logs describe each write as a phone's owner picking a dish. */
+/** The names of the writes in the printed logs, where each write appears as a person picking a dish: "picks soup". */
 const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
 
 /**
- * Formats the events as one log per node, without the message losses. Dishes and message numbers are assigned in the
- * order of the printed lines. Assigning them chronologically would give the true order away.
+ * Formats the events as one log per node, without the message losses. Each write is named after a dish, and each
+ * message gets a number. Both are assigned in the order of the printed lines, because assigning them chronologically
+ * would give the true order away.
  */
 const logOf = (events: readonly LaneEvent[]) => {
   const logged = PHONE_OWNERS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
@@ -98,5 +99,8 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   }
 }
 
-/** Generates "What does this log not tell you?" Three options follow from the phones' logs; the fourth does not. */
+/**
+ * Generates "What does this log not tell you?", which shows the logs of three phones that exchange messages. Three of
+ * the options can be worked out from the logs. The right option is the one that cannot.
+ */
 export const phoneLogQuestionGenerator: QuestionGenerator = { name: 'log', generate: generateQuestion }

@@ -1,7 +1,8 @@
 import { randomSubstreamOf, sampleUniform } from '../../sim/random.ts'
 
 /**
- * Selects a sequence of random numbers that no simulation uses (see `RANDOM_STREAMS`), so runs are independent of it.
+ * The id of the stream of random numbers for questions and incidents. No simulation uses this stream (see
+ * `RANDOM_STREAMS`), so its numbers are independent of those in any run.
  */
 const RANDOM_STREAM = 1000
 
@@ -38,7 +39,6 @@ export class SeededRandom {
     return chosen
   }
 
-  /** The elements in a random order. */
   shuffle<T>(list: readonly T[]): T[] {
     return list
       .map(item => ({ item, sortKey: this.next() }))

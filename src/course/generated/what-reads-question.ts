@@ -8,8 +8,9 @@ import { SeededRandom } from './seeded-random.ts'
 
 const WRITE_MS = 1000
 /**
- * The minimum gap between two arrivals whose order decides the answer: two replies at the coordinator, or the write and
- * the read at a replica. The unmentioned latency between client and server then cannot change the order.
+ * The minimum gap between two arrivals whose order decides the answer. These are either two replies at the coordinator,
+ * or the write and the read at a replica. The question's text omits the latency between client and server, and this gap
+ * ensures that the omitted latency cannot change the order.
  */
 const MIN_ARRIVAL_GAP_MS = 12
 
@@ -17,13 +18,13 @@ const MIN_ARRIVAL_GAP_MS = 12
  * The setup of the question "What will this read return?" Three replicas have fixed, symmetric one-way latencies. Alice
  * writes at n1 with W = 1, and then Bob reads at `coordinator` with R = `r`.
  */
-export interface ReadScenario {
+export interface ReadQuestionSetup {
   readonly n1ToN2Ms: number
   readonly n1ToN3Ms: number
   readonly n2ToN3Ms: number
   readonly r: number
   readonly coordinator: 'n2' | 'n3'
-  /** How long after Alice sends her write Bob sends his read. */
+  /** The time from Alice sending her write to Bob sending his read. */
   readonly readAfterWriteMs: number
 }
 
@@ -31,36 +32,36 @@ export interface ReadScenario {
  * Calculates, without simulating, whether the read returns the old value 1 or the new value 2. The newest value among
  * the fastest `r` replies wins. Returns null if two replies, or the write and the read, arrive almost together.
  */
-export const expectedReadValue = (scenario: ReadScenario): 1 | 2 | null => {
-  const toCoordinatorMs = scenario.coordinator === 'n2' ? scenario.n1ToN2Ms : scenario.n1ToN3Ms
-  const toOtherReplicaMs = scenario.coordinator === 'n2' ? scenario.n1ToN3Ms : scenario.n1ToN2Ms
-  // One entry per replica: the coordinator itself, n1 (where Alice writes), and the third. `writeLeadMs` is positive if
-  // the write reaches the replica before the read request does.
+export const expectedReadValue = (setup: ReadQuestionSetup): 1 | 2 | null => {
+  const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
+  const toOtherReplicaMs = setup.coordinator === 'n2' ? setup.n1ToN3Ms : setup.n1ToN2Ms
+  // There is one entry per replica: the coordinator itself, n1 (where Alice writes), and the remaining replica.
+  // `writeLeadMs` is positive if the write reaches the replica before the read request does.
   const replies = [
-    { roundTripMs: 0, writeLeadMs: scenario.readAfterWriteMs - toCoordinatorMs },
-    { roundTripMs: 2 * toCoordinatorMs, writeLeadMs: scenario.readAfterWriteMs + toCoordinatorMs },
+    { roundTripMs: 0, writeLeadMs: setup.readAfterWriteMs - toCoordinatorMs },
+    { roundTripMs: 2 * toCoordinatorMs, writeLeadMs: setup.readAfterWriteMs + toCoordinatorMs },
     {
-      roundTripMs: 2 * scenario.n2ToN3Ms,
-      writeLeadMs: scenario.readAfterWriteMs + scenario.n2ToN3Ms - toOtherReplicaMs,
+      roundTripMs: 2 * setup.n2ToN3Ms,
+      writeLeadMs: setup.readAfterWriteMs + setup.n2ToN3Ms - toOtherReplicaMs,
     },
   ].toSorted((a, b) => a.roundTripMs - b.roundTripMs)
-  const quorum = replies.slice(0, scenario.r)
-  const [last, next] = [replies[scenario.r - 1], replies[scenario.r]]
+  const quorum = replies.slice(0, setup.r)
+  const [last, next] = [replies[setup.r - 1], replies[setup.r]]
   if (last && next && next.roundTripMs - last.roundTripMs < MIN_ARRIVAL_GAP_MS) return null
   if (quorum.some(({ writeLeadMs }) => Math.abs(writeLeadMs) < MIN_ARRIVAL_GAP_MS)) return null
   return quorum.some(({ writeLeadMs }) => writeLeadMs > 0) ? 2 : 1
 }
 
 /**
- * A random scenario whose outcome does not depend on a near tie in timing. The seed first decides whether the read
- * should return the old value 1 or the new value 2, so that both answers are common.
+ * A random setup for the question "What will this read return?", without near ties in its timing. The seed first
+ * decides whether the read should return the old value 1 or the new value 2, so that both answers are common.
  */
-export const generateReadScenario = (seed: number): ReadScenario => {
+export const generateReadQuestionSetup = (seed: number): ReadQuestionSetup => {
   const wantedValue = new SeededRandom(seed, 'what reads').next() < 0.5 ? 1 : 2
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what reads ${round}`)
     const ms = (): number => random.choose([20, 40, 60, 90, 120, 160, 200, 250])
-    const scenario: ReadScenario = {
+    const setup: ReadQuestionSetup = {
       n1ToN2Ms: ms(),
       n1ToN3Ms: ms(),
       n2ToN3Ms: ms(),
@@ -68,9 +69,10 @@ export const generateReadScenario = (seed: number): ReadScenario => {
       coordinator: random.choose(['n2', 'n3'] as const),
       readAfterWriteMs: random.between(1, 15) * 20,
     }
-    // A read of all three replicas is never stale. Learners should meet that case, so it ignores `wantedValue`.
-    const expected = expectedReadValue(scenario)
-    if (expected !== null && (expected === wantedValue || scenario.r === 3)) return scenario
+    // A read of all three replicas always returns the new value. Learners should meet that case, so R = 3 is accepted
+    // even if the seed asked for the old value.
+    const expected = expectedReadValue(setup)
+    if (expected !== null && (expected === wantedValue || setup.r === 3)) return setup
   }
 }
 
@@ -78,71 +80,71 @@ export const generateReadScenario = (seed: number): ReadScenario => {
  * Simulates the run behind the question "What will this read return?": x is 1 everywhere, Alice writes 2 at n1, and
  * then Bob reads.
  */
-export const runReadScenario = (scenario: ReadScenario, seed: number): RunView => {
+export const simulateReadQuestion = (setup: ReadQuestionSetup, seed: number): RunView => {
   const lab = labOf({
     id: 'drawn/what-reads',
     title: 'Three copies at distances',
     nodes: {
       'n1..n3': { role: 'store' },
       alice: { role: 'client', at: 'n1' },
-      bob: { role: 'client', at: scenario.coordinator },
+      bob: { role: 'client', at: setup.coordinator },
     },
     roles: {
       client: { protocol: 'client', config: { stick: true, timeoutMs: 2000 } },
       store: {
         protocol: 'quorum',
-        config: { n: 3, r: scenario.r, w: 1, readRepair: 'off', antiEntropyMs: 0, replicaTimeoutMs: 1000 },
+        config: { n: 3, r: setup.r, w: 1, readRepair: 'off', antiEntropyMs: 0, replicaTimeoutMs: 1000 },
       },
     },
     network: {
       latencyMs: 10,
       links: {
-        'n1|n2': { latencyMs: scenario.n1ToN2Ms },
-        'n1|n3': { latencyMs: scenario.n1ToN3Ms },
-        'n2|n3': { latencyMs: scenario.n2ToN3Ms },
+        'n1|n2': { latencyMs: setup.n1ToN2Ms },
+        'n1|n3': { latencyMs: setup.n1ToN3Ms },
+        'n2|n3': { latencyMs: setup.n2ToN3Ms },
       },
     },
     untilMs: 3000,
   })
   return runForQuestion(
     lab,
-    `write(alice x 1)@100 write(alice x 2)@${WRITE_MS} read(bob x)@${WRITE_MS + scenario.readAfterWriteMs}`,
+    `write(alice x 1)@100 write(alice x 2)@${WRITE_MS} read(bob x)@${WRITE_MS + setup.readAfterWriteMs}`,
     seed,
   )
 }
 
 /** The value that Bob read in the run, and an explanation with the time of the read and the write's travel time. */
-const describeRead = (run: RunView, scenario: ReadScenario): { readonly value: Json; readonly reason: string } => {
+const describeRead = (run: RunView, setup: ReadQuestionSetup): { readonly value: Json; readonly reason: string } => {
   const read = run.history.find(op => op.client === 'bob')
   if (read?.outcome !== 'ok' || read.returnedUs === null) throw new Error('the read of a question was not answered')
-  const toCoordinatorMs = scenario.coordinator === 'n2' ? scenario.n1ToN2Ms : scenario.n1ToN3Ms
+  const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
   const reason =
     `Bob read ${JSON.stringify(read.output)} ${secondsFormat.at(read.returnedUs)}. ` +
-    `The 2, sent at 1 s, took ${toCoordinatorMs} ms to reach ${scenario.coordinator}, and he asked after ${scenario.readAfterWriteMs} ms.`
+    `The 2, sent at 1 s, took ${toCoordinatorMs} ms to reach ${setup.coordinator}, and he asked after ${setup.readAfterWriteMs} ms.`
   return { value: read.output, reason }
 }
 
-const describeReadQuorum = (scenario: ReadScenario): string =>
-  scenario.r === 1
-    ? `${scenario.coordinator} answers from its own copy`
-    : `${scenario.coordinator} takes the newest of the first ${scenario.r === 2 ? 'two' : 'three'} answers, including its own`
+const describeReadQuorum = (setup: ReadQuestionSetup): string =>
+  setup.r === 1
+    ? `${setup.coordinator} answers from its own copy`
+    : `${setup.coordinator} takes the newest of the first ${setup.r === 2 ? 'two' : 'three'} answers, including its own`
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const scenario = generateReadScenario(seed)
-  const { value, reason } = describeRead(runReadScenario(scenario, seed), scenario)
+  const setup = generateReadQuestionSetup(seed)
+  const { value, reason } = describeRead(simulateReadQuestion(setup, seed), setup)
   const fresh = value === 2
-  const explanation = `${reason} With R = ${scenario.r}, ${describeReadQuorum(scenario)}.`
+  const explanation = `${reason} With R = ${setup.r}, ${describeReadQuorum(setup)}.`
   return {
     id: `what-reads-${seed}`,
     kind: 'single',
-    stem: `x is 1 everywhere. At 1 s Alice writes 2 at n1, and ${scenario.readAfterWriteMs} ms later Bob reads at ${scenario.coordinator}. What does he read, and why?`,
+    stem: `x is 1 everywhere. At 1 s Alice writes 2 at n1, and ${setup.readAfterWriteMs} ms later Bob reads at ${setup.coordinator}. What does he read, and why?`,
     misconceptions: ['copies-are-always-equal', 'careful-writes-are-enough'],
     figure: {
       kind: 'lines',
       lines: [
-        `n1 to n2  ${String(scenario.n1ToN2Ms).padStart(3)} ms one way      a write waits for W = 1 copy`,
-        `n1 to n3  ${String(scenario.n1ToN3Ms).padStart(3)} ms              a read waits for R = ${scenario.r}`,
-        `n2 to n3  ${String(scenario.n2ToN3Ms).padStart(3)} ms              newest value wins, no repair`,
+        `n1 to n2  ${String(setup.n1ToN2Ms).padStart(3)} ms one way      a write waits for W = 1 copy`,
+        `n1 to n3  ${String(setup.n1ToN3Ms).padStart(3)} ms              a read waits for R = ${setup.r}`,
+        `n2 to n3  ${String(setup.n2ToN3Ms).padStart(3)} ms              newest value wins, no repair`,
       ],
     },
     options: [

@@ -5,8 +5,11 @@ import type { GeneratedQuestion, QuestionGenerator } from './generated-question.
 import { runForQuestion } from './run-for-question.ts'
 import { SeededRandom } from './seeded-random.ts'
 
-/** The setup of "Which write survives the merge?" Alice writes x at n1, and Bob at n2, around a partition. */
-export interface ConflictScenario {
+/**
+ * The setup of the question "Which write survives the merge?" Alice writes x at n1, and Bob writes x at n2. A partition
+ * separates the two nodes for a while.
+ */
+export interface ConflictQuestionSetup {
   /**
    * How conflicting writes are resolved. With version vectors, a write replaces only the values that its writer had
    * read, and the others survive as siblings.
@@ -24,21 +27,28 @@ export interface ConflictScenario {
 }
 
 const HEAL_MS = 6000
-/** Under last-writer-wins, the two writes are at least this far apart, so that latency cannot decide the winner. */
+/**
+ * Under last-writer-wins, the two writes are at least this far apart, both in true time and by their timestamps.
+ * Latency then cannot decide the winner.
+ */
 const MIN_WRITE_GAP_MS = 200
 
-const stampsOf = ({ clockOffsetsMs, aliceWritesAtMs, bobWritesAtMs }: ConflictScenario): readonly [number, number] => [
+const stampsOf = ({
+  clockOffsetsMs,
+  aliceWritesAtMs,
+  bobWritesAtMs,
+}: ConflictQuestionSetup): readonly [number, number] => [
   aliceWritesAtMs + clockOffsetsMs[0],
   bobWritesAtMs + clockOffsetsMs[1],
 ]
 
 /** Calculates, without simulating, which of the two written values remain once the conflict has been resolved. */
-export const expectedSurvivingValues = (scenario: ConflictScenario): readonly string[] => {
-  const [alice, bob] = scenario.values
-  const [first, second] = stampsOf(scenario)
-  if (scenario.resolution === 'last-writer-wins') return [first > second ? alice : bob]
+export const expectedSurvivingValues = (setup: ConflictQuestionSetup): readonly string[] => {
+  const [alice, bob] = setup.values
+  const [first, second] = stampsOf(setup)
+  if (setup.resolution === 'last-writer-wins') return [first > second ? alice : bob]
   // Bob's write replaces Alice's only if he has read her value. For that, she must write before the partition starts.
-  return scenario.bobReadsAtMs !== null && scenario.partitionAtMs > scenario.aliceWritesAtMs ? [bob] : [alice, bob]
+  return setup.bobReadsAtMs !== null && setup.partitionAtMs > setup.aliceWritesAtMs ? [bob] : [alice, bob]
 }
 
 const VALUE_PAIRS = [
@@ -48,8 +58,11 @@ const VALUE_PAIRS = [
   ['green', 'black'],
 ] as const
 
-/** About half of the scenarios use last-writer-wins, and the rest version vectors. */
-export const generateConflictScenario = (seed: number): ConflictScenario => {
+/**
+ * A random setup for the question "Which write survives the merge?" About half of the setups resolve the conflict by
+ * last-writer-wins, and the rest use version vectors.
+ */
+export const generateConflictQuestionSetup = (seed: number): ConflictQuestionSetup => {
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what survives ${round}`)
     const between = (min: number, max: number): number => 100 * random.between(min / 100, max / 100)
@@ -92,14 +105,17 @@ export const generateConflictScenario = (seed: number): ConflictScenario => {
   }
 }
 
-/** Simulates the scenario until the partition has healed and the two nodes have merged their values. */
-export const runConflictScenario = (scenario: ConflictScenario, seed: number): RunView => {
+/**
+ * Simulates the run behind the question "Which write survives the merge?", until the partition has healed and the two
+ * nodes have merged their values.
+ */
+export const simulateConflictQuestion = (setup: ConflictQuestionSetup, seed: number): RunView => {
   const lab = labOf({
     id: 'drawn/what-survives',
     title: 'Two writes meet',
     nodes: {
-      n1: { role: 'store', clock: { offsetMs: scenario.clockOffsetsMs[0] } },
-      n2: { role: 'store', clock: { offsetMs: scenario.clockOffsetsMs[1] } },
+      n1: { role: 'store', clock: { offsetMs: setup.clockOffsetsMs[0] } },
+      n2: { role: 'store', clock: { offsetMs: setup.clockOffsetsMs[1] } },
       alice: { role: 'client', at: 'n1' },
       bob: { role: 'client', at: 'n2' },
     },
@@ -112,17 +128,17 @@ export const runConflictScenario = (scenario: ConflictScenario, seed: number): R
           r: 1,
           w: 1,
           antiEntropyMs: 300,
-          conflict: scenario.resolution === 'last-writer-wins' ? 'lww' : 'siblings',
+          conflict: setup.resolution === 'last-writer-wins' ? 'lww' : 'siblings',
         },
       },
     },
     network: { latencyMs: 20 },
     untilMs: 8000,
   })
-  const read = scenario.bobReadsAtMs === null ? '' : `read(bob x)@${scenario.bobReadsAtMs}`
-  const [alice, bob] = scenario.values
-  const writes = `write(alice x ${JSON.stringify(alice)})@${scenario.aliceWritesAtMs} ${read} write(bob x ${JSON.stringify(bob)})@${scenario.bobWritesAtMs}`
-  return runForQuestion(lab, `cut(n1|n2)@${scenario.partitionAtMs} ${writes} heal@${HEAL_MS}`, seed)
+  const read = setup.bobReadsAtMs === null ? '' : `read(bob x)@${setup.bobReadsAtMs}`
+  const [alice, bob] = setup.values
+  const writes = `write(alice x ${JSON.stringify(alice)})@${setup.aliceWritesAtMs} ${read} write(bob x ${JSON.stringify(bob)})@${setup.bobWritesAtMs}`
+  return runForQuestion(lab, `cut(n1|n2)@${setup.partitionAtMs} ${writes} heal@${HEAL_MS}`, seed)
 }
 
 /** The values that every node holds at the end of the run. Throws if the nodes disagree. */
@@ -141,12 +157,12 @@ const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 const clockLine = (node: string, aheadMs: number): string =>
   aheadMs === 0 ? `${node}'s clock is right.` : `${node}'s clock is ${aheadMs / 1000} s ahead.`
 
-const linesOf = (scenario: ConflictScenario): readonly string[] => {
+const linesOf = (setup: ConflictQuestionSetup): readonly string[] => {
   const events: readonly (readonly [number | null, string])[] = [
-    [scenario.partitionAtMs, 'n1 and n2 are cut off from each other'],
-    [scenario.aliceWritesAtMs, `Alice writes ${scenario.values[0]} at n1`],
-    [scenario.bobReadsAtMs, 'Bob reads at n2'],
-    [scenario.bobWritesAtMs, `Bob writes ${scenario.values[1]} at n2`],
+    [setup.partitionAtMs, 'n1 and n2 are cut off from each other'],
+    [setup.aliceWritesAtMs, `Alice writes ${setup.values[0]} at n1`],
+    [setup.bobReadsAtMs, 'Bob reads at n2'],
+    [setup.bobWritesAtMs, `Bob writes ${setup.values[1]} at n2`],
     [HEAL_MS, 'the partition heals'],
   ]
   const eventLines = events
@@ -154,17 +170,17 @@ const linesOf = (scenario: ConflictScenario): readonly string[] => {
     .toSorted((a, b) => a.ms - b.ms)
     .map(({ ms, text }) => `${formatSeconds(ms)}  ${text}`)
   const clocks =
-    scenario.resolution === 'last-writer-wins'
-      ? [clockLine('n1', scenario.clockOffsetsMs[0]), clockLine('n2', scenario.clockOffsetsMs[1]), '']
+    setup.resolution === 'last-writer-wins'
+      ? [clockLine('n1', setup.clockOffsetsMs[0]), clockLine('n2', setup.clockOffsetsMs[1]), '']
       : []
   return [...clocks, ...eventLines]
 }
 
 type Options = GeneratedQuestion['options']
 
-const lastWriterWinsOptions = (scenario: ConflictScenario, survivors: readonly Json[]): Options => {
-  const [alice, bob] = scenario.values
-  const [first, second] = stampsOf(scenario).map(formatSeconds) as [string, string]
+const lastWriterWinsOptions = (setup: ConflictQuestionSetup, survivors: readonly Json[]): Options => {
+  const [alice, bob] = setup.values
+  const [first, second] = stampsOf(setup).map(formatSeconds) as [string, string]
   const option = (value: string, stamp: string, otherStamp: string, isLast: boolean) => {
     const right = survivors.includes(value)
     const why = right
@@ -173,8 +189,8 @@ const lastWriterWinsOptions = (scenario: ConflictScenario, survivors: readonly J
     return { say: `Only ${value}`, right, why, ...(isLast && !right ? { misconception: 'newest-is-last' } : {}) }
   }
   return [
-    option(alice, first, second, scenario.aliceWritesAtMs > scenario.bobWritesAtMs),
-    option(bob, second, first, scenario.bobWritesAtMs > scenario.aliceWritesAtMs),
+    option(alice, first, second, setup.aliceWritesAtMs > setup.bobWritesAtMs),
+    option(bob, second, first, setup.bobWritesAtMs > setup.aliceWritesAtMs),
     {
       say: 'Both, because both were confirmed',
       why: 'An OK says that one machine has the value. This store still keeps only one of the two.',
@@ -184,11 +200,11 @@ const lastWriterWinsOptions = (scenario: ConflictScenario, survivors: readonly J
   ]
 }
 
-const versionVectorOptions = (scenario: ConflictScenario, survivors: readonly Json[]): Options => {
-  const [alice, bob] = scenario.values
+const versionVectorOptions = (setup: ConflictQuestionSetup, survivors: readonly Json[]): Options => {
+  const [alice, bob] = setup.values
   const replaced = survivors.length === 1
   const whyBothSurvive =
-    scenario.bobReadsAtMs === null
+    setup.bobReadsAtMs === null
       ? `Bob wrote without reading first, so he did not know of ${alice}, and his write does not replace it.`
       : `When Bob read, ${alice} had not reached n2. He did not know of it, so his write does not replace it.`
   return [
@@ -218,8 +234,8 @@ const versionVectorOptions = (scenario: ConflictScenario, survivors: readonly Js
 }
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const conflict = generateConflictScenario(seed)
-  const survivors = survivingValuesOf(runConflictScenario(conflict, seed))
+  const conflict = generateConflictQuestionSetup(seed)
+  const survivors = survivingValuesOf(simulateConflictQuestion(conflict, seed))
   const isLastWriterWins = conflict.resolution === 'last-writer-wins'
   return {
     id: `what-survives-${seed}`,

@@ -10,10 +10,16 @@ import { SeededRandom } from './seeded-random.ts'
 
 /** A replication scheme, with the texts for a question about whether it accepts a write during a partition. */
 interface ReplicationScheme {
-  /** Follows "5 nodes" in the question, as in "5 nodes elect a leader and commit each write by majority". */
+  /**
+   * The text that follows the number of nodes in the question, as in "5 nodes elect a leader and commit each write by
+   * majority".
+   */
   readonly description: string
   readonly role: RoleDefinition
-  /** Whether one side of a partition of `count` nodes can accept a write. Only tests use it, to check the run. */
+  /**
+   * Whether the nodes in `side` can accept a write, in a partitioned cluster of `count` nodes. Only tests call this, to
+   * check the simulation's answer.
+   */
   canAcceptWrite(side: readonly string[], count: number): boolean
   readonly acceptedOptionText: string
   readonly notAcceptedOptionText: string
@@ -115,8 +121,11 @@ const chooseSides = (random: SeededRandom, nodes: readonly string[]): readonly (
   return [left, right.slice(0, second), right.slice(second)]
 }
 
-/** The setup of the question "Can this side accept the write?", which asks about `coordinatorSide`. */
-export interface PartitionScenario {
+/**
+ * The setup of the question "Can this side accept the write?" The side in question is `coordinatorSide`, where Alice
+ * writes.
+ */
+export interface PartitionQuestionSetup {
   readonly nodes: readonly string[]
   readonly sides: readonly (readonly string[])[]
   /** The node at which Alice writes. */
@@ -125,8 +134,11 @@ export interface PartitionScenario {
   readonly scheme: ReplicationScheme
 }
 
-/** A random scenario for "Can this side accept the write?", with three to six nodes. */
-export const generatePartitionScenario = (seed: number): PartitionScenario => {
+/**
+ * A random setup for the question "Can this side accept the write?" It has three to six nodes, a partition, and a
+ * replication scheme: Raft, a leaderless quorum or primary-backup.
+ */
+export const generatePartitionQuestionSetup = (seed: number): PartitionQuestionSetup => {
   const random = new SeededRandom(seed, 'who accepts')
   const count = random.between(3, 6)
   const nodes = Array.from({ length: count }, (_, k) => `n${k + 1}`)
@@ -139,12 +151,16 @@ export const generatePartitionScenario = (seed: number): PartitionScenario => {
 const CUT_MS = 1000
 const WRITE_MS = 3000
 
-/** Simulates the partition, and two seconds later Alice's write. `drawn/` in the lab's id means randomly generated. */
-export const runPartitionScenario = (
-  { nodes, sides, coordinator, scheme }: PartitionScenario,
+/**
+ * Simulates the run behind the question "Can this side accept the write?" The cluster is partitioned, and Alice writes
+ * two seconds later.
+ */
+export const simulatePartitionQuestion = (
+  { nodes, sides, coordinator, scheme }: PartitionQuestionSetup,
   seed: number,
 ): RunView => {
   const lab = labOf({
+    // The prefix `drawn/` marks a lab that was drawn at random for a question.
     id: 'drawn/who-accepts',
     title: 'A cut',
     nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },
@@ -159,22 +175,22 @@ export const runPartitionScenario = (
 
 const formatNodeList = (names: readonly string[]): string => (names.length === 0 ? 'no node' : joinWithAnd(names))
 
-const describeWrite = (run: RunView, write: Operation, scenario: PartitionScenario): string => {
+const describeWrite = (run: RunView, write: Operation, setup: PartitionQuestionSetup): string => {
   const holders = run.servers.filter(node => run.view(node).values.x?.op === write.id)
-  const side = `Her side has ${scenario.coordinatorSide.length} of ${scenario.nodes.length} nodes`
+  const side = `Her side has ${setup.coordinatorSide.length} of ${setup.nodes.length} nodes`
   return write.outcome === 'ok' && write.returnedUs !== null
     ? `${side}; she got her OK ${secondsFormat.at(write.returnedUs)}, and ${formatNodeList(holders)} held the value.`
     : `${side}; her write had no OK at the end of the run, and ${formatNodeList(holders)} held the value.`
 }
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const scenario = generatePartitionScenario(seed)
-  const { nodes, sides, coordinator, scheme } = scenario
-  const run = runPartitionScenario(scenario, seed)
+  const setup = generatePartitionQuestionSetup(seed)
+  const { nodes, sides, coordinator, scheme } = setup
+  const run = simulatePartitionQuestion(setup, seed)
   const write = run.history[0]
   if (write === undefined) throw new Error(`the question ${seed} has no write`)
   const ok = write.outcome === 'ok'
-  const reason = describeWrite(run, write, scenario)
+  const reason = describeWrite(run, write, setup)
   return {
     id: `who-accepts-${seed}`,
     kind: 'single',

@@ -5,26 +5,36 @@ import { type RemedyName, START_BACKUP_ACTION } from './shop.ts'
  * database node, such as `db2`, and `$others` for the remaining ones.
  */
 export interface IncidentCause {
-  /** The cause's name in the menu of diagnoses. */
   readonly label: string
   /** The part of the shop in which customers notice the problem. */
   readonly affects: 'carts' | 'payments'
-  /** The commands that inject the fault. */
   readonly faultScript: string
-  /** Makes the fault intermittent: it is injected periodically, and these commands end it shortly afterwards. */
+  /**
+   * Set only for a fault that comes and goes. `faultScript` then runs periodically, and these commands undo the fault
+   * shortly after each time.
+   */
   readonly intermittentEndScript?: string
-  /** Set if an operator's action caused the incident: its line in the evidence table "Recent changes". */
+  /**
+   * The entry for this cause in the evidence table "Recent changes". Set only if an operator's action caused the
+   * incident.
+   */
   readonly changeLogEntry?: string
-  /** The remedy that the last hint and the instructor's sheet recommend. The simulation decides what really helps. */
+  /**
+   * The remedy that the last hint and the instructor's sheet recommend. Other remedies may work too, because the
+   * simulation decides whether the shop recovers.
+   */
   readonly remedy: RemedyName
   readonly explanation: string
-  /** What the evidence would show if this were the cause. Completes "Then …", for a learner who guessed wrongly. */
+  /**
+   * What the evidence would show if this were the cause. The text completes the sentence "Then …", which is shown to a
+   * learner who chose this cause by mistake.
+   */
   readonly expectedEvidence: string
-  /** How to prevent it from happening again. */
   readonly prevent: string
-  /** The second hint gives away more than the first. */
+  /**
+   * Two hints that the learner can ask for while diagnosing the incident. The second gives away more than the first.
+   */
   readonly hints: readonly [string, string]
-  /** Questions for a group to discuss afterwards. */
   readonly questions: readonly [string, string]
   /** The id of the lesson that teaches this kind of failure. */
   readonly lesson: string

@@ -4,13 +4,13 @@ import type { IncidentSimulation } from './incident-simulation.ts'
 import type { CustomerRequest } from './telemetry.ts'
 
 /**
- * Tells a learner who chose this cause by mistake what the evidence would have shown if they were right: "A db has
- * crashed? Then one db would report no metrics at all."
+ * Tells a learner who chose this cause by mistake what the evidence would have shown if it were the true cause: "A db
+ * has crashed? Then one db would report no metrics at all."
  */
 export const explainWrongCause = ({ label, expectedEvidence }: IncidentCause): string =>
   `${label}? Then ${expectedEvidence}.`
 
-/** Whether the customer saw a payment fail although the bank charged it. */
+/** Whether the customer saw a payment fail although the bank took the money. */
 export const failedButCharged = ({ symptoms, appliedTimesMs }: CustomerRequest): boolean =>
   symptoms.includes('payment failed') && appliedTimesMs.length > 0
 

@@ -8,12 +8,12 @@ import { RESTART_NOTE, type TelemetryEntry } from './telemetry.ts'
 
 /**
  * A table of logs, metrics, a request trace or recent changes, which the learner opens to diagnose an incident. Keep
- * its rows within 46 columns.
+ * its rows within 46 columns, so that they fit on the stage; a test checks this.
  */
 export interface IncidentEvidence {
   readonly title: string
   readonly headerRow?: string
-  /** The table's lines, already formatted. `isAnomalous` marks those that a monitoring tool would highlight. */
+  /** The table's rows, already formatted. `isAnomalous` marks those that a monitoring tool would highlight. */
   readonly rows: readonly { readonly text: string; readonly isAnomalous?: boolean }[]
   /** Explains how to read the rows. */
   readonly legend: string
@@ -96,7 +96,7 @@ const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation)
     'Each machine measures itself, from getting a request to sending the answer. On a good day the bank takes 200 ms.',
 })
 
-/** Messages sent within this time before now may still be in flight, so the network metrics do not count them. */
+/** Messages younger than this may still be in flight, so the network metrics do not count them. */
 const IN_FLIGHT_GRACE_MS = 600
 
 const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulation): IncidentEvidence => {
@@ -158,8 +158,8 @@ const traceOf = (
 }
 
 /**
- * A request's distributed trace. Successive values of `traceIndex` cycle through up to three bad requests, and then a
- * good one for comparison.
+ * The distributed trace of one request. Successive values of `traceIndex` cycle through up to three requests that went
+ * wrong, and then one that went well, for comparison.
  */
 const traceEvidence = ({ requests, telemetry, nowMs }: IncidentSimulation, traceIndex: number): IncidentEvidence => {
   const bad = inMetricsWindow(requests, nowMs).filter(({ symptoms }) => symptoms.length > 0)
@@ -184,8 +184,8 @@ const changeEvidence = (simulation: IncidentSimulation): IncidentEvidence => ({
 })
 
 /**
- * The kinds of evidence that the learner can open. `repeatCount` is 0 when a kind is opened, and grows each time its
- * key is pressed again. The request traces use it to show another customer request.
+ * The kinds of evidence that the learner can open. `repeatCount` is 0 when the evidence is opened, and grows each time
+ * the learner presses the same key again. Only the traces use the count, to show a different request each time.
  */
 export const EVIDENCE_SOURCES: readonly {
   readonly label: string

@@ -10,7 +10,10 @@ import type { Incident } from './incident.ts'
 import { type OperatorAction, REMEDIES, type RemedyName, shopLab, substituteDb } from './shop.ts'
 import { type CustomerRequest, completedRequestsOf, type TelemetryEntry, telemetryOf } from './telemetry.ts'
 
-/** How much time is simulated at a go: once before the learner is alerted, and again after each of their actions. */
+/**
+ * The length of a round, the stretch of time that is simulated at once. One round is simulated before the learner is
+ * alerted, and another after each of the learner's actions.
+ */
 export const INCIDENT_ROUND_MS = 14_000
 /** The length of the sliding window over which metrics are computed and recovery is judged. */
 export const METRICS_WINDOW_MS = 6000
@@ -26,9 +29,11 @@ export interface IncidentSimulation {
   /** Everything that the machines have logged so far. */
   readonly telemetry: readonly TelemetryEntry[]
   readonly requests: readonly CustomerRequest[]
-  /** What the learner sees under "Recent changes", including their own. */
+  /** The entries of the table "Recent changes": the actions of colleagues, and those of the learner. */
   readonly changeLog: readonly { readonly atMs: number; readonly description: string }[]
-  /** The remedies (fixes for a root cause) that are in force and can be undone, by choosing them again. */
+  /**
+   * The remedies (fixes for a root cause) that are in force and can be undone. Choosing such a remedy again undoes it.
+   */
   readonly activeRemedies: readonly RemedyName[]
   /** The db that is out of rotation, so that `web` sends it no requests; null if there is none. */
   readonly drainedDb: string | null
@@ -37,7 +42,11 @@ export interface IncidentSimulation {
 /** Schedules every command of a script for `ms`: `crash(db1)` becomes `crash(db1)@500`. */
 const scheduleAt = (commands: string, ms: number): string => commands.replaceAll(')', `)@${ms}`)
 
-/** Calls `commands` with the time and number of each tick of `everyMs`, in the `INCIDENT_ROUND_MS` after `fromMs`. */
+/**
+ * Builds commands that recur every `everyMs`, for the `INCIDENT_ROUND_MS` that follow `fromMs`. `commands` is called
+ * for each multiple of `everyMs` in that span, and receives the time and the multiplier. With `everyMs` at 200, the
+ * call for 14,200 ms has a `count` of 71.
+ */
 const periodicCommands = (
   fromMs: number,
   everyMs: number,
@@ -49,8 +58,8 @@ const periodicCommands = (
 }
 
 /**
- * The cart requests, which repeat in this order and go to the dbs round-robin. Their number, five, is coprime with the
- * number of dbs (three or four). So every db gets every request in turn, and no fault goes unnoticed by luck.
+ * The cart requests, which repeat in this order and go to the dbs round-robin. There are five, which is coprime with
+ * the number of dbs (three or four). So every db gets each of the five in turn, and no fault goes unnoticed by luck.
  */
 const CART_REQUESTS = [
   'write(shopper ann)',
@@ -106,7 +115,7 @@ export const startIncidentSimulation = (incident: Incident): IncidentSimulation 
     { incident, run, nowMs: 0, telemetry: [], requests: [], changeLog, activeRemedies: [], drainedDb: null },
     [
       ...falseLeads.map(lead => scheduleAt(lead.script, lead.atMs)),
-      // Only an intermittent fault has a script that ends it. `recurringCommands` schedules such a fault instead.
+      // A lasting fault is injected once, here. An intermittent fault is injected repeatedly, by `recurringCommands`.
       cause.intermittentEndScript === undefined
         ? scheduleAt(substituteDb(cause.faultScript, affectedDb, dbs), faultStartMs)
         : '',
@@ -129,15 +138,19 @@ const applyActions = (simulation: IncidentSimulation, applied: readonly Operator
 const undrainActions = ({ drainedDb }: IncidentSimulation): readonly OperatorAction[] =>
   drainedDb === null ? [] : [{ description: `Put ${drainedDb} back into rotation`, script: 'set(drained=none)' }]
 
-/** What the operator does when the learner chooses this remedy: the remedy itself, or its undo if it is in force. */
+/**
+ * The action to take when the learner chooses this remedy. It is the remedy itself, or the remedy's `undo` if the
+ * remedy is already in force.
+ */
 export const actionForRemedy = ({ activeRemedies }: IncidentSimulation, name: RemedyName): OperatorAction => {
   const remedy: OperatorAction = REMEDIES[name]
   return (activeRemedies.includes(name) && remedy.undo) || remedy
 }
 
 /**
- * Applies a remedy, or undoes it if it is in force, and simulates another `INCIDENT_ROUND_MS`. A drained db is put back
- * into rotation first, as it could hide that the fault remains. `db` is the remedy's target, if it needs one.
+ * Applies a remedy, or undoes it if it is in force, and simulates another `INCIDENT_ROUND_MS`. A drained db is first
+ * put back into rotation, because its absence could hide that the fault remains. `db` is the target, for a remedy that
+ * needs one.
  */
 export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyName, db: string): IncidentSimulation => {
   const action = actionForRemedy(simulation, name)
@@ -153,7 +166,8 @@ export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyNa
 }
 
 /**
- * An operator's action that may relieve symptoms without a diagnosis. `drains` is a db that it takes out of rotation.
+ * An operator's action that may relieve symptoms without a diagnosis. `drains` names the db that the action takes out
+ * of rotation, if any.
  */
 type Mitigation = OperatorAction & { readonly drains?: string }
 
@@ -166,8 +180,8 @@ export const availableMitigations = ({ incident, changeLog }: IncidentSimulation
 ]
 
 /**
- * Applies a mitigation, and simulates another `INCIDENT_ROUND_MS`. The lab's `drained` knob names a single db, so
- * draining another puts the previous one back.
+ * Applies a mitigation, and simulates another `INCIDENT_ROUND_MS`. Only one db can be out of rotation at a time, so
+ * draining a second db puts the first one back.
  */
 export const applyMitigation = (simulation: IncidentSimulation, mitigation: Mitigation): IncidentSimulation => {
   const drainedDb = mitigation.drains ?? simulation.drainedDb

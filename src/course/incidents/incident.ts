@@ -4,8 +4,8 @@ import { INCIDENT_CAUSES, type IncidentCause } from './causes.ts'
 import { actionForDb, FALSE_LEADS, type OperatorAction, REMEDIES, substituteDb } from './shop.ts'
 
 /**
- * A fault in a simulated online shop, which the learner has to diagnose and fix. It is derived from the id alone, so
- * everybody gets the same incident.
+ * A fault in a simulated online shop, which the learner has to diagnose and fix. All its details are derived from `id`,
+ * so everybody with the same id gets the same incident.
  */
 export interface Incident {
   /** The number for `netsplit incident` (`3`), or the date for `netsplit today` (`2027-01-31`). */
@@ -20,7 +20,10 @@ export interface Incident {
   readonly paymentIntervalMs: number
   /** Harmless operator actions, such as a release, that shortly precede the fault and so mislead the learner. */
   readonly falseLeads: readonly (OperatorAction & { readonly atMs: number })[]
-  /** The shuffled menu of diagnoses: every cause that affects the same feature (carts or payments) as the true one. */
+  /**
+   * The shuffled menu of diagnoses. It has every cause that affects the same part of the shop (carts or payments) as
+   * the true cause.
+   */
   readonly candidateCauses: readonly IncidentCause[]
 }
 
@@ -35,7 +38,10 @@ export const isIncidentDate = (id: string): boolean =>
 export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
-/** `variant`, from 0 to 3, selects the faulty db and the rate of payments, so that incidents with one cause differ. */
+/**
+ * Generates an incident with this cause. `variant`, from 0 to 3, selects the faulty db and the rate of payments, so
+ * that incidents with the same cause differ.
+ */
 const generateIncident = (id: string, seed: number, cause: IncidentCause | undefined, variant: number): Incident => {
   if (cause === undefined) throw new Error(`there is no incident ${id}`)
   const random = new SeededRandom(seed, 'incident')
@@ -44,7 +50,8 @@ const generateIncident = (id: string, seed: number, cause: IncidentCause | undef
   const faultStartMs = random.between(40, 55) * 100
   const leads = random.shuffle(FALSE_LEADS).filter(({ description }) => description !== cause.changeLogEntry)
   const falseLeads = leads.slice(0, 2).map(lead => {
-    // Apply each decoy action to a healthy db. On the faulty db, no evidence could rule it out as the cause.
+    // A false lead always targets a healthy db. If it targeted the faulty db, no evidence could show that the lead is
+    // harmless.
     const otherDb = random.choose(dbs.filter(other => other !== affectedDb))
     return { atMs: faultStartMs - random.between(1, 20) * 100, ...actionForDb(lead, otherDb) }
   })
@@ -65,8 +72,9 @@ const generateIncident = (id: string, seed: number, cause: IncidentCause | undef
 /**
  * The incident for a date. The days cycle through all causes, in a new order each cycle.
  *
- * The two halves of the list are shuffled separately, so at least five other causes come between two uses of one. Each
- * use takes the next of four variants (which db is faulty), so a cause and variant recur after more than a month.
+ * Each cycle begins with the first five causes, shuffled, and continues with the others, shuffled. So one whole group
+ * always comes between two uses of a cause. A cause also moves on to the next of its four variants (which db is faulty)
+ * in each cycle, so the same cause and variant recur only after more than a month.
  */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS

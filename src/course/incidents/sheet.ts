@@ -7,7 +7,10 @@ import { REMEDIES, REMEDY_NAMES, substituteDb } from './shop.ts'
 const numberedList = (texts: readonly string[]): string =>
   texts.map((text, index) => `${index + 1}. ${text}`).join('\n')
 
-/** The Markdown sheet for an instructor who leads an incident exercise. Each remedy is tried in a separate run. */
+/**
+ * The Markdown sheet for an instructor who leads a group through an incident. The sheet reports the effect of each
+ * remedy, which is found by simulating that remedy separately.
+ */
 export const renderInstructorSheet = (incident: Incident): string => {
   const { id, cause, affectedDb, falseLeads, candidateCauses } = incident
   const simulation = startIncidentSimulation(incident)

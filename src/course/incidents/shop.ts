@@ -8,7 +8,8 @@ const toggleKnob = (set: { readonly [option: string]: number | boolean | string 
  * The simulated online shop in which every incident happens, with these database nodes and no fault.
  *
  * The `web` node sends cart requests to the dbs round-robin. A db replies from its own replica, and forwards writes to
- * the others. The `pay` node calls the bank, and retries after a timeout. The knobs implement `OperatorAction`s.
+ * the other dbs. The `pay` node calls the bank, and retries after a timeout. The knobs exist so that an operator's
+ * action can reconfigure the shop, with a command such as `set(throttle=on)`.
  */
 export const shopLab = (dbs: readonly string[]): LabDefinition => ({
   id: 'incidents/shop',
@@ -57,20 +58,22 @@ export const shopLab = (dbs: readonly string[]): LabDefinition => ({
   untilMs: 1e9,
 })
 
-/** Something done to the incidents' online shop, such as a restart or a release, by the learner or by a colleague. */
+/**
+ * Something that the learner or a colleague does to the online shop during an incident, such as a restart or a release.
+ */
 export interface OperatorAction {
   readonly description: string
   /**
    * The lab commands that carry out the action. `$db` stands for the target database node, and `$others` for the rest.
-   * `$behind` is how many ms the target's clock lags the true time, for the remedy that corrects it.
+   * Only the remedy `clock` uses `$behind`, which stands for how many ms the target's clock lags the true time.
    */
   readonly script: string
   readonly undo?: OperatorAction
 }
 
 /**
- * The fixes for root causes, all offered in every incident. (A mitigation only relieves symptoms.) Their effects last,
- * so those that can do harm have an `undo`, with which the learner takes them back.
+ * The fixes for root causes, as opposed to mitigations, which only relieve symptoms. Every incident offers all of them.
+ * A remedy stays in force, so each remedy that can do harm has an `undo`.
  */
 export const REMEDIES = {
   restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
@@ -102,7 +105,10 @@ export const REMEDY_NAMES = Object.keys(REMEDIES) as readonly RemedyName[]
 /** Whether the learner has to choose one of the shop's database nodes as this remedy's target. */
 export const remedyNeedsDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
 
-/** Replaces `$db` with `db`, and `$others` with the rest of `dbs`, which is needed only for that placeholder. */
+/**
+ * Fills in the placeholders in an incident's script, hint or description. `$db` becomes the database node `db`, such as
+ * `db2`, and `$others` becomes the remaining nodes in `dbs`. `dbs` may be omitted if the text has no `$others`.
+ */
 export const substituteDb = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
@@ -114,8 +120,8 @@ export const actionForDb = (action: OperatorAction, db: string): OperatorAction 
 })
 
 /**
- * Starts a backup, which shares its bandwidth with the traffic from `web` to the dbs. Unthrottled, it causes an
- * incident. Throttled, it is one of the harmless `FALSE_LEADS`.
+ * Starts a backup, which shares its bandwidth with the traffic from `web` to the dbs. On its own, this action causes an
+ * incident. `FALSE_LEADS` also uses it as a harmless distraction, by switching the knob `throttle` on first.
  */
 export const START_BACKUP_ACTION = { description: 'The daily backup starts', script: 'write(backup all)' }
 

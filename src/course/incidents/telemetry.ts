@@ -19,7 +19,7 @@ export type TelemetryEntry = {
   readonly atMs: number
   /** The time on the machine's own clock. */
   readonly clockMs: number
-  /** The id of the customer request that the entry belongs to. */
+  /** The id of the customer request that the entry belongs to, if any. */
   readonly op: Json | undefined
 } & (
   | { readonly kind: 'sent' | 'received'; readonly message: MessageRecord }
@@ -28,8 +28,10 @@ export type TelemetryEntry = {
 )
 
 /**
- * The telemetry that an event produces. `world` supplies the machines' clocks. Pass the same `inboxIds` for consecutive
- * events: the function keeps in that set the messages logged on arrival, so as not to log them again on delivery.
+ * The telemetry that an event produces. `world` supplies the machines' clocks.
+ *
+ * Pass the same `inboxIds` for consecutive events. The function adds to that set the id of each message that it logs on
+ * arrival, so that the message is not logged again on delivery.
  */
 export const telemetryOf = (
   { index, atUs, cause, effects }: TraceEvent,
@@ -63,7 +65,8 @@ export const telemetryOf = (
     if (!('message' in effect) || effect.message.sentAt !== index || sent.has(effect.message.id)) continue
     sent.add(effect.message.id)
     const { from } = effect.message
-    // A busy sender logs the message when its processing ends, so that the telemetry shows the processing time.
+    // A node that is busy processing logs an outgoing message at the time when it finishes. The gap between a request
+    // and its reply then shows the processing time.
     logMessage('sent', from, Math.max(atUs, world.nodes[from]?.busyUntilUs ?? 0), effect.message)
   }
   return entries
@@ -87,7 +90,7 @@ export interface CustomerRequest {
   readonly symptoms: readonly (typeof CUSTOMER_SYMPTOMS)[number][]
   /** For a stale read, the acknowledged write that it should have seen. */
   readonly missedWrite: Operation | undefined
-  /** Each time at which the bank charged the payment, or a db applied the write. A double charge has two entries. */
+  /** The times at which the bank charged the payment, or a db applied the write. A double charge has two entries. */
   readonly appliedTimesMs: readonly number[]
 }
 
@@ -106,7 +109,7 @@ const findMissedWrite = (read: Operation, history: History): Operation | undefin
 
 /**
  * The customer requests that got a response or were given up, with the symptoms that the customer noticed. `telemetry`
- * reveals how many times each was applied, and so any double charge.
+ * shows how many times each request was applied, which reveals a double charge.
  */
 export const completedRequestsOf = (
   history: History,

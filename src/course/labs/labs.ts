@@ -8,7 +8,7 @@ import { labOf } from '../loading/lab-runner.ts'
 import type { Course } from '../loading/load.ts'
 import { RETIRED_LESSON } from '../migrations/retired-lesson.ts'
 
-/** A lab that the commands `lab` and `run` accept by name. */
+/** A lab that `netsplit lab` and `netsplit run` accept by name. */
 export interface LabListing {
   /** The name to type. For a lesson's lab, it is the lesson's id. */
   readonly name: string
@@ -25,8 +25,9 @@ export const listLabs = (course: Course): readonly LabListing[] => [
 ]
 
 /**
- * Finds a lab from `listLabs`, or a puzzle's lab. It also finds the lab of `RETIRED_LESSON`, which users' scripts may
- * still run. Throws ContentError, with a suggestion, if there is no such lab.
+ * Finds a lab by name: one from `listLabs`, or a puzzle's lab. The lab of a lesson that has been removed from the
+ * course (`RETIRED_LESSON`) is found too, because users' scripts may still run it. Throws ContentError, with a
+ * suggestion, if there is no such lab.
  */
 export const findLab = (course: Course, name: string): Lab => {
   const sandbox = course.labs.find(lab => lab.name === name)

@@ -6,8 +6,9 @@ import { checkLegacyRunCode, findShippedLegacyLab } from '../migrations/run-code
 import { openLab } from './open-lab.ts'
 
 /**
- * The lab in which to play a run code. It prefers a lab with the hash in the run code: the current lab of that name, or
- * else a bundled legacy lab. Failing both, it returns the current lab, which may play the run differently.
+ * The lab in which to play a run code. This is the current lab of that name if its hash matches the code, or else a
+ * matching legacy lab that ships with netsplit. If neither matches, the current lab is used anyway, and may play the
+ * run differently.
  */
 const labForRunCode = async (course: Course, code: RunCode): Promise<Lab> => {
   const current = await openLab(course, code.lab).catch((error: unknown) => {

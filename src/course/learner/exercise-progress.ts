@@ -5,12 +5,13 @@ export interface ExerciseProgress {
   /** Stays true after a pass, whatever the learner saves later. */
   readonly passed: boolean
   /**
-   * The rule that stopped the latest failing attempt from passing: its id, or `CODE_ERROR_RULE`. Null if none failed.
+   * The id of the rule that the latest failing attempt broke, or `CODE_ERROR_RULE` if the code itself was faulty. A
+   * later pass does not clear it. Null if no attempt has failed.
    */
   readonly stoppedBy: string | null
 }
 
-/** The progress of each attempted exercise, from events in chronological order. */
+/** The progress of each attempted exercise, keyed by exercise id. The events must be in chronological order. */
 export const exerciseProgressFromEvents = (events: readonly ProgressEvent[]): ReadonlyMap<string, ExerciseProgress> => {
   const exercises = new Map<string, ExerciseProgress>()
   for (const event of events) {

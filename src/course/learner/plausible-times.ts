@@ -5,10 +5,12 @@ import type { ProgressEvent } from './progress-event.ts'
 export const CLOCK_TOLERANCE_MS = 60_000
 
 /**
- * Redates events from the future, which would otherwise count as the latest until that date. The journal's order is the
- * true order, as it is append-only, so each such event is dated just after its predecessors.
+ * Corrects the times of events that are dated in the future. Such an event would otherwise count as the latest one
+ * until its date arrives. The journal is append-only, so its order is the true order, and each such event is dated just
+ * after the events before it.
  *
- * An event without a predecessor is dated a day before all others, which makes a wrong answer due for review.
+ * If the journal begins with such an event, the event is dated a day before all others. As a result, a wrong answer
+ * that it records is already due for review.
  */
 export const withPlausibleTimes = (events: readonly ProgressEvent[], nowMs: number): readonly ProgressEvent[] => {
   const limit = new Date(nowMs + CLOCK_TOLERANCE_MS).toISOString()

@@ -17,8 +17,12 @@ export type NewProgressEvent =
       /** 1 for the first time that this question was answered, 2 for the second, and so on. */
       readonly attempt: number
       /**
-       * Where the question was asked; absent within a lesson. One of: a quiz topic (`cap`), a numbered set of questions
-       * on a topic (`cap#2`), `review`, or `retry` for a mistake that was asked again straight away.
+       * Where the question was asked; absent if it was asked within a lesson. The value is one of:
+       *
+       * - a quiz topic, such as `cap`.
+       * - a numbered set of questions on a topic, such as `cap#2`.
+       * - `review`.
+       * - `retry`, for a question that was asked again straight after a wrong answer.
        */
       readonly quiz?: string
     }
@@ -27,7 +31,10 @@ export type NewProgressEvent =
       readonly lesson: string
       readonly prediction: string
       readonly option: string
-      /** Required by the stored format. Predictions do not ask for it, so new events have `CERTAINTY_FAIRLY_SURE`. */
+      /**
+       * The stored format requires a certainty, but the learner is not asked how sure they are of a prediction. New
+       * `predicted` events therefore always have `CERTAINTY_FAIRLY_SURE`.
+       */
       readonly certainty: Certainty
       /** Which of a workshop's two votes this is: 1 before the discussion with a neighbour, 2 after it. */
       readonly vote?: number
@@ -74,17 +81,14 @@ export type NewProgressEvent =
       readonly page: string
       /** Whether only a selection of the lesson's pages was shown. If so, the full lesson does not resume here. */
       readonly excerpt?: boolean
-      /** The id of the route on which the page was read. */
       readonly route?: string
     }
 
-/** The fields that every event has. */
 export type EventMetadata = {
-  /** Chosen at random. */
+  /** A random id. */
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */
   readonly at: string
-  /** The version of the event format. */
   readonly v: number
 }
 

@@ -5,34 +5,40 @@ import { type ExerciseProgress, exerciseProgressFromEvents } from './exercise-pr
 import { withPlausibleTimes } from './plausible-times.ts'
 import { isSupportedEvent, type ProgressEvent, type StoredEvent } from './progress-event.ts'
 
-/** How far a learner has come in a lesson. Answering its questions in a quiz does not start it. */
+/**
+ * How far a learner has come in a lesson. Answering the lesson's questions in a quiz does not count as starting the
+ * lesson.
+ */
 export type LessonStatus = 'new' | 'started' | 'finished'
 
 /** What the learner predicted for one run, and how it turned out. Options are identified by their ids. */
 export interface PredictionState {
-  /** The learner's first choice. Only this one is scored, because a later one may be made after seeing the run. */
+  /** The learner's first choice. Only this choice is scored, because a later one may be made after seeing the run. */
   readonly option: string
-  /** Differs from the first choice if the learner went back and changed their mind. */
+  /** The learner's latest choice. It differs from `option` if they went back and changed their mind. */
   readonly latestChoice: string
-  /** A workshop votes on a prediction twice: 1 is the vote before the discussion with a neighbour, 2 the one after. */
+  /**
+   * The last of a workshop's two votes in which the learner took part: 1 before the discussion with a neighbour, 2
+   * after it.
+   */
   readonly lastVoteRound?: number
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
-  /** The learner's latest answer when asked, after the run, which option came true; null until they answer. */
+  /** The option that the learner, having watched the run, last said came true. Null until they have answered. */
   readonly observed: string | null
   /** The option that the run proved right; null while that is unknown. */
   readonly truth: string | null
 }
 
-/** The learner's latest answer to a question. `history` has all their answers, including that one. */
+/**
+ * The learner's latest answer to a question. `history` has all their answers to it, oldest first, including the latest.
+ */
 export interface AnswerState {
   readonly answer: Answer
   readonly right: boolean
   readonly certainty: Certainty
-  /** How many times the question was answered. */
   readonly attempts: number
-  /** Every answer to the question, oldest first. */
   readonly history: readonly Extract<ProgressEvent, { kind: 'answered' }>[]
   readonly at: string
 }
@@ -42,8 +48,8 @@ export interface LessonProgress {
   readonly lesson: string
   readonly status: LessonStatus
   /**
-   * The id of the page at which to resume the full lesson; null if no page has been opened in it. Reading only a
-   * selection of its pages, or reading it on a route, does not change this.
+   * The id of the page at which to resume the full lesson; null if the full lesson has never been opened. Reading a
+   * shortened copy of the lesson, or reading it on a route, does not change this page.
    */
   readonly page: string | null
   /** The id of the page at which to resume a shortened copy of the lesson, as shown in a short workshop. */
@@ -51,17 +57,22 @@ export interface LessonProgress {
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]
   readonly predictions: ReadonlyMap<string, PredictionState>
-  /** By goal id, the first run that reached the goal: its run code and its time. */
+  /**
+   * The goals that the learner has reached, keyed by goal id. Each entry has the run code of the first successful run,
+   * and the wall-clock time of that success in ISO 8601.
+   */
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
-  /** The latest answer to each question. */
   readonly answers: ReadonlyMap<string, AnswerState>
-  /** By goal id, how many of the goal's tips the learner has opened. */
+  /** How many tips the learner has opened for each goal, keyed by goal id. */
   readonly tipsOpened: ReadonlyMap<string, number>
-  /** By incident id, the spoiler-free score card (`formatIncidentResult`) from the first time that it was solved. */
+  /**
+   * The solved incidents, keyed by id. Each entry is the spoiler-free summary (`formatIncidentResult`) from the first
+   * time that the learner solved the incident.
+   */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
   readonly puzzleMoves: number | null
-  /** Whether the puzzle was solved before its solution was watched. */
+  /** Whether the learner solved the puzzle without first watching its solution. */
   readonly solvedUnaided: boolean
   /** The latest free text that the learner wrote to reflect on the lesson; null for none. */
   readonly reflection: string | null
@@ -69,7 +80,10 @@ export interface LessonProgress {
   readonly finishedAt: string | null
 }
 
-/** How many questions were first answered with one level of stated certainty, and how many of them correctly. */
+/**
+ * The tally for one level of certainty: how many questions the learner first answered with that certainty, and how many
+ * of those answers were right.
+ */
 export interface CalibrationCount {
   readonly asked: number
   readonly right: number
@@ -80,14 +94,19 @@ export type Calibration = { readonly [C in Certainty]: CalibrationCount }
 
 /** A learner's progress, computed by folding the journal's events. */
 export interface Progress {
-  /** Only lessons with recorded activity. `lessonProgress` looks one up, and falls back to an empty record. */
+  /**
+   * The lessons with recorded activity, keyed by id. Use `lessonProgress` to get an empty record for any other lesson.
+   */
   readonly lessons: ReadonlyMap<string, LessonProgress>
   readonly exercises: ReadonlyMap<string, ExerciseProgress>
-  /** The lesson page to resume on; null before the first one is opened. Pages read on a route do not change it. */
+  /**
+   * The lesson page at which to resume; null until a page has been opened. Pages read on a route do not change this
+   * position.
+   */
   readonly position: { readonly lesson: string; readonly page: string; readonly at: string } | null
   /** The last page opened on each started route, by route id. */
   readonly routes: ReadonlyMap<string, { readonly lesson: string; readonly page: string }>
-  /** The route of the page that was opened last; null if that was not on a route. */
+  /** The id of the route on which the latest page was opened; null if that page was not on a route. */
   readonly currentRoute: string | null
   readonly calibration: Calibration
   /** How many stored events fail `isSupportedEvent`. They are kept, but ignored. */
@@ -130,8 +149,7 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   finishedAt: null,
 })
 
-/** Orders events by time, oldest first, and breaks ties by id. */
-export const compareEvents = (left: ProgressEvent, right: ProgressEvent): number => {
+export const compareEventsByTime = (left: ProgressEvent, right: ProgressEvent): number => {
   if (left.at !== right.at) return left.at < right.at ? -1 : 1
   return left.id < right.id ? -1 : left.id > right.id ? 1 : 0
 }
@@ -145,7 +163,7 @@ export const compareEvents = (left: ProgressEvent, right: ProgressEvent): number
  */
 export const foldProgress = (events: readonly StoredEvent[], nowMs?: number): Progress => {
   const migrated = events.filter(isSupportedEvent).map(migrateEvent)
-  const supported = (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(compareEvents)
+  const supported = (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(compareEventsByTime)
   const lessons = new Map<string, MutableLessonProgress>()
   let position: Progress['position'] = null
   for (const event of supported) {

@@ -28,9 +28,12 @@ export interface LessonParts {
   /** The puzzle's own lab, from `puzzle.yaml`, if the lesson has that file. */
   readonly puzzleLab: LabDefinition | undefined
   readonly quiz: readonly QuizItem[]
-  /** The YAML of the front matter and of the quiz, for the positions of errors. */
+  /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
-  /** How a page setting's line begins in this lesson's format, such as `start:`. Used to locate errors. */
+  /**
+   * Returns the text that begins the line of a page's `setting` in this lesson's format, such as `start:`. It is used
+   * to find that line for an error message.
+   */
   settingPrefix(setting: string): string
 }
 
@@ -46,7 +49,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labRunner
   checkPredictionOrder(pages, file)
   checkOptionalPages(pages, file)
   checkCorePages(frontMatter, pages, yaml.frontMatter)
-  labRunner.check(lab, names => checkRunSettings(pages, names, files.lesson, parts.settingPrefix))
+  labRunner.check(lab, names => checkStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',
@@ -102,7 +105,7 @@ const checkPredictionOrder = (pages: readonly Page[], file: string): void => {
 }
 
 /** Checks the syntax of each page's `start:` script and `at:` condition, so that opening the page cannot fail. */
-const checkRunSettings = (
+const checkStartAndAtSyntax = (
   pages: readonly Page[],
   names: LabNames,
   { file, text }: TextFile,

@@ -1,16 +1,21 @@
 const OPENING = /\{\{([a-z0-9-]+)\./.source
 
 /**
- * A placeholder in a lesson's prose for a simulated result, such as `{{lost.percent}}`. The capture groups are the id
- * of a claim (a statement that the build verifies by simulation) and the name of a statistic.
+ * Matches a placeholder for a simulated result in a lesson's prose, such as `{{lost.percent}}`. The first capture group
+ * (`lost`) is the id of a claim, which is a statement that the build verifies by simulation. The second (`percent`) is
+ * the name of a statistic.
  */
 export const CLAIM_REFERENCE = new RegExp(OPENING + /([a-z]+(?::[^}]+)?)\}\}/.source, 'g')
 
 /**
- * Matches `{{lost.hits`, and likewise the other placeholders that count the runs meeting a condition. `lesson check`
- * uses it to report those whose claim has no condition. The capture groups are as in `CLAIM_REFERENCE`.
+ * Matches the start of a placeholder that quotes how often a claim's runs met its condition, such as `{{lost.hits}}` or
+ * `{{lost.percent}}`. The capture groups are the claim's id (`lost`) and the statistic. `lesson check` uses them to
+ * report such a placeholder if its claim has no condition.
  */
 export const CLAIM_COUNT_REFERENCE = new RegExp(OPENING + /(hits|percent|low|high)\b/.source, 'g')
 
-/** Also matches mistyped placeholders for simulated results, such as `{{ Lost.percent }`, so they can be reported. */
+/**
+ * Like `CLAIM_REFERENCE`, but also matches mistyped placeholders, such as `{{ Lost.percent }`, so that they can be
+ * reported.
+ */
 export const LOOSE_CLAIM_REFERENCE = /\{\{\s*([\w-]+)[^{}]*\}\}?/g

@@ -8,7 +8,7 @@ import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 import { isSummaryPage } from './summary-page.ts'
 
-/** The pages eligible as core pages (those shown in a short workshop): all but the optional ones and the puzzle. */
+/** The pages that a short workshop may show: the main path without the puzzle. */
 export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
   mainPath(pages).filter(({ task }) => task.kind !== 'puzzle')
 
@@ -16,10 +16,12 @@ const toExcerptPages = (core: NonNullable<FrontMatter['core']>): readonly Excerp
   core.map(entry => (typeof entry === 'string' ? { page: entry } : entry))
 
 /**
- * The lesson's core pages: those that a short workshop shows. The author lists them under `core` in the front matter.
+ * The lesson's core pages, which are the pages that a short workshop shows. The author lists them under `core` in the
+ * front matter.
  *
- * By default they run from the start through the first page that sets a goal or reveals the answer to a prediction,
- * followed by the "To remember" summary. If there is no goal or prediction, all of `corePageCandidates` are shown.
+ * Without that list, the core is the opening pages plus the "To remember" summary. The opening pages end with the first
+ * page that sets a goal or reveals the answer to a prediction. If there is no such page, the core is all of
+ * `corePageCandidates`.
  */
 export const corePagesOf = ({ core, pages }: Lesson): readonly ExcerptPage[] => {
   if (core !== undefined) return toExcerptPages(core)

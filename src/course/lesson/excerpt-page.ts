@@ -1,9 +1,18 @@
-/** One of the pages that a route or a short workshop selects from a lesson, with optional bridging text. */
+/**
+ * A page that a route or a short workshop selects from a lesson. The author can add text before and after its prose, to
+ * make up for the pages that are skipped.
+ */
 export interface ExcerptPage {
-  /** The page's id. */
+  /** The id of the selected page, not its number. */
   readonly page: string
-  /** Plain text above the page's prose, which sets the scene in place of the skipped pages before it. */
+  /**
+   * An introduction in plain text, shown above the page's prose. It tells the learner what they need to know from
+   * earlier pages that were skipped.
+   */
   readonly scene?: string | undefined
-  /** Plain text below the page's prose, which the route's author writes in place of the skipped pages after it. */
+  /**
+   * A closing remark in plain text, shown below the page's prose. It makes a point that a later, skipped page would
+   * have made.
+   */
   readonly closing?: string | undefined
 }

@@ -6,8 +6,8 @@ import type { Page } from './page.ts'
 import type { Block } from './prose.ts'
 
 /**
- * Whether a workshop or route shows the page at index `at`, given the indexes that it lists in `chosen`. A prediction
- * page and the answer page after it go together: choosing either selects both.
+ * Whether a workshop or route shows the page at index `at`. `chosen` holds the indexes of the pages that it lists. A
+ * prediction page and its answer page go together, so choosing either selects both.
  */
 export const isPageChosen = ({ task }: Page, at: number, chosen: readonly number[]): boolean =>
   chosen.includes(at) ||
@@ -15,8 +15,10 @@ export const isPageChosen = ({ task }: Page, at: number, chosen: readonly number
   (task.kind === 'answer' && chosen.includes(at - 1))
 
 /**
- * Makes the `promoted` pages non-optional, along with the consecutive optional pages around each, and re-estimates
- * `minutes`. The pages come back in file order; `inReadingOrder` moves the remaining optional ones to the end.
+ * Returns a copy of the lesson in which the `promoted` pages are no longer optional, with a new estimate of `minutes`.
+ * Promoting a page also promotes the unbroken sequence of optional pages that it belongs to.
+ *
+ * The copy's pages are in file order. Call `inReadingOrder` to move the remaining optional pages to the end.
  */
 export const promoteToMainPath = (lesson: Lesson, promoted: readonly Page[]): Lesson => {
   const pages = lesson.pages
@@ -33,11 +35,12 @@ const paragraph = (text: string | undefined): readonly Block[] =>
   text === undefined ? [] : [{ kind: 'paragraph', text: [{ text }] }]
 
 /**
- * A copy of the lesson that shows only the selected pages, in the lesson's order. Each gets its bridging text (`scene`
- * and `closing`). Selected optional pages join the pages that everybody reads.
+ * A copy of the lesson that shows only the selected pages, in the lesson's order. If `selection` gives a page an
+ * introduction (`scene`) or a closing remark (`closing`), these are added to its prose. A selected optional page joins
+ * the main path.
  *
  * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
- * still includes the skipped pages; use `pageTimes` for the selected ones.
+ * still includes the skipped pages; use `pageTimes` to time only the selected pages.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPage[]): Lesson => {
   const entryFor = ({ id }: Page): ExcerptPage | undefined => selection.find(({ page }) => page === id)

@@ -70,7 +70,10 @@ export const splitFrontMatter = ({ file, text }: TextFile): { head: YamlFile; bo
   }
 }
 
-/** Throws ContentError if the front matter's id differs from `folderId`, the `track/lesson` in the folder's path. */
+/**
+ * Throws ContentError if the id in the front matter differs from `folderId`, which is the `track/lesson` at the end of
+ * the path of the lesson's folder.
+ */
 export const checkLessonId = (front: FrontMatter, folderId: string, head: YamlFile): void => {
   if (front.id !== folderId)
     throw new ContentError(

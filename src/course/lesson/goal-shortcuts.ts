@@ -9,20 +9,28 @@ import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
 import { shuffle } from '../quiz/shuffle.ts'
 import type { Page } from './page.ts'
 
-/** A goal, with the keyboard keys and knobs that its page offers. */
+/**
+ * A goal, together with what a learner can use to reach it: the keyboard keys and knobs ("controls") that its page
+ * offers.
+ */
 interface GoalWithControls {
   readonly lab: Lab
   readonly goal: Goal
-  /** The knob settings and commands that are in place when the page opens. */
+  /**
+   * The knob settings and commands that are in place when the page opens. No puzzle is involved; `PuzzleMoves` merely
+   * has the right shape.
+   */
   readonly initialInputs: PuzzleMoves
   readonly labKeys: readonly string[]
   readonly offeredKnobs: readonly Knob[]
 }
 
 /**
- * The knob settings and commands in place when the last of `pages` opens. A page without `start:` continues the run of
- * the page before it. A goal page is assumed to end with the goal's solution, and an answer page with the prediction's
- * run.
+ * The knob settings and commands that are in place when the last of `pages` opens. No puzzle is involved; `PuzzleMoves`
+ * merely has the right shape.
+ *
+ * A page without `start:` continues the run of the page before it. The learner is assumed to leave a goal page with the
+ * goal's solution, and an answer page with the prediction's run.
  */
 const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves =>
   pages.reduce<PuzzleMoves>(
@@ -35,7 +43,10 @@ const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves 
     { settings: {}, commands: [] },
   )
 
-/** The goal's solution with `settings` held for the whole run: commands that would change those knobs are removed. */
+/**
+ * The run of the goal's solution, but with the knobs in `settings` fixed throughout. Commands that would change those
+ * knobs are removed.
+ */
 const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: KnobSettings): RunRecipe => {
   const fixed = lab.knobs.filter(({ name }) => Object.hasOwn(settings, name))
   const commands = solution.commands.filter(({ do: command }) =>
@@ -46,7 +57,10 @@ const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: K
   return { ...solution, settings: { ...solution.settings, ...settings }, commands }
 }
 
-/** The pauses between a simulated learner's key presses, as fractions of the run time of the author's solution. */
+/**
+ * How long to pause between key presses when imitating a learner who presses keys blindly. Each value is tried in a
+ * separate run, and is a fraction of the time that the goal's solution takes.
+ */
 const WAIT_FRACTIONS = [0, 0.02, 0.2, 1]
 
 const runWithKeyPresses = (
@@ -56,8 +70,9 @@ const runWithKeyPresses = (
   settings: KnobSettings,
 ): RunRecipe => {
   const openingUs = lab.openAtMs * 1000
-  // The pauses between `keys` normally lengthen the run. A lab with a workload is costly to simulate and never settles,
-  // so there the presses are fitted into the solution's run time instead.
+  // Normally each pause is `waitFraction` of the solution's duration, and the run is extended by the pauses. A workload
+  // keeps a lab busy for as long as it runs, which makes a longer run costly to simulate. In such a lab, shorten the
+  // pauses so that all presses fit into the solution's duration.
   const hasWorkload = lab.workloads.length > 0
   const parts = hasWorkload ? keys.length + 1 : 1
   const gapUs = 1000 * Math.round((waitFraction * (goal.solution.untilUs - openingUs)) / parts / 1000)
@@ -104,8 +119,8 @@ const findWinningRun = (lab: Lab, goal: Goal, runs: readonly RunRecipe[]): strin
 const requiredKnobErrors = (page: GoalWithControls): readonly LabError[] => {
   const { lab, goal } = page
   return goal.requiredKnobs.flatMap(knob => {
-    // Drop the goal's own requirement for this knob's value. It would reject every run that leaves the knob alone, and
-    // so hide whether the knob makes a difference.
+    // Drop the goal's own requirement for this knob's value. That requirement would reject every run that leaves the
+    // knob alone, and so hide whether the knob makes a difference.
     const { [knob]: _, ...settings } = goal.settings
     const winner = findWinningRun(lab, { ...goal, settings }, runsWithoutKnob(page, knob))
     if (winner === undefined) return []
@@ -137,11 +152,11 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
 }
 
 /**
- * Reports goals that a learner could reach by a shortcut, without grasping their point. It tries a sample of runs, for
- * goals with these keys in the lab file:
+ * Reports goals that a learner could reach by a shortcut, without grasping their point. It simulates a sample of runs
+ * for each goal that has one of these fields in the lab file:
  * - `needs`: the goal must be unreachable without changing the listed knobs.
- * - `tradeoff`: the goal must take a choice, so neither setting every knob to its last value nor pressing every offered
- *   keyboard key once may reach it.
+ * - `tradeoff`: the goal must force the learner to weigh costs, so turning everything on must not reach it. Two ways
+ *   are tried: setting every knob to its last value, and pressing every offered keyboard key once.
  */
 export const goalShortcutErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
   pages.flatMap(({ task, keys: letters }, index) => {

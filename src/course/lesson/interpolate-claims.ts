@@ -14,8 +14,10 @@ const formatNumber = (value: number | string): string => {
 }
 
 /**
- * Replaces each placeholder in a lesson's text with a simulated result. For example, `{{lost.percent}}` is the
- * statistic `percent` from verifying the lab's claim `lost`. Text from `measureClaim`, such as "(not measured)", is
+ * Replaces each placeholder in a lesson's text with a simulated result. For example, `{{lost.percent}}` becomes the
+ * statistic `percent` of the lab's claim `lost`.
+ *
+ * A number from `measureClaim` is rounded and formatted for prose, while a string, such as "(not measured)", is
  * inserted unchanged. `firstLine` is the line of `file` on which `text` starts.
  */
 export const interpolateClaims = (

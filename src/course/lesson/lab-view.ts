@@ -7,11 +7,15 @@ export type NamedShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
 export const isNamedShowEntry = (showEntry: string): showEntry is NamedShowEntry =>
   /^(cards|chart|panel)=/.test(showEntry)
 
-/** The names of one kind in a page's `show:` entries: `map panel=queue` has the `panel` names `['queue']`. */
+/**
+ * The names that a page's `show:` entries give for one `kind`. For example, with the entries `map` and `panel=queue`,
+ * the kind `panel` yields `['queue']`.
+ */
 export const shownNames = (showEntries: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
   showEntries.filter(view => view.startsWith(`${kind}=`)).map(view => view.slice(kind.length + 1))
 
 /**
- * What the stage shows without a `show:` setting. A page of only prose or questions keeps the previous page's stage.
+ * What the stage shows on a page without a `show:` setting. The exception is a page with only prose or questions, which
+ * keeps the previous page's stage.
  */
 export const DEFAULT_VIEWS = ['map', 'story'] as const

@@ -13,20 +13,28 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizItem[]
   /**
-   * Whether this copy skips some non-optional pages. Reading it does not mark the lesson as finished, and the learner's
-   * place in it is saved separately.
+   * Whether this is a copy of the lesson that skips some pages of the main path. Reading such a copy does not mark the
+   * lesson as finished, and the learner's place in the copy is saved separately.
    */
   readonly isShortened?: boolean
-  /** Whether the displayed page numbers ignore the pages that a route or workshop skips. `Page.number` is unchanged. */
+  /**
+   * Whether the page numbers on the screen run 1, 2, 3 without gaps for the pages that a route or workshop skips.
+   * `Page.number` is unchanged.
+   */
   readonly isRenumbered?: boolean
-  /** Set if this copy holds a route's selection of the lesson's pages: that route's id. */
+  /** The id of the route for which this copy of the lesson was made, if any. */
   readonly route?: string
 }
 
-/** The name of the lab of a lesson's puzzle, on the command line and in run codes. `lesson` is the lesson's id. */
+/**
+ * The id by which the command line and run codes refer to the lab of a lesson's puzzle. `lesson` is the lesson's id.
+ */
 export const puzzleLabId = (lesson: string): string => `${lesson}/puzzle`
 
-/** Finds a page by its id or its `Page.number`, which an author may set to differ from the page's position. */
+/**
+ * Finds a page by its id or its `Page.number`. That number can differ from the page's position, because an author may
+ * set it.
+ */
 export const findPage = ({ pages }: Lesson, name: number | string): Page | undefined =>
   pages.find(({ number }) => number === Number(name)) ?? pages.find(({ id }) => id === name)
 

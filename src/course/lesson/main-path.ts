@@ -15,8 +15,8 @@ export const inReadingOrder = (pages: readonly Page[]): readonly Page[] => {
 const OPTIONAL_QUESTIONS_NUMBER = 100
 
 /**
- * Appends a page, "More questions", for the quiz's optional questions, if there are any. The new page takes its
- * settings from the regular quiz page, so nothing is added to a lesson without one.
+ * Appends an optional page, "More questions", if the quiz has optional questions. The new page copies its stage setup
+ * from the page that asks the regular questions. If the lesson has no such page, nothing is added.
  */
 export const withOptionalQuestions = (pages: readonly Page[], quiz: readonly QuizItem[]): readonly Page[] => {
   const questions = pages.find(({ task }) => task.kind === 'questions')
@@ -75,14 +75,18 @@ export const pagePosition = (
 }
 
 /**
- * Whether `a` and `b` are the same page, or are both optional with no regular page between them in the file. Such pages
- * may continue each other's run. The generated "More questions" page is grouped with no other.
+ * Whether `a` and `b` are the same page, or are both optional with no regular page between them in the file. The pages
+ * of such a group belong together, because one may continue the run of another. The generated "More questions" page is
+ * always a group by itself.
  */
 export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page): boolean =>
   a === b ||
   ([a, b].every(({ optional, task }) => optional && task.kind !== 'questions') &&
     !mainPath(pages).some(({ line }) => line > Math.min(a.line, b.line) && line < Math.max(a.line, b.line)))
 
-/** The questions that a page asks. */
+/**
+ * The questions that a page asks. The "More questions" page asks the quiz's optional questions, and the regular quiz
+ * page asks the rest. Other pages ask none.
+ */
 export const questionsOn = ({ task }: Page, quiz: readonly QuizItem[]): readonly QuizItem[] =>
   task.kind === 'questions' ? quiz.filter(({ optional }) => Boolean(optional) === Boolean(task.optional)) : []

@@ -78,8 +78,8 @@ const GLOSSARY_LINK = /^glossary:([a-z0-9-]+)$/
 const linkAsText = ({ text, href }: Tokens.Link | Tokens.Image): string => (text === href ? href : `${text} (${href})`)
 
 /**
- * Emphasis that CommonMark does not recognise, such as `**Note:**text`, although that is the normal way to write it in
- * languages without spaces. The Unicode ranges are CJK and full-width punctuation.
+ * Matches emphasis that CommonMark does not recognise, such as `**Note:**text`. Languages without spaces between words
+ * normally write emphasis that way. The Unicode ranges are CJK and full-width punctuation.
  */
 const MISSED_EMPHASIS = /(\*\*[^\s*](?:[^*]*[^\s*])?\*\*|\*[^\s*]+[\u3001-\u3011\uff01-\uff1f]\*)/
 

@@ -9,7 +9,10 @@ import type { Block, Inline } from './prose.ts'
  */
 const MAX_TEXT_LENGTH = 5000
 
-/** The margin of nested quotes and lists is cut off at this width, to leave room for the text. */
+/**
+ * The maximum width of the margin of nested quotes and lists. Deeper levels are indented no further, to leave room for
+ * the text.
+ */
 const MAX_MARGIN_COLUMNS = 12
 
 const nestingTooDeepError = (where: MarkdownLocation): ContentError =>
@@ -36,7 +39,10 @@ export const parseMarkdown = (text: string, file: string, firstLine: number): Bl
   return blocksOf(tokensOf(text, where), where, '')
 }
 
-/** Nested blocks are flattened: each gets a margin that shows the quotes and list items around it. */
+/**
+ * Converts tokens to a flat list of blocks. A nested block gets a margin that shows the quotes and list items around
+ * it.
+ */
 const blocksOf = (tokens: readonly Token[], start: MarkdownLocation, fullMargin: string): Block[] => {
   const margin = fullMargin.slice(0, MAX_MARGIN_COLUMNS)
   return locateTokens(tokens, { ...start, isNested: margin !== '' }).flatMap(([token, where]) =>
@@ -75,7 +81,7 @@ const blocksOfToken = (token: MarkedToken, where: MarkdownLocation, margin: stri
 }
 
 const tableBlock = ({ header, rows, raw }: Tokens.Table, { file, line }: MarkdownLocation): Block => {
-  // Markdown would silently drop the extra cells.
+  // Reject a row with more cells than the header, because the Markdown parser would silently drop the extra cells.
   const overfull = raw.split('\n').findIndex(row => cellCount(row) > header.length)
   if (overfull >= 0)
     throw new ContentError(

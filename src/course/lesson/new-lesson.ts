@@ -47,10 +47,11 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
 }
 
 /**
- * Returns the text of course.yaml with a lesson added to the end of its track, and the rest unchanged. It writes
- * nothing. `course` is null if there is no such file yet. `name` is `track/lesson`, which adds the track if it is new,
- * or just the lesson, which then goes into the last track. Throws ContentError if the file is invalid or already lists
- * the lesson.
+ * Returns the text of course.yaml with a lesson added to the end of its track. The rest of the text is unchanged, and
+ * nothing is written to disk. Throws ContentError if the file is invalid or already lists the lesson.
+ *
+ * `course` is null if there is no course.yaml yet. `name` is either `track/lesson` or just `lesson`. A new track is
+ * created as needed, and a lesson without a track goes into the last track.
  */
 export const addLessonToCourse = (course: TextFile | null, name: string): AddedLesson => {
   const tracks = course === null ? [] : validateYaml(parseYamlFile(course.file, course.text), courseSchema).tracks

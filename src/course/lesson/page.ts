@@ -1,4 +1,4 @@
-import { idFromText, STABLE_ID } from '../../kernel/stable-ids.ts'
+import { idFromText, STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { DEFAULT_VIEWS, isNamedShowEntry, type NamedShowEntry, shownNames } from './lab-view.ts'
@@ -8,7 +8,6 @@ import type { Block } from './prose.ts'
 /** What a page asks of the learner. */
 export type PageTask =
   | { readonly kind: 'read' }
-  /** Reach goals in the lab. */
   | { readonly kind: 'goal'; readonly goals: readonly string[] }
   /** Predict what will happen. The run follows, and then the answer page. */
   | { readonly kind: 'predict'; readonly prediction: string }
@@ -36,7 +35,10 @@ export type ViewName = (typeof STAGE_VIEWS)[number] | NamedShowEntry
 
 /** One page of a lesson: its title, task, stage setup and prose. */
 export interface Page {
-  /** Names the page in saved progress. */
+  /**
+   * The id by which saved progress, workshop files and `--page` refer to the page. It defaults to a slug of the title.
+   * Changing it detaches the progress that was saved for the page.
+   */
   readonly id: string
   /**
    * The number by which workshop files and `--page` refer to the page. By default it is the page's position in the
@@ -48,11 +50,20 @@ export interface Page {
   readonly views: readonly ViewName[]
   /** The keyboard keys that this page offers. Each triggers one of the lab's actions or turns one of its knobs. */
   readonly keys: readonly string[]
-  /** How to start a new run: `policy=AP p@500` sets a knob and presses p at 500 ms. Null continues the last run. */
+  /**
+   * The knob settings and script with which the page starts a new run. For example, `policy=AP p@500` sets a knob and
+   * presses `p` at 500 ms. If null, the page continues the previous page's run.
+   */
   readonly start: string | null
-  /** The page opens at the moment when this condition, such as `alice ok`, first holds. Null for no such jump. */
+  /**
+   * A condition, such as `alice ok`. When the page opens, the run jumps to the moment at which the condition first
+   * holds. If null, the run does not jump.
+   */
   readonly at: string | null
-  /** Whether routine messages, such as heartbeats, are shown too. The page's `show:` spells this `chatter`. */
+  /**
+   * Whether routine messages, such as heartbeats, are shown too. An author turns this on by adding `chatter` to the
+   * page's `show:` setting.
+   */
   readonly showsBackgroundTraffic: boolean
   readonly blocks: readonly Block[]
   /** The page's "More" section: extra detail, which the learner opens from the `?` menu. */
@@ -152,7 +163,10 @@ export const parsePages = (text: string, file: string, firstLine: number): Page[
   return assignIdsAndNumbers(pages, file)
 }
 
-/** A page before it gets a default `id` and `number`. They are set only if it has an `id:` or `number:` line. */
+/**
+ * A page whose default `id` and `number` have not been assigned yet. Each of these fields is present only if the author
+ * wrote an `id:` or `number:` line.
+ */
 type PageDraft = Omit<Page, 'id' | 'number'> & Partial<Pick<Page, 'id' | 'number'>>
 
 const assignIdsAndNumbers = (drafts: readonly PageDraft[], file: string): Page[] => {
@@ -176,7 +190,7 @@ const assignIdsAndNumbers = (drafts: readonly PageDraft[], file: string): Page[]
 
 const parseIdAndNumber = (settings: PageSettings, file: string): Pick<PageDraft, 'id' | 'number'> => {
   const [id, number] = [settings.get('id'), settings.get('number')]
-  if (id !== undefined && !STABLE_ID.test(id.value))
+  if (id !== undefined && !STABLE_ID_PATTERN.test(id.value))
     throw new ContentError({ file, line: id.line }, '"id:" must be followed by one word, such as one-room-left')
   if (number !== undefined && !/^[1-9]\d?$/.test(number.value))
     throw new ContentError({ file, line: number.line }, '"number:" must be followed by a number from 1 to 99')
@@ -224,8 +238,8 @@ const taskOf = (settings: PageSettings, file: string): PageTask => {
 }
 
 /**
- * What a page shows on the stage, according to its `show:` setting. Without one, a page with only prose or questions
- * leaves the stage as it was on `previous`, and any other page gets `DEFAULT_VIEWS`.
+ * What a page shows on the stage, according to its `show:` setting. Without that setting, a page with only prose or
+ * questions keeps the views of `previous`, and any other page gets `DEFAULT_VIEWS`.
  */
 const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ViewName[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }

@@ -19,7 +19,10 @@ export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labRunner: 
   return lab.charts === undefined ? lab : { ...lab, charts: resolveClaimBars(lab, lab.charts, yaml, labRunner) }
 }
 
-/** Fills in the bars that name a claim (a statement verified by simulation) with the value that its runs measure. */
+/**
+ * Gives a fixed `value` to each chart bar that has a `claim` field in the lab file. The value is measured by simulating
+ * the runs of the claim with that id.
+ */
 const resolveClaimBars = (
   lab: LabDefinition,
   charts: readonly ChartDefinition[],

@@ -1,15 +1,19 @@
 import type { CategoricalColour } from '../../lab/panels/label.ts'
 
 /**
- * A stretch of a lesson's prose in one style. Two styles are links, whose target is in the field of the same name:
- * `term` opens a glossary entry or an atlas system, and `highlight` points out something on the stage.
+ * A stretch of a lesson's prose in one style. Two of the styles are links:
+ * - `term` opens a glossary entry (the field `term`) or a real system in the atlas (the field `system`).
+ * - `highlight` points out something on the stage (the field `highlight`).
  */
 export interface Inline {
   readonly text: string
   readonly style?: 'strong' | 'emphasis' | 'code' | 'term' | 'highlight'
-  /** The name of the thing to highlight on the stage: `n1` for the Markdown `[the leader](stage:n1)`. */
+  /** For a link to the stage: the name of the thing to highlight, such as `n1` in `[the leader](stage:n1)`. */
   readonly highlight?: string
-  /** The colour that the lab's `colours` give to `highlight`, if any, so that the link's text matches the stage. */
+  /**
+   * For a link to the stage: the colour of the link's text, chosen to match its target on the stage. Absent if the
+   * lab's `colours` have no entry for the target.
+   */
   readonly hue?: CategoricalColour
   /** For a link to the glossary: the entry's id. */
   readonly term?: string

@@ -5,9 +5,11 @@ import { mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
 
 /**
- * Checks the lesson's puzzle page, and fills in the keyboard keys that the page offers: by default, all that the puzzle
- * allows. Throws ContentError if only one of `puzzle.yaml` and the puzzle page exists, or if the page is misplaced or
- * has a setting that the puzzle does not allow.
+ * Checks the lesson's puzzle page. If that page lists no keyboard keys, it is given all the keys that the puzzle
+ * allows.
+ *
+ * Throws ContentError if the lesson has a puzzle page without a `puzzle.yaml`, or the reverse. Also throws if the page
+ * does not end the main path, or has a setting that the puzzle does not allow.
  */
 export const withPuzzleKeys = (
   pages: readonly Page[],

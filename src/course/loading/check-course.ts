@@ -32,6 +32,7 @@ export interface CoursePart {
   check(): PartCheckResult
 }
 
+/** A `CoursePartResult` with warnings added. */
 interface PartCheckResult extends CoursePartResult {
   /** Likely mistakes in the content, which do not make the check fail. */
   readonly warnings: readonly ContentError[]
@@ -44,8 +45,8 @@ export interface CourseCheckContext extends UiConstraints {
 }
 
 /**
- * Lists what to check in `folder`: a course's lessons, routes and sandbox labs, or one lesson if that is all the folder
- * holds. Throws ContentError if the course file, glossary or other shared content is invalid.
+ * Lists what to check in `folder`. For a course's folder, that is its lessons, routes and sandbox labs. For a lesson's
+ * folder, it is that lesson alone. Throws ContentError if the course file, glossary or other shared content is invalid.
  */
 export const partsToCheck = (folder: string, checkContext: CourseCheckContext): readonly CoursePart[] => {
   if (findFile(folder, 'lesson.md')) {
@@ -75,8 +76,8 @@ export const partsToCheck = (folder: string, checkContext: CourseCheckContext): 
 }
 
 /**
- * Checks the lesson that an exercise follows (its `after`), if it names one. That lesson must exist in the exercise's
- * own course or in the bundled course.
+ * Returns an error if an exercise is meant to follow a lesson (its `after` field) that does not exist. The lesson may
+ * be in the exercise's own course or in the bundled course.
  */
 export const precedingLessonErrors = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
   errorsOf(() => {

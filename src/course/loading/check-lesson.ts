@@ -20,9 +20,12 @@ import { type CachingLabRunner, labOf } from './lab-runner.ts'
 import { readLab } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
-/** The outcome of checking a lesson, a route or the sandbox labs. The check passed if `errors` is empty. */
+/**
+ * The errors found in one part of a course: a lesson, a route or the sandbox labs. The check passed if `errors` is
+ * empty.
+ */
 export interface CoursePartResult {
-  /** The loaded lesson. Null if loading failed, and for a route or the sandbox labs. */
+  /** The loaded lesson, if the part is a lesson and could be loaded. Otherwise null. */
   readonly lesson: Lesson | null
   readonly errors: readonly ContentError[]
 }
@@ -31,7 +34,6 @@ export interface CoursePartResult {
 export interface UiConstraints {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
-  /** Finds the pages on which something does not fit the screen. */
   readonly findOverflowingPages: (
     lesson: Lesson,
     lab: Lab,
@@ -80,8 +82,8 @@ export const checkLesson = (
 }
 
 /**
- * Adds the introductory sentences that a short workshop puts on pages to make up for skipped ones. A page that fits the
- * screen with its introduction also fits without it.
+ * Returns the lesson with the introductions that a short workshop adds to its core pages. The result is used only to
+ * check that the pages fit the screen: a page that fits with its introduction also fits without it.
  */
 const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
   const { pages } = excerptOf(lesson, corePagesOf(lesson))
@@ -142,7 +144,7 @@ const duplicateIndexes = <T>(list: readonly T[], idOf: (item: T) => string): rea
 const taskIdsOf = ({ task }: Page): readonly string[] =>
   task.kind === 'goal' ? task.goals : task.kind === 'predict' ? [task.prediction] : []
 
-/** Goals and predictions that no learner would ever see. */
+/** Reports goals and predictions that no page or question uses, because no learner would ever see them. */
 const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
   const usedIds = new Set(lesson.pages.flatMap(taskIdsOf))
   const isQuizzed = (id: string): boolean => lesson.quiz.some(item => item.kind === 'run' && item.prediction === id)
@@ -179,8 +181,8 @@ const mistypedClaimReferenceErrors = ({ pages }: Lesson, { claims }: Lab, file: 
   })
 
 /**
- * A reference such as `{{lost.percent}}` counts the runs that met the `expect` condition of the claim `lost`. This
- * reports such references if the claim has no `expect`, because the lesson would show a meaningless 0.
+ * Reports a placeholder such as `{{lost.percent}}` if the claim `lost` has no `expect` condition. The placeholder
+ * counts the runs that meet that condition, so the lesson would show a meaningless 0.
  */
 const missingExpectErrors = ({ file, text }: LessonFiles['lesson'], { claims }: Lab): readonly ContentError[] =>
   text

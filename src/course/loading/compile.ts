@@ -26,8 +26,8 @@ const schemas = {
 }
 
 /**
- * Checks the course folder `from` and compiles it into the folder `to`, as the JSON files of `contentFiles` and JSON
- * Schemas for editors. Throws ContentError.
+ * Checks the course in the folder `from`, and compiles it into the folder `to`. The output is the JSON files named in
+ * `contentFiles`, plus JSON Schemas for editors. Throws ContentError.
  */
 export const compileCourse = (from: string, to: string): void => {
   const course = parseCourse(from, createLabRunner())

@@ -3,8 +3,9 @@ import * as z from 'zod'
 const id = z.string().regex(/^[a-z0-9-]+$/, 'an id has lower-case letters, digits and dashes')
 
 /**
- * The schema of `course.yaml`: the tracks, the order of their lessons, and the `gallery`, a list of runs worth seeing,
- * each of which plays the solution of one goal. Saved progress is keyed by id, so lessons can be reordered.
+ * The schema of `course.yaml`, which lists the tracks and the order of their lessons. Lessons can be reordered, because
+ * saved progress is keyed by id. The `gallery` is a list of runs worth seeing, each of which plays the solution of one
+ * goal.
  */
 export const courseSchema = z.strictObject({
   gallery: z

@@ -15,14 +15,14 @@ export const labOf = (definition: LabDefinition): Lab => resolveLab(definition, 
  */
 export interface LabRunner {
   /**
-   * Throws LabError if the lab cannot be run. Otherwise passes the names of its nodes, knobs and so on to
-   * `checkWithNames`, so that the caller can validate its own scripts and conditions against them.
+   * Throws LabError if the lab cannot be run. Otherwise calls `checkWithNames` with the names of the lab's nodes, knobs
+   * and so on, so that the caller can validate scripts and conditions against them.
    */
   check(lab: LabDefinition, checkWithNames?: (names: LabNames) => void): void
   /**
-   * Simulates the runs of the claim with this id, which can be slow, and returns a `statistic` such as `percent` for a
-   * lesson to quote. `percent:label` picks one of the claim's variants. Throws if the claim is unknown, turns out false
-   * or lacks that statistic.
+   * Simulates the runs of the claim with this id, and returns a `statistic` of them, such as `percent`, for a lesson to
+   * quote. This can be slow. If the claim compares several variants of a run, `percent:LABEL` picks the variant with
+   * that label. Throws if the claim is unknown, turns out false or lacks that statistic.
    */
   measure(lab: LabDefinition, claim: string, statistic: string): number
 }
@@ -33,7 +33,10 @@ export interface CachingLabRunner extends LabRunner {
   verifyClaim(lab: Lab, claim: Claim): ClaimResult
 }
 
-/** Creates a `LabRunner` for the built-in protocols. Simulating a lab's `claims` is slow, so `memoize` caches it. */
+/**
+ * Creates a `LabRunner` for the built-in protocols. Simulating a lab's `claims` is slow, so the results are cached with
+ * `memoize`.
+ */
 export const createLabRunner = (memoize = memoizeInMemory()): CachingLabRunner => {
   const verifyClaim = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they only display what claims measure.

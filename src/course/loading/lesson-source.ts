@@ -14,17 +14,21 @@ export interface LessonSource {
   readonly lab: LabSource
   readonly quiz: YamlFile
   /**
-   * Simulates the runs of one of the lab's `claims`, and returns a statistic of them for the prose to quote. A legacy
-   * lesson gets a placeholder text if the runs no longer work or now contradict the claim.
+   * Simulates the runs of one of the lab's `claims`, and returns a statistic of them for the prose to quote. For a
+   * legacy lesson, it returns "(not measured)" if the claim cannot be run or does not hold.
    */
   measureClaim(lab: LabDefinition, claimId: string, statistic: string): number | string
   /** Parses the lesson's Markdown, which starts on line `firstLine` of `file`, into pages. */
   parsePages(text: string, file: string, firstLine: number): readonly Page[]
   /**
-   * How the line that holds a page's `setting` begins in `lesson.md`, so that an error can point at that line. For
-   * `start`, this is `start:`, or `> lab:` in the legacy format.
+   * Returns the text that begins the line of a page's `setting` in `lesson.md`, so that an error can point at that
+   * line. For `start`, the text is `start:`, or `> lab:` in the legacy format.
    */
   settingPrefix(setting: string): string
-  /** Makes the last changes to a legacy lesson, which need its pages, lab and quiz. Other lessons are unchanged. */
+  /**
+   * Performs the migration steps that need the assembled lesson. It moves the texts of predictions to where the current
+   * format keeps them, and adds remarks about the migration to the first page. A lesson in the current format is
+   * returned unchanged.
+   */
   finishMigration(lesson: Lesson): Lesson
 }

@@ -27,7 +27,10 @@ const lessonSourceOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labR
   }
 }
 
-/** Loads a lesson of any released format. Throws ContentError with file, line and remedy at the first error. */
+/**
+ * Loads a lesson of any released format. At the first error, throws a ContentError that gives the file, the line and
+ * how to fix it.
+ */
 export const loadLesson = (files: LessonFiles, labRunner: LabRunner): Lesson => {
   const { file } = files.lesson
   const { head, body, bodyLine } = splitFrontMatter(files.lesson)

@@ -1,12 +1,12 @@
 /**
- * A function that returns the cached result of `compute`, which must be plain JSON, or else calls it. The cache key is
- * `description` plus `inputs`. `description` also serves as a progress message.
+ * A function that returns the cached result of `compute`, and calls `compute` only on a cache miss. The result must be
+ * plain JSON. The cache key is `description` plus `inputs`, and `description` also serves as a progress message.
  */
 export type Memoize = <T>(description: string, inputs: readonly string[], compute: () => T) => T
 
 export const noMemoize: Memoize = (_description, _inputs, compute) => compute()
 
-/** A `Memoize` that keeps its results in memory for as long as it exists. Each call makes a separate cache. */
+/** Creates a `Memoize` with its own in-memory cache. Results are never evicted. */
 export const memoizeInMemory = (): Memoize => {
   const results = new Map<string, unknown>()
   return <T>(description: string, inputs: readonly string[], compute: () => T): T => {

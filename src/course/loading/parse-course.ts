@@ -15,7 +15,7 @@ import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
 import { readShippedLegacyLabs } from '../migrations/shipped-labs.ts'
 import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from '../quiz/misconceptions.ts'
-import { teachingPagesOf, trackQuestionsOf } from '../quiz/teaching-pages.ts'
+import { teachingPagesOf, trackQuizSummaryOf } from '../quiz/teaching-pages.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { checkTrackQuizLinks, parseTrackQuiz } from '../quiz/track-quiz.ts'
 import { readRoutes } from '../route/read-route.ts'
@@ -62,7 +62,10 @@ const foldersIn = (folder: string): readonly string[] => {
   }
 }
 
-/** Throws ContentError for a lesson folder that `course.yaml` does not list, because nobody would ever find it. */
+/**
+ * Throws ContentError for a lesson folder that `course.yaml` does not list, because no learner would ever find that
+ * lesson.
+ */
 const checkUnlisted = (folder: string, course: CourseFile): void => {
   for (const track of foldersIn(folder)) {
     const listed = course.tracks.find(({ id }) => id === track)?.lessons ?? []
@@ -102,8 +105,8 @@ export const readCourseFile = (folder: string): CourseFile => {
 }
 
 /**
- * Reads the files of the lesson in this folder, without parsing them. `id` is its `track/lesson`. Throws ContentError
- * if any but `puzzle.yaml` is missing.
+ * Reads the files of the lesson in `folder`, without parsing them. `id` is the lesson's `track/lesson`. Throws
+ * ContentError if a file is missing; only `puzzle.yaml` is optional.
  */
 export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
   id,
@@ -146,7 +149,7 @@ export const parseCourse = (
       lessons.set(id, withSystemLinks(lesson, atlas))
       return lessonSummaryOf(lesson)
     }),
-    ...trackQuestionsOf(track.id, quizzes[track.id] ?? [], [...lessons.values()]),
+    ...trackQuizSummaryOf(track.id, quizzes[track.id] ?? [], [...lessons.values()]),
   }))
   const { gallery } = course
   const danglingEntry = gallery.find(
@@ -184,7 +187,9 @@ export const parseCourse = (
   }
 }
 
-/** Reads each track's own `TRACK/quiz.yaml`, if it has one. Its questions belong to no lesson. */
+/**
+ * Reads the `quiz.yaml` in each track's folder, where there is one. The questions in these files belong to no lesson.
+ */
 export const readTrackQuizzes = (
   folder: string,
   { tracks }: CourseFile,
@@ -234,8 +239,8 @@ export interface SharedContent {
 }
 
 /**
- * Reads a course folder's glossary and misconceptions, and adds those of the course that ships with netsplit. Pass
- * undefined as `bundled` to read that course itself. Throws ContentError.
+ * Reads a course folder's glossary and misconceptions, and adds those of `bundled`, the course that ships with
+ * netsplit. `bundled` is undefined when `folder` holds the shipped course itself. Throws ContentError.
  */
 export const readSharedContent = (folder: string, bundled: Course | undefined, memoize?: Memoize): SharedContent => ({
   glossary: readGlossary(folder, bundled, memoize),
@@ -293,7 +298,10 @@ export const checkSharedContentReferences = (
   checkMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
 }
 
-/** Throws ContentError for a broken glossary link in a page's main text. `lessonWarnings` covers `page.more`. */
+/**
+ * Throws ContentError for a broken glossary link in a page's main text. A broken link in the "More" section gets only a
+ * warning, from `lessonWarnings`.
+ */
 const checkTerms = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages) {
     const [message] = unknownTermMessages(blocks, glossary)

@@ -13,13 +13,14 @@ const MAX_CACHE_ENTRIES = 500
 const hashOf = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex')
 
 /**
- * Caches the slow steps of loading a user's course, such as parsing a lesson, on disk. The cache key includes a hash of
- * the running bundle, so another build never reuses a result. `onProgress` is called before each cache miss is
- * computed.
+ * Creates a `Memoize` that caches on disk, for the slow steps of loading a user's course, such as parsing a lesson. The
+ * cache key includes a hash of the running bundle, so another build never reuses a result. On a cache miss,
+ * `onProgress` is called before the computation starts.
  */
 export const memoizeOnDisk = (onProgress: (text: string) => void): Memoize => {
   const bundleHash = hashOf(readFileSync(fileURLToPath(import.meta.url)))
-  // A lesson may quote several statistics of one simulation. Do not repeat it for each if the disk cache is off.
+  // A lesson may quote several statistics of one simulation. Cache in memory too, so that the simulation runs only once
+  // even if the disk cache is off.
   const inMemory = memoizeInMemory()
   return <T>(description: string, inputs: readonly string[], compute: () => T): T =>
     inMemory(description, inputs, () => {

@@ -11,10 +11,16 @@ import type { Course } from './load.ts'
 const DEBOUNCE_MS = 100
 /** Matches content files and folders, but not the backup and lock files that editors leave beside them. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
-/** Matches TypeScript files. They count only in an exercise's folder; others may be the learner's own solutions. */
+/**
+ * Matches TypeScript files. A change to such a file reloads the course only if the file is in an exercise's folder.
+ * TypeScript files elsewhere may be the learner's own solutions.
+ */
 const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 
-/** Subscribes to changes. After each, the listener gets the reloaded course, or the error that prevents loading it. */
+/**
+ * A function that subscribes a listener to changes in a course's files. After each change, the listener gets the
+ * reloaded course, or the error that prevents loading it.
+ */
 export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
@@ -31,7 +37,7 @@ export const watchLessons =
     const watchAll = (extraFolders: readonly string[] = []): void => {
       const before = watchers
       const paths = new Set([...foldersOf(folder, index), ...extraFolders])
-      watchers = [...paths].flatMap(path => watcherOf(path, (_event, name) => onEvent(path, name)))
+      watchers = [...paths].flatMap(path => tryWatchFolder(path, (_event, name) => onEvent(path, name)))
       for (const watcher of before) watcher.close()
     }
     const onEvent = (path: string, name: string | null): void => {
@@ -48,7 +54,8 @@ export const watchLessons =
         watchAll()
       } catch (error) {
         listener(error instanceof Error ? error : new Error(String(error)))
-        // The error may be in a new lesson, which the index lacks until it has loaded.
+        // Also watch the folder of the file with the error. It may belong to a new lesson, which `index` does not list
+        // until the lesson has loaded.
         watchAll(error instanceof ContentError ? [dirname(error.file)] : [])
       }
     }
@@ -63,7 +70,10 @@ const foldersOf = (folder: string, course: CourseIndex): readonly string[] => [
   ...allLessons(course).map(({ id }) => join(folder, id)),
 ]
 
-/** Lists the subfolders of `exercises/`. The index would miss a new one that has no `exercise.yaml` yet. */
+/**
+ * Lists the subfolders of `exercises/`, so that they can be watched. They are read from disk because the loaded course
+ * omits a folder that has no `exercise.yaml` yet.
+ */
 const exerciseFoldersOf = (folder: string): readonly string[] => {
   try {
     return readdirSync(join(folder, 'exercises')).map(name => join(folder, 'exercises', name))
@@ -72,8 +82,14 @@ const exerciseFoldersOf = (folder: string): readonly string[] => {
   }
 }
 
-/** One watcher, or none if the folder cannot be watched. The parent's watcher reports when a missing one appears. */
-const watcherOf = (folder: string, onEvent: (event: string, name: string | null) => void): readonly FSWatcher[] => {
+/**
+ * Starts watching `folder`, and returns the watcher in an array. The array is empty if the folder cannot be watched,
+ * for example because it does not exist. If the folder is created later, the watcher of its parent folder notices.
+ */
+const tryWatchFolder = (
+  folder: string,
+  onEvent: (event: string, name: string | null) => void,
+): readonly FSWatcher[] => {
   try {
     const watcher = watch(folder, { persistent: false }, onEvent)
     // On some systems, removing a watched folder raises an error.

@@ -12,8 +12,8 @@ export interface YamlFile {
   readonly file: string
   readonly value: unknown
   /**
-   * The position of the entry at `path`, such as `['goals', 0, 'when']`. If there is no such entry, it is that of the
-   * deepest part of the path that exists.
+   * The position of the entry at `path`, such as `['goals', 0, 'when']`. If there is no such entry, returns the
+   * position of its nearest ancestor that exists.
    */
   locate(path: Path): { file: string; line: number; column: number }
 }
@@ -66,15 +66,15 @@ export const parseYamlFile = (file: string, text: string, firstLine = 1): YamlFi
 }
 
 /**
- * Replaces the no-break spaces in indentation and after keys, where YAML needs plain ones. Text copied from a web page
- * has them.
+ * Replaces no-break spaces with plain spaces in indentation and after keys, where YAML requires plain spaces. Text
+ * copied from a web page often contains no-break spaces.
  */
 const withPlainSpaces = (text: string): string =>
   text.replace(/^[ \u00a0]*(?:-[ \u00a0]+)*(?:[\w-]+:[ \u00a0]+)?/gm, syntax => syntax.replaceAll('\u00a0', ' '))
 
 /**
- * Converts a document to a plain value. Aliases are rejected, because content files need none and a few can expand to
- * gigabytes.
+ * Converts a document to a plain value. Calls `fail` if the document uses YAML aliases: content files do not need them,
+ * and even a few aliases can expand to gigabytes.
  */
 const toValue = (document: ReturnType<typeof parseDocument>, fail: () => never): unknown => {
   try {
@@ -119,8 +119,8 @@ const offsetOf = (root: Node | null, path: Path): number => {
 }
 
 /**
- * Returns the file's value as the schema parses it. If it does not fit, throws a ContentError that names line, column
- * and remedy.
+ * Parses the file's value with `schema` and returns the result. If the value is invalid, throws a ContentError that
+ * gives the line, the column and how to fix it.
  */
 export const validateYaml = <T>(yaml: YamlFile, schema: z.ZodType<T>): T => {
   const result = schema.safeParse(yaml.value, { error: suggestKey })
@@ -132,7 +132,8 @@ export const validateYaml = <T>(yaml: YamlFile, schema: z.ZodType<T>): T => {
 
 /**
  * A zod error map that words the error for an unknown key as a "did you mean" suggestion. This must happen during
- * parsing, because the issues that zod returns no longer refer to the schema, which has the valid keys.
+ * parsing, because the valid keys come from the schema, and the issues that zod returns afterwards do not refer to the
+ * schema.
  */
 const suggestKey: z.core.$ZodErrorMap = issue => {
   if (issue.code !== 'unrecognized_keys') return undefined
@@ -146,9 +147,11 @@ const issuePath = (issue: z.core.$ZodIssue): Path =>
   issue.code === 'unrecognized_keys' ? [...issue.path, issue.keys[0] ?? ''] : issue.path
 
 /**
- * Picks the most informative issue: the one with the deepest path, which within a union is the branch that matched
- * furthest. At equal depth an unknown key wins, so that a misspelt key is reported rather than the missing key that it
- * causes.
+ * Picks the most informative issue, which is the one with the deepest path. For a union, that issue comes from the
+ * branch that matched furthest.
+ *
+ * At equal depth, an unknown key wins. A misspelt key shows up as both an unknown key and a missing key, and the
+ * unknown key is the one to report.
  */
 const mostSpecificIssue = (issues: readonly z.core.$ZodIssue[]): z.core.$ZodIssue => {
   const candidates = issues.map(issue => {

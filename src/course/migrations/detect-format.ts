@@ -1,6 +1,7 @@
 /**
- * Recognises lessons and labs in the legacy format (that of release f186573), because files do not name their version.
- * Such files are migrated in memory and then pass the current checks; they are never rewritten.
+ * Recognises lessons and labs in the legacy format, which is the format of release f186573. Files do not name their
+ * version, so the format is inferred from their content. A legacy file is migrated in memory and then checked like any
+ * other; it is never rewritten.
  */
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { labSchema } from '../../lab/definition/lab-schema.ts'
@@ -11,8 +12,9 @@ import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
 
 /**
- * Whether a lab file is in the legacy format. The schema with fewer errors decides. A file that passes both schemas
- * counts as legacy only if it fails to resolve without migration, for example because it sets a removed option.
+ * Whether a lab file is in the legacy format. The file is validated against both the legacy and the current schema, and
+ * the schema that finds fewer errors wins. A file that passes both counts as legacy only if `labOf` rejects it
+ * unmigrated, for example because it sets a removed option.
  */
 export const isLegacyLab = ({ value }: YamlFile): boolean => {
   const current = labSchema.safeParse(value)
@@ -30,8 +32,8 @@ export const isLegacyLab = ({ value }: YamlFile): boolean => {
 }
 
 /**
- * Whether a lesson is in the legacy format: its front matter lacks `teaches`, and a page has a heading such as `## goal
- * lost: Lose a write` (see `LEGACY_PAGE_HEADING`).
+ * Whether a lesson is in the legacy format. It is if its front matter lacks `teaches` and one of its page headings
+ * matches `LEGACY_PAGE_HEADING`.
  */
 export const isLegacyLesson = (frontMatter: YamlFile, text: string): boolean =>
   !Object.hasOwn(frontMatter.value ?? {}, 'teaches') && LEGACY_PAGE_HEADING.test(text)

@@ -4,9 +4,14 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 /** The keys and list indexes that lead to a value in a YAML file, such as `['goals', 0, 'when']`. */
 export type YamlPath = readonly PropertyKey[]
 
-/** Reports a part of a legacy file, such as a goal, that the migration dropped or changed. */
+/** A note that tells the author what the migration did to one part of a legacy file, such as a goal. */
 export interface MigrationNote {
-  /** `refused`: dropped, as it cannot be run. `changed`: behaves differently. `display`: only looks different. */
+  /**
+   * What happened to that part of the file:
+   * - `refused`: the part needs a removed feature, so it was dropped. The rest of the file still loads.
+   * - `changed`: the part was kept, but behaves differently.
+   * - `display`: only what the screen shows is different.
+   */
   readonly kind: 'refused' | 'changed' | 'display'
   readonly line: number
   readonly message: string
@@ -38,9 +43,11 @@ export class MigrationLog {
   }
 
   /**
-   * Migrates a list in which each entry can become any number of entries, and records where each one came from. `from`
-   * is the list's path in the original file, and `to` its path in the migrated file. `migrate` is called with each
-   * entry and that entry's own two paths.
+   * Migrates a list, and records where each resulting entry came from. `migrate` turns one original entry into any
+   * number of new entries.
+   *
+   * `from` is the list's path in the original file, and `to` is its path in the migrated file. `migrate` receives the
+   * corresponding paths of the entry.
    */
   migrateList<T, U>(
     from: YamlPath,
@@ -57,7 +64,10 @@ export class MigrationLog {
     return result
   }
 
-  /** Wraps the migrated value, without undefined fields, as a YamlFile whose `locate` points into the original. */
+  /**
+   * Wraps the migrated `value` as a YamlFile whose `locate` returns positions in the original file. Fields that are
+   * undefined are removed.
+   */
   toMigratedFile(value: unknown): YamlFile {
     const locate: YamlFile['locate'] = path => this.#source.locate(this.#originOf(path))
     return { file: this.#source.file, value: JSON.parse(JSON.stringify(value)), locate }

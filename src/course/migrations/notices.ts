@@ -17,7 +17,7 @@ export const migrationNotices = ({ id, definition }: Lab): readonly string[] => 
   )
 }
 
-/** An error for each part of a legacy lab that the migration `refused`, because it needs a removed feature. */
+/** An error for each part of a legacy lab that the migration dropped because the part needs a removed feature. */
 export const removedFeatureErrors = (file: string, { migration }: LoadedLab): readonly ContentError[] =>
   (migration?.notes ?? [])
     .filter(({ kind }) => kind === 'refused')

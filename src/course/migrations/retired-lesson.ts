@@ -1,11 +1,11 @@
 /**
- * The only released lesson that has since been removed from the course. Its lab still ships, because users' shell
- * scripts may pass its name to `netsplit run`, with commands that press its keyboard keys.
+ * The id of the only released lesson that has been removed from the course. Its lab still ships, because users' shell
+ * scripts may pass this id to `netsplit run` and rely on that lab's key bindings.
  */
 export const RETIRED_LESSON = 'start/how-to-use-the-lab'
 
 /**
- * The lesson that replaced the removed `RETIRED_LESSON`. A learner who started or finished the old lesson has that
- * status in this one.
+ * The id of the lesson that replaces the removed introduction, `RETIRED_LESSON`. If a learner started or finished the
+ * removed lesson, its successor counts as started or finished too.
  */
 export const RETIRED_LESSON_SUCCESSOR = 'start/one-click'

@@ -8,8 +8,8 @@ import type { ShippedLegacyLab } from './shipped-labs.ts'
 /**
  * Finds the lab for an old run code among the legacy labs, which still ship so that such codes keep working.
  *
- * The returned lab's `hash()` is `OLD.NEW`: its hash before and after migration. Run codes that are made from now on
- * thus still begin with the old hash, and lead back to the same lab.
+ * The returned lab's `hash()` is `OLD.NEW`, where OLD is the lab's hash before migration and NEW its hash afterwards. A
+ * new run code for this lab therefore also begins with the old hash, and leads back to the same lab.
  */
 export const findShippedLegacyLab = (code: RunCode, legacyLabs: readonly ShippedLegacyLab[]): Lab | undefined => {
   const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.hash.startsWith(hash))
@@ -19,8 +19,10 @@ export const findShippedLegacyLab = (code: RunCode, legacyLabs: readonly Shipped
 }
 
 /**
- * Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab. A
- * lab hash with a dot marks a code that was made after the migration (see `findShippedLegacyLab`), which is safe.
+ * Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab.
+ *
+ * A code that was made with the migrated lab cannot use anything dropped, so it is not checked. Such a code is
+ * recognised by its hash, which has the form `OLD.NEW` (see `findShippedLegacyLab`).
  */
 export const checkLegacyRunCode = (code: RunCode, { migration }: LoadedLab): void => {
   if (migration === undefined || code.hash.includes('.')) return

@@ -11,8 +11,9 @@ export interface ShippedLegacyLab {
 }
 
 /**
- * Reads the labs of netsplit's first release, which still ship so that their run codes keep working. The files are in
- * the current format, plus the `hash` that those codes carry. Throws LabError if a lab cannot be run.
+ * Reads the labs of netsplit's first release, which still ship so that their run codes keep working. Each file is in
+ * the current format, with an extra field `hash` by which those run codes identify the lab. Throws LabError if a lab
+ * cannot be run.
  */
 export const readShippedLegacyLabs = (folder: string, labRunner: LabRunner): readonly ShippedLegacyLab[] =>
   fileNamesIn(folder, ['.yaml']).map(name => {

@@ -1,8 +1,9 @@
 // cspell:disable
 /**
- * A starter is the file that a learner begins an exercise with, and it names its version in its first line. Legacy
- * starters lack that line, so their versions are listed here, by exercise id. A version is a hash of the task and a
- * hash of the code, joined by a dot. These values never change.
+ * The version of each legacy starter, by exercise id. A starter is the file that a learner begins an exercise with. A
+ * current starter names its version in its first line, but a legacy starter lacks that line.
+ *
+ * A version is a hash of the task and a hash of the code, joined by a dot. These values never change.
  */
 export const LEGACY_STARTER_VERSIONS: ReadonlyMap<string, string> = new Map([
   ['pay-once', 'ad6544.b3ca13'],

@@ -4,7 +4,6 @@ import type { QuizItem } from './quiz-item.ts'
 /** How sure the learner was of an answer: 1 a guess, 2 fairly sure, 3 sure. */
 export type Certainty = 1 | 2 | 3
 
-/** The lowest `Certainty` on the scale from 1 to 3: the learner said that the answer was a guess. */
 export const CERTAINTY_GUESS = 1
 /** The default `Certainty`: the learner said neither that they were guessing nor that they were sure. */
 export const CERTAINTY_FAIRLY_SURE: Certainty = 2
@@ -12,8 +11,8 @@ export const CERTAINTY_FAIRLY_SURE: Certainty = 2
 export const CERTAINTY_SURE = 3
 
 /**
- * A learner's answer to a question. `choices` holds the chosen options, and `order` the steps in the order that the
- * learner gave them. Both are 0-based indexes into the lists of `quiz.yaml`, regardless of how these were shuffled on
+ * A learner's answer to a question. `choices` holds the chosen options, and `order` holds the steps in the order that
+ * the learner gave them. Both hold 0-based indexes into the lists in `quiz.yaml`, however those lists were shuffled on
  * the screen.
  */
 export type Answer =
@@ -35,9 +34,9 @@ export interface AnswerGrade {
   /** The explanation to show first: why the answer is right, or why the mistake is tempting. */
   readonly explanation: string
   /**
-   * One entry for each option of the question. Questions without options reuse the form:
+   * One entry for each option of the question. Two kinds of question have no options, and fill the list differently:
    * - `order`: an entry for each step. Here `chosen` means that the step was put in the right place.
-   * - `estimate`: an entry for the learner's number if it was wrong, and then one for the right number.
+   * - `estimate`: an entry for the learner's number if it was wrong, and then an entry for the right number.
    */
   readonly options: readonly OptionFeedback[]
 }
@@ -45,8 +44,11 @@ export interface AnswerGrade {
 type ChoiceItem = Extract<QuizItem, { kind: 'single' | 'multiple' | 'line' }>
 
 /**
- * The texts of a question's options, or of an `order` question's steps, in file order. It is empty for an `estimate`,
- * and for the kind `run`, which merely refers to a prediction in the lab file.
+ * The texts of a question's options, in file order. The options of an `order` question are its steps, and those of a
+ * `line` question are lines of a program.
+ *
+ * The list is empty for an `estimate`. It is also empty for a question of kind `run` ("what happens in this run?"),
+ * whose options are stored with a prediction in the lab file.
  */
 export const optionTexts = (item: QuizItem): readonly string[] => {
   switch (item.kind) {
@@ -69,7 +71,10 @@ export const optionTexts = (item: QuizItem): readonly string[] => {
   }
 }
 
-/** Grades an answer. A reference to a lab's prediction (kind `run`) must first go through `resolveQuizItem`. */
+/**
+ * Grades an answer. A question of kind `run` only refers to a prediction in the lab file, so convert it with
+ * `resolveQuizItem` first.
+ */
 export const gradeAnswer = (item: Exclude<QuizItem, { kind: 'run' }>, answer: Answer): AnswerGrade => {
   switch (item.kind) {
     case 'single':

@@ -1,11 +1,14 @@
 import type { QuestionSet } from '../catalogue/course.ts'
 import type { AnswerState, Progress } from '../learner/progress.ts'
-import { compareEvents, lessonProgress } from '../learner/progress.ts'
+import { compareEventsByTime, lessonProgress } from '../learner/progress.ts'
 
 /** The progress event that records one answer to a question. */
 export type AnswerEvent = AnswerState['history'][number]
 
-/** Every answer to these lessons' or tracks' questions, oldest first. Progress treats a track's id like a lesson's. */
+/**
+ * Every answer that the learner gave to the questions in `sets`, oldest first. A set holds the questions of one lesson,
+ * or of one track's own `quiz.yaml`.
+ */
 export const answersTo = (
   sets: readonly Pick<QuestionSet, 'id' | 'quizItems'>[],
   progress: Progress,
@@ -15,12 +18,14 @@ export const answersTo = (
       const { answers } = lessonProgress(progress, id)
       return quizItems.flatMap(item => answers.get(item)?.history ?? [])
     })
-    .sort(compareEvents)
+    .sort(compareEventsByTime)
 
 /**
- * The answers from the last time that the learner went through a quiz, oldest first. One such pass asks each question
- * once, so a repeated question marks the start of the next. `quiz` is the id that was saved with the answers, such as a
- * topic's, or undefined for questions asked within a lesson.
+ * The answers from the last time that the learner went through a quiz, oldest first. A pass through a quiz asks each
+ * question once, so a repeated question marks the start of a new pass.
+ *
+ * `quiz` is the quiz id that was saved with the answers, such as the id of a topic. It is undefined for questions asked
+ * within a lesson.
  */
 export const latestQuizPass = (
   sets: readonly Pick<QuestionSet, 'id' | 'quizItems'>[],

@@ -25,7 +25,10 @@ interface QuestionOrOption {
 
 type Path = readonly (string | number)[]
 
-/** Every misconception that the questions refer to, with its YAML path below `path`. */
+/**
+ * Every misconception that the questions refer to, each with the YAML path of the reference. `path` is the path of the
+ * list of questions.
+ */
 export const misconceptionReferences = (
   questions: readonly QuestionOrOption[],
   path: Path = [],

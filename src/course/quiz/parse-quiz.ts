@@ -27,7 +27,10 @@ export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizItem
   return items
 }
 
-/** Throws ContentError unless `pages` includes `pageId`, the `page:` of the question at index `at` in `quiz`. */
+/**
+ * Throws ContentError if a question's `page:` field names a page that is not in `pages`. `pageId` is the value of that
+ * field, and `at` is the question's index in `quiz`.
+ */
 export const checkQuestionPage = (quiz: YamlFile, at: number, pageId: string, pages: readonly Page[]): void => {
   if (pages.some(({ id }) => id === pageId)) return
   throw new ContentError(

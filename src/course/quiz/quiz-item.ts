@@ -109,7 +109,7 @@ const run = z.strictObject({
   prediction: z.string().min(1).describe("The lab's prediction that supplies the question and its answer."),
 })
 
-/** The schema of one question, an entry of `items` in `quiz.yaml`. Each kind describes itself in its schema above. */
+/** The schema of one question, an entry of `items` in `quiz.yaml`. The schemas above describe each kind of question. */
 export const quizItemSchema = z
   .discriminatedUnion('kind', [single, multiple, order, estimate, line, run])
   .superRefine((item, context) => {
@@ -142,5 +142,8 @@ export type QuizItem = z.infer<typeof quizItemSchema>
 /** The `quiz.yaml` of a lesson or a track. */
 export const quizSchema = z.strictObject({ items: z.array(quizItemSchema).min(1) })
 
-/** A question with its own text and answer. The kind `run` takes both from a prediction in the lab file instead. */
+/**
+ * A question that holds its own text and answer. This excludes the question kind `run` ("what happens in this run?"),
+ * which only refers to a prediction in the lab file.
+ */
 export type SelfContainedQuestion = Exclude<QuizItem, { kind: 'run' }>

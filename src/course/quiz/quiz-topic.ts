@@ -19,8 +19,9 @@ export type HandWrittenQuestionSource = Extract<QuestionSource, { kind: 'hand-wr
 /** What a quiz can be about: a track, a lesson, the whole course, or an endless supply of generated questions. */
 export interface QuizTopic {
   /**
-   * The argument of `netsplit quiz`: a track (`fallacies`), a lesson (`cap/cp-or-ap`), `everything`, or questions
-   * generated from simulator runs (`runs` for all kinds, `runs/linearizable` for one).
+   * The argument of `netsplit quiz` that selects this topic: a track (`fallacies`), a lesson (`cap/cp-or-ap`) or
+   * `everything`. For questions generated from simulator runs, it is `runs` (all kinds) or names one kind, as in
+   * `runs/linearizable`.
    */
   readonly id: string
   readonly title: string
@@ -98,8 +99,8 @@ export const topicIds = (course: CourseIndex): readonly string[] => [
 ]
 
 /**
- * How soon to ask a question, lowest first, judging by the latest answer to it. Confident mistakes come first, then
- * unanswered questions, other mistakes, lucky guesses, and finally right answers.
+ * How well the learner knows a question, from 0 to 4, judging by their latest answer to it. The order is: confidently
+ * wrong, unanswered, otherwise wrong, guessed right, and right. Questions with a lower value are asked first.
  */
 const masteryOf = (progress: Progress, lesson: string, item: string): number => {
   const answer = lessonProgress(progress, lesson).answers.get(item)
@@ -134,12 +135,16 @@ export const remainingTopicQuestions = (
     .sort((a, b) => a.sortKey - b.sortKey)
     .map(({ source }) => source)
 
-/** Answers are saved by lesson id. Questions generated from simulator runs have no lesson, so they use this id. */
+/**
+ * The stand-in lesson id under which answers to one kind of generated question are saved. Answers are saved by lesson
+ * id, but these questions belong to no lesson.
+ */
 export const pseudoLessonIdFor = (kind: GeneratedQuestionKind): string => `runs/${kind}`
 
 /**
- * The generated question at index `at` of a quiz, which cycles through `topic.generatedKinds`; undefined if there are
- * none. The seed counts the learner's answers to that kind of question, so each question is new to them.
+ * The generated question at index `at` of a quiz. The quiz cycles through `topic.generatedKinds`, and the result is
+ * undefined if that list is empty. The seed is one more than the number of questions of that kind that the learner has
+ * answered, so each question is new to them.
  */
 export const generatedQuestionAt = (topic: QuizTopic, at: number, progress: Progress): QuestionSource | undefined => {
   const generatedKind = topic.generatedKinds[at % Math.max(1, topic.generatedKinds.length)]

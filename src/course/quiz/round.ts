@@ -14,8 +14,9 @@ interface Candidate {
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
   readonly attempts: number
   /**
-   * Whether the question describes a situation and offers lesson titles as answers: "Which fallacy is behind it?", in a
-   * track with a lesson for each fallacy. Always false outside the quiz on that track.
+   * Whether this is a "which lesson" question, which describes a situation and offers the titles of a track's lessons
+   * as answers. An example is "Which fallacy is behind it?", in a track with a lesson for each fallacy. The flag is set
+   * only if the quiz's topic is the track that owns the question.
    */
   readonly isWhichLessonQuestion: boolean
 }
@@ -43,9 +44,10 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
 }
 
 /**
- * How many more questions must be picked to meet both of a round's quotas. One question can count towards both.
- * - Half of the round is questions whose answer is a lesson's title, as far as there are enough of them.
- * - Each lesson whose title is such an answer gets at least one question of any kind.
+ * How many more questions a round needs in order to meet two quotas. Both concern "which lesson" questions, which
+ * describe a situation and ask which of the track's lessons explains it. One question can count towards both quotas.
+ * - They make up half of the round, if the track has enough of them.
+ * - Each lesson that is the right answer to one of them gets at least one question of any kind.
  */
 const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], picked: readonly Candidate[]): number => {
   const uncovered = new Set(whichLessonQuestions.map(({ lesson }) => lesson))
@@ -58,14 +60,20 @@ const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], pi
 }
 
 /**
- * How soon a question is asked, lowest first. Wrongly answered and unseen questions tie, so that a round mixes them.
- * Once wrongly answered ones fill half of a round, `penaltiesOf` gives further ones rank 1.
+ * The priority of a question by its status. A lower rank is asked sooner. Missed (wrongly answered) and unseen
+ * questions tie, so that a round mixes them. Rank 1 is reserved: `penaltiesOf` gives it to further missed questions
+ * once half of a round consists of missed questions.
  */
 const RANKS = { missed: 0, unseen: 0, guessed: 2, known: 3 } as const
 
 const trackOf = ({ lesson }: Candidate): string | undefined => lesson.split('/')[0]
 
-/** Rates `candidate` as the next question to pick. The lexicographically smallest list of penalties wins. */
+/**
+ * Rates `candidate` as the next question to add to a round. Each penalty in the result is one criterion, the most
+ * important first. Candidates are compared penalty by penalty, and the lower value wins.
+ *
+ * `whichLessonQuestions` are the candidates that describe a situation and ask which of the track's lessons explains it.
+ */
 const penaltiesOf = (
   candidate: Candidate,
   picked: readonly Candidate[],
@@ -73,17 +81,19 @@ const penaltiesOf = (
 ): readonly number[] => {
   const count = (matches: (other: Candidate) => boolean): number => picked.filter(matches).length
   const isMissed = candidate.status === 'missed'
-  // Once mistakes fill half of the round, rank further ones between unseen (0) and guessed (2) questions. Otherwise a
-  // round that went badly would be repeated in full.
+  // A lower rank is picked sooner. Once half of the round consists of questions that the learner got wrong before,
+  // further such questions get rank 1, between unseen (0) and guessed (2). Otherwise a round that went badly would be
+  // repeated in full.
   const rank = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND ? 1 : RANKS[candidate.status]
-  // Prefer the tracks and lessons with the fewest picks so far. But where lesson titles are answers, do not: if every
-  // lesson came up exactly once, the learner could find the last title by elimination.
+  // Prefer the tracks and lessons with the fewest picks so far. Skip this if the quiz has questions that ask which
+  // lesson explains a situation. If every lesson came up exactly once, the learner could answer the last such question
+  // by elimination.
   const spread =
     whichLessonQuestions.length > 0
       ? []
       : [count(other => trackOf(other) === trackOf(candidate)), count(other => other.lesson === candidate.lesson)]
-  // Prefer questions whose answer is a lesson's title until they fill half of the round. Then avoid them, because a
-  // track has few of them and later rounds need some too.
+  // Questions that ask which lesson explains a situation should make up half of the round, so prefer them until they
+  // do. After that, avoid them, because a track has few of them and later rounds need some too.
   const wantsWhichLessonQuestion = count(({ isWhichLessonQuestion }) => isWhichLessonQuestion) < HALF_ROUND
   const leavesTooFewSlots =
     questionsNeededForQuotas(whichLessonQuestions, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
@@ -124,15 +134,19 @@ export const pickQuizRound = (
 
 /** One sitting of a long quiz: up to `QUESTIONS_PER_ROUND` questions. Quizzes of generated questions have no rounds. */
 export interface QuizRound {
-  /** The topic's id and the round's number, as in `fallacies#2`. It is saved with each answer, and used as a seed. */
+  /**
+   * The topic's id and the round's number, as in `fallacies#2`. This id is saved with each answer, and is the seed for
+   * picking the round's questions.
+   */
   readonly id: string
   readonly givenAnswers: readonly AnswerEvent[]
   readonly remainingQuestions: readonly HandWrittenQuestionSource[]
 }
 
 /**
- * The learner's unfinished round on this topic if there is one, otherwise the next. Rounds are not stored, but
- * reconstructed from the round id that is saved with each answer.
+ * The learner's unfinished round on this topic, or else the next round. A round is one sitting of up to
+ * `QUESTIONS_PER_ROUND` questions, chosen by `pickQuizRound`. Rounds are not stored, but reconstructed from the round
+ * id that is saved with each answer.
  */
 export const currentRound = (course: CourseIndex, topic: QuizTopic, progress: Progress): QuizRound => {
   const answers = answersTo(topic.handWrittenSets, progress)

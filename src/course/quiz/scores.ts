@@ -39,16 +39,22 @@ export const toScoredAnswer = ({
   certainty,
 })
 
-/** The latest answer to each question. Retries straight after a quiz are ignored: the right answer was just shown. */
+/**
+ * The latest answer to each question. Retries straight after a quiz are ignored, because the learner had just been
+ * shown the right answer.
+ */
 const latestScoredAnswers = (answers: readonly AnswerEvent[]): readonly ReturnType<typeof toScoredAnswer>[] => {
   const counted = answers.filter(({ quiz }) => quiz !== RETRY_QUIZ_ID)
   return [...new Map(counted.map(answer => [`${answer.lesson} ${answer.item}`, toScoredAnswer(answer)])).values()]
 }
 
 /**
- * The lesson under which a question is scored, and the page that explains its answer. Without such a page, it is the
- * lesson or track that asks the question. A generated question counts as the similar hand-written question that
- * `GENERATED_QUESTION_KINDS` names for it.
+ * Finds the page that explains a question's answer, and the lesson that contains that page. The question is scored
+ * under that lesson. If no page explains the answer, the result names the lesson or track whose quiz holds the
+ * question.
+ *
+ * A generated question has no page of its own. It borrows the page of a similar hand-written question, which is named
+ * by `taughtLike` in `GENERATED_QUESTION_KINDS`.
  */
 export const teachingLessonOf = (
   course: CourseIndex,
@@ -62,7 +68,8 @@ export const teachingLessonOf = (
   const sets = questionSets(course.tracks)
   const page = lookup(sets.find(({ id }) => id === lesson)?.taughtOn ?? {}, item)
   const id = page?.lesson ?? lesson
-  // A user's own course may lack the lesson that explains a generated question, so have another title ready.
+  // A user's own course may lack the lesson that explains a generated question. The title then comes from the kind of
+  // question.
   const generatedKind = GENERATED_QUESTION_KINDS.find(
     ({ name }) => source.kind === 'generated' && name === source.generatedKind,
   )
@@ -106,11 +113,11 @@ export const courseScores = (course: CourseIndex, progress: Progress): readonly 
 export const MIN_RIGHT_ANSWERS_TO_SKIP_LESSON = 3
 
 /**
- * The lessons in a quiz's result (`quizScores`) that the learner seems to know without having started them: every
- * answer that they ever gave to the lesson's questions was right, and none was a guess.
+ * The lessons in a quiz's result (`quizScores`) that the learner seems to know without having started them. A lesson
+ * qualifies if the learner has never answered any of its questions wrongly or by guessing.
  *
- * The returned scores cover all quizzes so far. A score may rest on a single answer, so compare it with
- * `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising the learner to skip the lesson.
+ * The returned scores cover all quizzes so far. A score may rest on a single answer, so compare its number of right
+ * answers with `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` before advising the learner to skip the lesson.
  */
 export const unstartedLessonsWithPerfectScore = (
   course: CourseIndex,

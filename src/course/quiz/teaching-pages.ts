@@ -3,15 +3,18 @@ import type { Lesson } from '../lesson/lesson.ts'
 import { predictionQuestionId } from '../review/question-history.ts'
 import type { QuizItem } from './quiz-item.ts'
 
-/** A track's question names the page that explains it as `LESSON/PAGE`. Returns PAGE if LESSON is this lesson. */
+/**
+ * The id of the page in `lesson` that explains a question from a track's `quiz.yaml`. Such a question names its page as
+ * `LESSON/PAGE`. Returns undefined if it names no page, or a page of another lesson.
+ */
 export const teachingPageIdIn = ({ page }: QuizItem, lesson: Lesson): string | undefined => {
   const prefix = `${lesson.id.split('/').at(-1)}/`
   return page?.startsWith(prefix) ? page.slice(prefix.length) : undefined
 }
 
 /**
- * The page to open for a page id. An answer page makes no sense alone, so its prediction page is used instead. An
- * unknown id means the first page.
+ * The page to open for the page id `name`. An answer page makes no sense alone, so the prediction page before it is
+ * used instead. If the id is unknown or undefined, the lesson's first page is used.
  */
 const teachingPage = ({ id: lesson, pages }: Lesson, name: string | undefined): TeachingPage => {
   const found = pages.findIndex(({ id }) => id === name)
@@ -37,10 +40,13 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
 }
 
 /**
- * Summarises a track's own `quiz.yaml` for the course index: the ids of all its questions, the ids of the questions
- * whose right answer is a lesson's title, and the page that explains each question.
+ * Summarises a track's own `quiz.yaml` for the course index:
+ * - `quizItems`: the ids of all its questions.
+ * - `whichLessonQuestions`: the ids of the questions whose right answer is the title of a lesson. `pickQuizRound` gives
+ *   these about half of each round.
+ * - `taughtOn`: the page that explains each question.
  */
-export const trackQuestionsOf = (
+export const trackQuizSummaryOf = (
   track: string,
   items: readonly QuizItem[],
   courseLessons: readonly Lesson[],

@@ -12,7 +12,9 @@ export interface ScheduledQuestion {
   readonly wasConfidentlyWrong: boolean
 }
 
-/** Five questions take about two minutes. A review never has more, however long the learner was away. */
+/**
+ * The most questions that one review asks, however long the learner was away. Five questions take about two minutes.
+ */
 export const QUESTIONS_PER_REVIEW = 5
 
 const DAY_STARTS_AT_HOUR = 4

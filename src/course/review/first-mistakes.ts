@@ -12,11 +12,16 @@ export interface FirstAttemptMistake {
   readonly question: string
   /** The text of the wrong answer, or of the wrong part of an answer with several parts. */
   readonly wrongAnswer: string
-  /** The right answer with its explanation. If several options are right, just the explanation of the mistaken one. */
+  /**
+   * The right answer with its explanation. For a question with several right options, it is only the explanation of the
+   * option that the learner wrongly chose or left out.
+   */
   readonly correction: string
 }
 
-/** The wrong answer and its correction. Null if the question has changed so that the answer no longer fits it. */
+/**
+ * The wrong answer and its correction. Null if the question has changed so much that the saved answer does not fit it.
+ */
 const describeMistake = (
   item: SelfContainedQuestion,
   answer: Answer,

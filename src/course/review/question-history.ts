@@ -16,7 +16,10 @@ export interface QuestionHistory {
   readonly attempts: readonly AnswerAttempt[]
 }
 
-/** The id under which spaced repetition asks a prediction again. No other question id has a colon, so it is unique. */
+/**
+ * The question id under which spaced repetition asks a prediction again. It cannot clash with another question's id,
+ * because those never contain a colon.
+ */
 export const predictionQuestionId = (prediction: string): string => `prediction:${prediction}`
 
 /**

@@ -44,6 +44,9 @@ const scheduleQuestion = ({ lesson, item, attempts }: QuestionHistory): Schedule
   return { lesson, item, ...next }
 }
 
-/** When each wrongly answered or guessed question is due for review. This is derived from the answers, not stored. */
+/**
+ * The day on which each wrongly answered or guessed question is due for review. The schedule is not stored, but
+ * computed from the learner's answers.
+ */
 export const reviewScheduleOf = (course: CourseIndex, progress: Progress): readonly ScheduledQuestion[] =>
   questionHistories(questionSets(course.tracks), progress).filter(needsReview).map(scheduleQuestion)

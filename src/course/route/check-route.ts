@@ -9,10 +9,11 @@ import { type RouteContext, readRoute } from './read-route.ts'
 import { type Route, routeExcerptOf } from './route.ts'
 
 /**
- * Extra time for each stop (a lesson that a route visits), to get used to its lab, and for each question of the closing
- * quiz. The lessons' own estimates cover neither.
+ * Extra time for each lesson that a route visits (a "stop"), in which the learner gets used to that lesson's lab. A
+ * lesson's own estimate does not cover this.
  */
 const MINUTES_PER_STOP = 0.5
+/** The time for each question of the quiz that ends a route. */
 const MINUTES_PER_QUESTION = 1
 
 const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext): number => {
@@ -39,7 +40,8 @@ const routeErrors = (
       const part = stop.shownPages.find(({ page }) => page === id)
       return (['scene', 'closing'] as const).filter(key => part?.[key] !== undefined).join(' and ')
     }
-    // The overflow check ignores skipped pages. Skip those that the route leaves unchanged: `checkLesson` covers them.
+    // Check only the pages to which the route adds text, because `checkLesson` covers the rest. `findOverflowingPages`
+    // ignores pages marked `skipped`, so borrow that flag to exclude the unchanged pages.
     const pages = lesson.pages.map(page => ({ ...page, skipped: additionsTo(page) === '' }))
     return findOverflowingPages({ ...lesson, pages }, labOf(fullLesson.lab)).map(({ page, problem }) =>
       errorAt(
@@ -57,8 +59,8 @@ const routeErrors = (
 }
 
 /**
- * Checks the route file `name` for invalid content, a stated duration that is too short, and pages that overflow the
- * screen with the introduction (`scene` in the YAML) or the `closing` that the route adds.
+ * Checks the route file `name`. It reports invalid content, a stated duration that is too short, and pages that
+ * overflow the screen because of text that the route adds to them.
  */
 export const checkRoute = (
   name: string,

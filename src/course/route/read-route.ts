@@ -10,7 +10,7 @@ import { listedLessonIds } from '../loading/course-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
-import type { BrokenRoute, Route, RouteLesson, RouteRecommendation } from './route.ts'
+import type { BrokenRoute, Route, RouteRecommendation, RouteStop } from './route.ts'
 import { type RouteFile, routeSchema } from './route-file.ts'
 
 /** The course content against which the references in a route file are resolved. */
@@ -23,7 +23,7 @@ export interface RouteContext {
   exercises(): readonly { readonly id: string; readonly title: string }[]
 }
 
-/** Creates a ContentError for a YAML path in a route's file. */
+/** Creates a ContentError that points at the value at `path` in a route's YAML file. */
 export type RouteErrorFactory = (path: readonly (string | number)[], sentence: string) => ContentError
 
 export const routeFiles = (folder: string): readonly string[] => fileNamesIn(join(folder, 'routes'), ['.yaml', '.yml'])
@@ -46,7 +46,7 @@ const stopOf = (
   definition: RouteFile['stops'][number],
   context: RouteContext,
   errorAt: RouteErrorFactory,
-): RouteLesson => {
+): RouteStop => {
   const known = listedLessonIds(context)
   if (!known.includes(definition.lesson))
     throw errorAt(

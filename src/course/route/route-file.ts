@@ -7,9 +7,12 @@ const sentence = text.max(300).optional()
 const page = z.union([text, z.strictObject({ page: text, scene: sentence, closing: sentence })])
 
 /**
- * The schema of `routes/NAME.yaml`. A stop is a lesson that the route visits, and its `remedy` is its line in the
- * route's summary. A page's `scene` and `closing` are sentences added above and below its text. The length limits make
- * the titles fit a row of the home screen and the top row of a page.
+ * The schema of `routes/NAME.yaml`.
+ * - A stop is a lesson that the route visits.
+ * - A stop's `remedy` says how to solve the problem that the stop demonstrates. It appears in the route's summary.
+ * - A page's `scene` is an introduction that sets the scene above the page's text, and its `closing` is a remark below.
+ *
+ * The length limits make the titles fit a row of the home screen and the top row of a page.
  */
 export const routeSchema = z.strictObject({
   title: text.max(23),

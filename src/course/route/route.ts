@@ -3,12 +3,15 @@ import type { ExcerptPage } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ContentError } from '../loading/content-error.ts'
 
-/** One lesson that a route visits, with the pages that the route shows of it. */
-export interface RouteLesson {
+/** A stop on a route: one lesson that the route visits, and which of its pages are shown. */
+export interface RouteStop {
   readonly lesson: string
   /** The title that the lesson has on this route, in place of its own. */
   readonly title: string
-  /** How to solve the problem that `shownPages` demonstrate. It appears in the summary at the end of the route. */
+  /**
+   * The advice that the summary at the end of the route gives for this lesson: how to solve the problem that its pages
+   * demonstrate. An example is "Make fewer round trips, by asking for many things in one call."
+   */
   readonly remedy?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
   readonly shownPages: readonly ExcerptPage[]
@@ -29,13 +32,12 @@ export interface Route {
   readonly about: string
   readonly minutes: number
   /** The lessons that the route visits, in order. No lesson appears twice. */
-  readonly stops: readonly RouteLesson[]
+  readonly stops: readonly RouteStop[]
   /** The closing quiz: each question's id (`item`), and the lesson or track whose `quiz.yaml` holds it (`lesson`). */
   readonly questions: readonly { readonly lesson: string; readonly item: string }[]
   readonly next: readonly RouteRecommendation[]
 }
 
-/** A route whose file failed to load. */
 export interface BrokenRoute {
   readonly id: string
   readonly error: ContentError
@@ -58,8 +60,11 @@ export const routePages = ({ stops }: Route): readonly RoutePage[] =>
 export const routePageIndex = (route: Route, wanted: RoutePage | undefined): number =>
   routePages(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
-/** The lesson under the route's title for it, with the pages that the route omits marked as skipped. */
-export const routeExcerptOf = ({ title, shownPages }: RouteLesson, lesson: Lesson): Lesson => ({
+/**
+ * A copy of `lesson` as a route shows it. The copy has the title that the route gives it, and the pages that the route
+ * omits are marked as skipped.
+ */
+export const routeExcerptOf = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
   ...excerptOf(lesson, shownPages),
   title,
 })

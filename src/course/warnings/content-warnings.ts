@@ -1,5 +1,5 @@
-// These likely mistakes are warnings rather than errors, because files that loaded in an earlier release must still
-// load. A warning does not change the exit code of `lesson check`.
+// This file finds likely mistakes in content. They are warnings rather than errors, because files that loaded in an
+// earlier release must still load. A warning does not change the exit code of `lesson check`.
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
@@ -20,16 +20,18 @@ const warning = (at: ConstructorParameters<typeof ContentError>[0], sentence: st
   new ContentError(at, `warning: ${sentence}`)
 
 /**
- * Finds likely mistakes in a lab file, such as misspelt names. It also checks the names in the scripts (`start:`) and
- * conditions (`at:`) of the lesson's `pages`. This can be slow, because it simulates the lab.
+ * Finds likely mistakes in a lab file, such as misspelt names. This can be slow, because it simulates the lab.
+ *
+ * For a lesson's lab, also pass the lesson's `pages` and the path of its `lesson.md` (`file`). The pages' scripts
+ * (`start:`) and conditions (`at:`) use names from the lab, so they are checked in the same simulation.
  */
 export const labWarnings = (
   definition: LabDefinition,
-  text: TextFile,
+  labFile: TextFile,
   { pages, file }: { readonly pages: readonly Page[]; readonly file: string } = { pages: [], file: '' },
 ): readonly ContentError[] => {
   const lab = labOf(definition)
-  const { yaml, migration } = readLab(text)
+  const { yaml, migration } = readLab(labFile)
   // Skip the card templates of a migrated lab. They are generated, so the author cannot correct them.
   const inLab = nameReferencesOf(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
   const inPages = pages.flatMap(({ start, at, line }) =>
@@ -54,7 +56,6 @@ const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry
   ...unknownTermMessages(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
 ]
 
-/** The warnings about a lesson's pages, its lab and its puzzle. */
 export const lessonWarnings = (
   { pages, lab, puzzle }: Lesson,
   files: LessonFiles,

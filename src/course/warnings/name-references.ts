@@ -5,7 +5,9 @@ import { parseMeasure, splitPlaceholders } from '../../lab/language/measure-sele
 import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
-/** A name in a lab file that protocols do not declare, so that its spelling can be checked only by simulation. */
+/**
+ * A name that a lab file uses, but that no protocol declares. Its spelling can be checked only by simulating the lab.
+ */
 export interface NameReference {
   /**
    * - `fact`: the label of a value that a node reports, as used in a condition or measure.

@@ -6,7 +6,10 @@ import { RunView } from '../../lab/run/run-view.ts'
 import { advanceRun } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
 
-/** The names seen while simulating a lab. The names in its file are checked against them, to find typos. */
+/**
+ * The names that occurred while a lab was simulated. The names used in the lab file are compared with these to find
+ * typos.
+ */
 export interface ObservedNames {
   /** The labels of the values that nodes report for their cards. */
   readonly facts: Set<string>
@@ -18,6 +21,10 @@ export interface ObservedNames {
   readonly faults: Set<string>
 }
 
+/**
+ * The runs that a lab file describes: the solutions and wrong attempts of its goals and puzzle, and the runs of its
+ * predictions and claims.
+ */
 export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
   ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),
   ...predictions.map(({ run }) => run),
@@ -27,7 +34,10 @@ export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): rea
   ),
 ]
 
-/** Runs that press each keyboard key that the lab binds: one with the initial settings, and one per knob value. */
+/**
+ * Runs in which every keyboard key that the lab binds is pressed once. One run uses the initial settings, and there is
+ * a further run for each value of each knob.
+ */
 const keyPressRunsOf = ({ keys, knobs, names, openAtMs, untilUs }: Lab): readonly RunInputs[] => {
   const gapMs = Math.max(0, untilUs / 1000 - openAtMs) / (keys.length + 1)
   const presses = keys.map(({ letter }, index) => `${letter}@${Math.round(openAtMs + (index + 0.5) * gapMs)}`)
@@ -44,7 +54,8 @@ const recordNames = (names: ObservedNames, { cause, effects }: TraceEvent, run: 
     const { facts, values, clockCorrectionUs } = run.view(node)
     for (const { label } of facts) names.facts.add(label)
     for (const key of Object.keys(values)) names.keys.add(key)
-    // The card of a node that corrects its clock can show `{clock}`. The UI supplies that value, not the protocol.
+    // The card of a node that corrects its clock can show `{clock}`. The UI supplies that value, but a card template
+    // uses it like a data key, so record it as a data key.
     if (clockCorrectionUs !== undefined) names.keys.add('clock')
   }
 }
@@ -64,8 +75,10 @@ const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => 
 
 /**
  * Simulates a lab to collect the fact labels, data keys, trace notes and fault kinds that its file may refer to.
- * Protocols cannot declare them, because many depend on options, peers or data. It tries the lab's declared runs,
- * `extraRuns`, and runs that press every keyboard key, and stops as soon as `isEnough` holds.
+ * Protocols cannot declare these names, because many depend on options, peers or data.
+ *
+ * It tries the runs that the lab file describes, then `extraRuns`, and then runs that press every keyboard key. It
+ * stops as soon as `isEnough` returns true.
  */
 export const observeNames = (
   lab: Lab,
@@ -73,7 +86,8 @@ export const observeNames = (
   isEnough: (names: ObservedNames) => boolean,
 ): ObservedNames => {
   const names: ObservedNames = { facts: new Set(), keys: new Set(), notes: new Set(), faults: new Set() }
-  // Some names appear only after a node misses a reply, so also try a network that loses messages.
+  // A protocol reports some facts and notes only when a reply fails to arrive, so also try a network that loses
+  // messages.
   const lossyLab: Lab = { ...lab, network: { ...lab.network, loss: 0.3 } }
   const trials = [
     ...[...runsDeclaredIn(lab), ...extraRuns, ...keyPressRunsOf(lab)].map(inputs => [lab, inputs] as const),

@@ -5,8 +5,9 @@ import { parseNodes } from '../../lab/definition/resolve-nodes.ts'
 import type { NodeSpec } from '../../sim/spec.ts'
 
 /**
- * Warns about each node with a slow disk (`syncMs`) that acknowledges writes before they are durable, initially or
- * after any one knob is changed. This is not an error, because the lab may be meant to show such writes being lost.
+ * Warns about each node that has a slow disk (`syncMs`) and acknowledges writes before they are durable. It checks the
+ * initial settings, and each change of a single knob. This is not an error, because the lab may be meant to show such
+ * writes being lost.
  */
 export const slowDiskWarnings = (lab: Lab): readonly LabError[] => {
   const slowEntries = Object.entries(lab.definition.nodes).filter(([, { syncMs = 0 }]) => syncMs !== 0)

@@ -38,7 +38,10 @@ const knownNames = (lab: Lab, observed: ObservedNames): Record<Reference['kind']
   }
 }
 
-/** Clients label their open requests `alice#1`, `alice#2` and so on. If `#1` is known, any number is accepted. */
+/**
+ * Whether `name` is in `known`. Clients label their open requests `alice#1`, `alice#2` and so on, so if `alice#1` is
+ * known, any number is accepted.
+ */
 const isKnown = (name: string, known: readonly string[]): boolean =>
   known.includes(name) || known.includes(name.replace(/#\d+$/, '#1'))
 

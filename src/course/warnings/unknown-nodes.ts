@@ -67,7 +67,7 @@ const destinationsOf = (lab: Lab): readonly string[] => [
   ]),
 ]
 
-/** Finds the nodes that the options of a lab's protocols name, but that the lab does not have. */
+/** Reports each protocol option in a lab file that names a node or address that the lab does not have. */
 export const findUnknownNodes = (lab: Lab): readonly LabError[] => {
   const known = destinationsOf(lab)
   return optionSettingsOf(lab).flatMap(setting => {

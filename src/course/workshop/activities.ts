@@ -13,7 +13,10 @@ export interface PagesActivity {
   readonly lesson: Lesson
   readonly number: number
   readonly pages: readonly TimedPage[]
-  /** Whether time runs out during the lesson, so that `pages` is only the part that fits or the part left out. */
+  /**
+   * Whether the lesson was split in two because time runs out during it. Both halves have this flag: the activity with
+   * the pages that fit, and the activity with the pages that are left out.
+   */
   readonly isPartialLesson?: boolean
   readonly minutes: number
 }
@@ -36,7 +39,10 @@ export type Activity =
 export const totalMinutes = (parts: readonly { readonly minutes: number }[]): number =>
   sum(parts.map(({ minutes }) => minutes))
 
-/** Leaves out the stages of multi-part projects. A project takes hours, so a workshop must name it explicitly. */
+/**
+ * The exercises that are not part of a multi-part project. A project takes hours, so a workshop includes it only if
+ * asked to.
+ */
 const standaloneExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
   index.exercises.filter(({ project }) => project === undefined)
 
@@ -49,9 +55,9 @@ const exercisesOf = (course: ChosenCourse, wanted: readonly ExerciseSummary[]): 
   })
 
 /**
- * Everything that a workshop on `course` could do, before it is cut to the time available: each lesson, followed by its
- * puzzle and its exercises. Exercises that follow no lesson come first. A page takes as long as it did in
- * `pastWorkshop`, where that is known.
+ * Everything that a workshop on `course` could do, before the agenda is cut to the time available. Each lesson is
+ * followed by its puzzle and its exercises. Exercises that follow no lesson come first. A page is allowed the time that
+ * it took in `pastWorkshop`, if that is known.
  */
 export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
   const exercisesAfter = (id: string): readonly Activity[] =>
@@ -84,15 +90,18 @@ export const exercisesUpTo = (lesson: string, course: ChosenCourse, fullIndex: C
   )
 }
 
-/** The incidents that the pages of an agenda item offer, each identified by its number. */
+/**
+ * The numbers of the incidents (simulated outages to diagnose) that an agenda item's pages list under `incidents:`. An
+ * incident's number is its 1-based position in `INCIDENT_CAUSES`.
+ */
 export const incidentsIn = (activity: Activity): readonly number[] =>
   'pages' in activity
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))
     : []
 
 /**
- * An activity for each incident that no page on the agenda offers. Incidents are numbered from 1, in the order of
- * `INCIDENT_CAUSES`.
+ * An activity for each incident (a simulated outage to diagnose) that no page on the agenda lists under `incidents:`.
+ * An incident's number is its 1-based position in `INCIDENT_CAUSES`.
  */
 export const incidentsNotOnAgenda = (agenda: readonly Activity[]): readonly Activity[] =>
   INCIDENT_CAUSES.flatMap((_, at) =>

@@ -18,7 +18,10 @@ interface NumberedLesson {
 const numberedLessons = (course: Course): readonly NumberedLesson[] =>
   allLessons(course.index).map(({ id }, at) => ({ lesson: course.lesson(id), number: at + 1 }))
 
-/** The lessons not marked `supplementary`, which a short workshop should cover. If there are none, all lessons. */
+/**
+ * The lessons that a short workshop should cover, which are those not marked `supplementary`. If every lesson is
+ * marked, returns them all.
+ */
 const essentialLessons = (lessons: readonly NumberedLesson[]): readonly NumberedLesson[] => {
   const essential = lessons.filter(({ lesson }) => !lesson.supplementary)
   return essential.length > 0 ? essential : lessons
@@ -54,8 +57,9 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Selects pages of a lesson, in place of any selected before. `pageFilter` narrows the lesson, so `{}` selects all of
-   * it. Returns false, and changes nothing, if that exceeds the budget or adds less than `minAddedMinutes`.
+   * Selects pages of a lesson, replacing any earlier selection from that lesson. `pageFilter` says which pages, and
+   * `{}` selects them all. Returns false, and changes nothing, if the new selection would exceed the budget or add less
+   * than `minAddedMinutes`.
    */
   trySelect(
     { lesson, number }: NumberedLesson,
@@ -71,9 +75,11 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Selects as many of a lesson's first pages as the budget allows, plus its core pages if `includesCorePages`. It
-   * never ends on an unanswered prediction. Returns false, and changes nothing, if the lesson would grow by less than
-   * `ACTIVITY_MINUTES.minLessonPart` minutes.
+   * Selects as many of a lesson's first pages as the budget allows, plus its core pages if `includesCorePages`. The
+   * first pages may end on any page of the main path except the puzzle (`corePageCandidates`), but never between a
+   * prediction and its answer page.
+   *
+   * Returns false, and changes nothing, if the lesson would grow by less than `ACTIVITY_MINUTES.minLessonPart` minutes.
    */
   trySelectFirstPages(entry: NumberedLesson, includesCorePages: boolean): boolean {
     return corePageCandidates(entry.lesson.pages)
@@ -117,14 +123,15 @@ export const selectBreadthFirst = (
   const exercisesOf = ({ lesson }: NumberedLesson): readonly ExerciseActivity[] =>
     agenda.flatMap(activity => (activity.kind === 'exercise' && activity.after === lesson.id ? activity : []))
 
-  // Stop at the first lesson whose core pages do not fit, because later lessons build on earlier ones.
+  // First select the core pages of each lesson that is not marked `supplementary`. Stop at the first lesson that does
+  // not fit, because later lessons build on earlier ones.
   const firstOverBudget = essential.find(entry => !builder.trySelect(entry, { includesCorePages: true }))
   if (firstOverBudget !== undefined) {
     if (firstOverBudget === essential[0]) builder.trySelectFirstPages(firstOverBudget, false)
     return builder.selection
   }
-  // Add the shortest exercise, as the likeliest to be manageable after only the core pages. In a workshop on a single
-  // lesson, the lesson's remaining pages come first.
+  // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. If there is only
+  // one lesson, completing it matters more, so its exercises are considered below, once all its pages fit.
   const [shortest] = essential.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
   if (shortest !== undefined && lessons.length > 1) builder.selectExerciseIfItFits(shortest)
   const included = lessons.filter(
@@ -132,14 +139,16 @@ export const selectBreadthFirst = (
   )
 
   const shortenedLessons = included.filter(entry => {
-    // Try the whole lesson, and then the lesson up to its last page before the puzzle.
+    // Try the whole lesson, and then the lesson without its puzzle. (`corePageCandidates` is the main path without the
+    // puzzle.) Either counts as a full lesson.
     const fitsInFull =
       builder.trySelect(entry, {}) ||
       builder.trySelect(entry, { upToPage: corePageCandidates(entry.lesson.pages).at(-1)?.number })
     if (fitsInFull) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
     return !fitsInFull
   })
-  // Spend the remaining time on one lesson that is still shortened: keep its core pages, and add its first pages.
+  // Spend the remaining time on one lesson that is still shortened. Keep its core pages (`includesCorePages` is true),
+  // and add as many of its first pages as fit.
   shortenedLessons.some(entry => builder.trySelectFirstPages(entry, true))
   return builder.selection
 }

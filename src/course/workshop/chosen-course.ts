@@ -49,13 +49,18 @@ export interface ChosenCourse extends Course {
    */
   readonly title?: string
   /**
-   * The exercises to do, each with the lesson listed before it (or '') as its `after`.
+   * The exercises that a workshop file or a selection such as `fallacies:1-3` lists. Each exercise's `after` is the id
+   * of the lesson that it follows in the workshop, or '' if it comes before all lessons.
    *
-   * Its presence, even when empty, also means that the user has fixed the exact content, as a workshop file or a route
-   * does. A workshop plan then follows the listed pages and exercises rather than choosing for itself.
+   * This field is also a flag. If it is defined, even as an empty list, the user has specified the exact pages and
+   * exercises, through a workshop file, a selection or a route. A workshop plan then follows that content rather than
+   * choosing for itself.
    */
   readonly prescribedExercises?: readonly ExerciseSummary[]
-  /** If the user named a workshop file: the ids of the exercises that came from its folder, not from the course. */
+  /**
+   * The ids of the exercises that were loaded from the folder of the workshop file, because the course does not have
+   * them. Absent unless the user named a workshop file that lists exercises.
+   */
   readonly localExerciseIds?: readonly string[]
 }
 
@@ -81,10 +86,12 @@ const unlockCodeOf = (lesson: Lesson, page: Page): string =>
   shuffledOrder(10, `${lesson.id} ${page.id}`).slice(0, 3).join('')
 
 /**
- * Makes optional pages mandatory if the workshop file's entry for the lesson lists them under `pages` or `locked`.
+ * Moves optional pages to the main path if the workshop file's entry for the lesson lists them under `pages` or
+ * `locked`.
  *
- * The result is in file order, not reading order. Locking a page also locks all later pages, and which pages those are
- * must not depend on which are optional.
+ * The returned pages are in the order of `lesson.md`; the remaining optional pages are not yet moved to the end. The
+ * caller needs this order because a lock also covers all later pages. If an optional page from before the lock were
+ * moved to the end first, it would be locked too.
  */
 const withListedPagesOnMainPath = (lesson: Lesson, { pages: wanted = [], locked = [] }: Entry): Lesson =>
   promoteToMainPath(
@@ -96,8 +103,11 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
   allLessons(index).some(lesson => lesson.id === id)
 
 /**
- * Attaches each exercise whose lesson (`after`) is not in `fullCourse` to the last lesson of `chosen`, the part that
- * the user named. If `chosen` has no lessons, the workshop consists of the exercises alone.
+ * Makes each orphan exercise follow the last lesson of `chosen`. An exercise is an orphan if its `after` names no
+ * lesson of `fullCourse`. For example, a user's own exercise may follow a lesson of the bundled course.
+ *
+ * `chosen` is the part of `fullCourse` that the user named on the command line. If it has no lessons, the workshop
+ * consists of the exercises alone.
  */
 const withOrphanExercisesAtEnd = (chosen: ChosenCourse, fullCourse: Course): ChosenCourse => {
   const after = allLessons(chosen.index).at(-1)?.id ?? ''
@@ -159,8 +169,8 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const courseExercises = sources.flatMap(source => source.exercises())
   const localExercises = readLocalExercises(path, lessons, courseExercises)
   const known = [...courseExercises, ...localExercises]
-  // A page listed under `locked` opens only with an unlock code from the instructor. So that nobody can jump over the
-  // lock, all later pages need the same code, in later lessons too, until the next locked page.
+  // A page listed under `locked` opens only with an unlock code from the instructor. All pages from there to the next
+  // locked page need the same code, even in later lessons, so that nobody can jump over the lock.
   let currentUnlockCode: Pick<Page, 'code'> = {}
   const prescribedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
@@ -223,8 +233,9 @@ export const contentPathOf = (name: string): string => {
 }
 
 /**
- * Presents a route as a course without exercises, so that a workshop can teach it. The plan must take its pages in
- * order, because the introduction that a route adds to a page assumes that the earlier pages were read.
+ * Presents a route as a course without exercises, so that a workshop can teach it. The empty `prescribedExercises`
+ * makes the workshop plan take the route's pages in order. That matters because the introduction that a route adds to a
+ * page assumes that the earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
   const lessons = stops.map(stop => routeExcerptOf(stop, course.lesson(stop.lesson)))
@@ -265,8 +276,9 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
  * Narrows a course to the lessons and exercises in `selection`, a dot-separated list: `1.3-5` means lesson 1 and
  * lessons 3 to 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
  *
- * Throws ContentError if the selection is invalid, or if the course's content is already fixed, which is what a defined
- * `prescribedExercises` signals. `name` is what the user typed, for the error message.
+ * Throws ContentError if the selection is invalid. Also throws if `course` comes from a workshop file, a route or an
+ * earlier selection, because these already list their pages. A defined `prescribedExercises` marks such a course.
+ * `name` is what the user typed, for the error message.
  */
 export const applySelection = (course: ChosenCourse, selection: string, name = selection): ChosenCourse => {
   if (course.prescribedExercises !== undefined)
@@ -291,9 +303,9 @@ export const applySelection = (course: ChosenCourse, selection: string, name = s
 }
 
 /**
- * Resolves a command-line argument to the part of the course that it names: a track, a route, a lesson, a workshop
- * file, or the folder of a lesson or course. A suffix can narrow that further, as in `fallacies:1-3` for the track's
- * first three lessons (see `formatSelection`).
+ * Returns `course` narrowed to what the user chose with the command-line argument `name`. The argument names a track, a
+ * route, a lesson, a workshop file, or the folder of a lesson or course. A suffix can narrow the result further:
+ * `fallacies:1-3` is the first three lessons of that track (see `formatSelection`).
  */
 export const resolveChosenCourse = (name: string, course: Course): ChosenCourse => {
   const { base, selection } = splitSelection(name)

@@ -6,13 +6,17 @@ import type { Page } from '../lesson/page.ts'
 import { displayedPageNumber, numberedPages } from './counted-pages.ts'
 import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
 
+/** A page, with the time that a workshop allows for it. */
 export interface TimedPage {
   readonly page: Page
-  /** The 1-based page number, as shown on the screen. */
+  /**
+   * The 1-based page number that the participants see on the screen. It can differ from `page.number`, by which
+   * workshop files refer to the page.
+   */
   readonly position: number
   /** The whole minutes that a workshop allows for the page, at least 1. */
   readonly minutes: number
-  /** Whether `minutes` was measured from the progress events of an earlier workshop, rather than estimated. */
+  /** Whether `minutes` is based on how long the participants of an earlier workshop took, rather than estimated. */
   readonly isMeasured: boolean
 }
 
@@ -23,8 +27,8 @@ export interface TimedPage {
 export type PastWorkshopEvents = readonly (readonly ProgressEvent[])[]
 
 /**
- * Estimates the time for some pages as a share of the lesson's `minutes`, which cover only the pages that are not
- * optional. The weights are a heuristic: a plain page or a question counts 1, a goal or puzzle 3, and an incident 6.
+ * Estimates the time for `pages` as a share of the lesson's `minutes`, which is the time for its main path. Pages are
+ * weighted by a heuristic: a plain page or a question counts 1, a goal or puzzle 3, and an incident 6.
  */
 export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number => {
   const weight = (page: Page): number =>

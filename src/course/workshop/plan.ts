@@ -15,8 +15,8 @@ import { formatSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
 /**
- * A scheduled activity. `at` is its start, in minutes from the start of the workshop. `isOptional` marks one that was
- * added to fill spare time.
+ * A scheduled activity. `at` is its start, in minutes from the start of the workshop. `isOptional` is true if the
+ * activity was added to fill spare time.
  */
 export type WorkshopSlot = Activity & { readonly at: number; readonly isOptional: boolean }
 
@@ -25,17 +25,18 @@ export interface WorkshopPlan {
   readonly minutes: number
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly slots: readonly WorkshopSlot[]
-  /** The activities for which there is no time, including the rest of a lesson during which time runs out. */
+  /** The activities for which there is no time. If a lesson fits only in part, this includes its remaining pages. */
   readonly leftOut: readonly Activity[]
   readonly spareMinutes: number
   /**
-   * The lessons and pages that the plan keeps, as a command-line suffix (see `formatSelection`). For example, `1c.3` is
-   * the core pages (`c`) of lesson 1 and all of lesson 3. Set only if the planner chose pages to leave out.
+   * The lessons and pages that the plan keeps, written as on the command line after a track's name and a colon (see
+   * `formatSelection`). Dots separate the items: `1c.3` means the core pages of lesson 1, and then all of lesson 3. Set
+   * only if the planner chose pages to leave out.
    */
   readonly selection?: string
   /**
-   * Set if the workshop is too short for even the short version of each lesson: the length that would be enough.
-   * Lessons marked `supplementary` do not count.
+   * How long the workshop would have to be to cover the core pages of every lesson, apart from `supplementary` lessons.
+   * Set only if the workshop is shorter than that.
    */
   readonly minutesToCoverAllLessons?: number
 }
@@ -90,8 +91,8 @@ const takeWhatFits = (agenda: readonly Activity[], budgetMinutes: number): Agend
 }
 
 /**
- * Inserts each break at the gap between activities that is nearest to an even division of `budgetMinutes`, avoiding the
- * gap before a puzzle. A break is dropped if the activities end before its ideal time.
+ * Spreads the breaks evenly over `budgetMinutes`. Each break goes into the gap between activities that is nearest to
+ * its ideal time, avoiding the gap before a puzzle. A break is dropped if the activities end before its ideal time.
  */
 const withBreaks = (
   activities: readonly Activity[],
@@ -125,8 +126,8 @@ const usableMinutes = (minutes: number): number =>
   minutes - ACTIVITY_MINUTES.welcome - ACTIVITY_MINUTES.closing - totalMinutes(breaksFor(minutes))
 
 /**
- * The shortest workshop of at least `minMinutes` that leaves `neededMinutes` for activities. It searches upwards,
- * because a longer workshop can leave less time when it gains a break.
+ * The length of the shortest workshop that lasts at least `minMinutes` and leaves `neededMinutes` for activities. Each
+ * length is tried in turn, because a longer workshop may gain a break and so leave less time.
  */
 const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number => {
   let length = minMinutes
@@ -136,7 +137,7 @@ const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number 
 
 /**
  * The length of the shortest workshop that covers all of the chosen `course`, including the welcome, the breaks and the
- * closing. It uses the page times measured in `pastWorkshop`, where there are any.
+ * closing. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const workshopMinutesForWholeCourse = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
   shortestWorkshopFor(totalMinutes(agendaOf(course, pastWorkshop)), 1)
@@ -161,7 +162,10 @@ const schedule = (
   }
 }
 
-/** Identifies an activity for `without`, whichever of its pages are kept. All incidents share a key, as do breaks. */
+/**
+ * A key for comparing activities. A shortened lesson has the same key as the whole lesson. Incidents and breaks are
+ * identified by their kind alone.
+ */
 const keyOf = (activity: Activity): string =>
   `${activity.kind} ${'pages' in activity ? activity.lesson.id : activity.kind === 'exercise' ? activity.exercise.id : ''}`
 
@@ -201,8 +205,8 @@ export const planWorkshop = (
 
   const chosen = selectBreadthFirst(course, agenda, budgetMinutes, pastWorkshop)
   const selection = formatSelection(chosen)
-  // Participants get the chosen pages by typing the string `selection` in a command. Build the plan by parsing the same
-  // string, so that their pages always match the plan.
+  // Participants choose their pages by typing the `selection` string, such as `1c.3`, in a command. Build the plan by
+  // parsing the same string, so that their pages always match the plan.
   const taken = chosen.lessons.length === 0 ? [] : agendaOf(applySelection(course, selection), pastWorkshop)
   const leftOut = without(agenda, taken)
   if (pageCount(taken) === pageCount(agenda)) return scheduleWithFillers({ taken: without(agenda, leftOut), leftOut })

@@ -7,20 +7,23 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * Which pages of a lesson a workshop includes: its core pages (the author's short version), its first pages, or both
- * together. If neither is specified, the workshop includes the whole lesson and its puzzle.
+ * Which pages of a lesson a workshop includes: the core pages (the author's short version), the first pages, or both.
+ * If neither is specified, the workshop includes the whole lesson and its puzzle.
  */
 export interface LessonSelection {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number
   readonly includesCorePages?: boolean
-  /** Includes the lesson's pages up to and including the one with this `Page.number` (not its number on screen). */
+  /**
+   * Includes the lesson's pages up to and including the one with this `Page.number`. The screen may show another
+   * number, because a shortened lesson is renumbered.
+   */
   readonly upToPage?: number | undefined
 }
 
 /**
- * The lessons and exercises that a workshop takes from a track. It names them outright instead of giving a time budget,
- * so that the command on a printed handout keeps its meaning if the time estimates change.
+ * The lessons and exercises that a workshop takes from a track. They are listed explicitly, rather than derived from a
+ * time budget, so that the command on a printed handout keeps its meaning if the time estimates change.
  */
 export interface WorkshopSelection {
   readonly lessons: readonly LessonSelection[]
@@ -52,12 +55,16 @@ export const formatSelection = ({ lessons, exercises }: WorkshopSelection): stri
   ].join('.')
 }
 
-/** Marks the pages outside the selection as skipped, including the puzzle. A selection with no limits skips nothing. */
+/**
+ * Marks the lesson's puzzle and all unselected pages as skipped. If the selection asks for neither the core pages nor
+ * the first pages, the lesson is returned whole.
+ */
 export const shortenLesson = (lesson: Lesson, { includesCorePages, upToPage }: LessonSelection): Lesson => {
   if (!includesCorePages && upToPage === undefined) return lesson
   const body = corePageCandidates(lesson.pages)
-  // A core page may come with an introduction that recaps the skipped pages before it, which is wrong if none were
-  // skipped. `excerptOf` uses the first entry for each page, so `firstPages`, which have none, go first in `parts`.
+  // A core page may come with a recap of the skipped pages before it. A page among `firstPages` follows no skipped
+  // pages, so it must not get that recap. `excerptOf` uses the first entry for each page, so put the entries without a
+  // recap first.
   const firstPages = body
     .slice(0, body.findIndex(({ number }) => number === upToPage) + 1)
     .map(({ id }) => ({ page: id }))

@@ -1,4 +1,4 @@
-import { compareEvents } from '../learner/progress.ts'
+import { compareEventsByTime } from '../learner/progress.ts'
 import { isSupportedEvent, type ProgressEvent, type StoredEvent } from '../learner/progress-event.ts'
 import { migrateEvent } from '../migrations/progress/migrate-events.ts'
 
@@ -21,12 +21,12 @@ export const ACTIVITY_MINUTES = {
   closing: 5,
 } as const
 
-/** A longer gap between two events counts as a break, not as time spent on a page. */
+/** If two progress events are further apart than this, the gap counts as a break, not as time spent on a page. */
 export const MAX_IDLE_MINUTES = 10
 
 /** Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. */
 export const chronologicalEvents = (events: readonly StoredEvent[]): readonly ProgressEvent[] =>
-  events.filter(isSupportedEvent).map(migrateEvent).sort(compareEvents)
+  events.filter(isSupportedEvent).map(migrateEvent).sort(compareEventsByTime)
 
 /**
  * The minutes that one person spent on each page of a lesson, the first time through. Pages that they never finished
@@ -42,7 +42,8 @@ export const minutesOnPages = (events: readonly ProgressEvent[], lesson: string)
       open = null
       continue
     }
-    // A `position` event records that a page was opened. After the lesson's end, that is rereading, so stop measuring.
+    // Opening a page saves the learner's `position`. A page opened after the lesson was finished is being reread, so
+    // stop measuring.
     if (isFinished && event.kind === 'position') break
     if (open !== null) {
       const minutes = (Date.parse(event.at) - Date.parse(open.at)) / 60_000

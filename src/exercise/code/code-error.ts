@@ -16,8 +16,8 @@ export const formatCodeError = ({ file, line, text }: CodeError): string =>
   toPrintable(`${file}${line === null ? '' : `:${line}`}: ${text}`)
 
 /**
- * Thrown when there can be no verdict because of a file, which may be the learner's or one of the exercise's: it cannot
- * be read or compiled, for example.
+ * Thrown when a problem with a file makes a verdict impossible, for example because the file cannot be read or
+ * compiled. The file may be the learner's or one of the exercise's.
  */
 export class UnusableCode extends Error {
   readonly codeError: CodeError

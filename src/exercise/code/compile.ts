@@ -6,7 +6,10 @@ import { toShortLine, UnusableCode } from './code-error.ts'
 import { findPasteError } from './paste-error.ts'
 import { IMPORTABLE_MODULE_NAMES } from './supplied/node-modules.ts'
 
-/** These imports provide only types, so they are always allowed, even without the `type` keyword. */
+/**
+ * Matches the imports of netsplit's typings. They provide only types, so they are always allowed, even without the
+ * `type` keyword.
+ */
 const TYPINGS = /^\.\.?\/(netsplit|netsplit-judge|([\w-]+\.)?messages)(\.d)?(\.[jt]s)?$/
 
 /** The newest syntax that every supported version of Node can run. */
@@ -19,7 +22,8 @@ const lineOf = (node: Node): number => node.loc?.start.line ?? 0
  * and preserves the line numbers. `onImport` is called for each `require` of a literal name.
  */
 const instrument = (code: string, onImport: (name: string, line: number) => void): string => {
-  // The text to insert at each offset: `before` the node that starts there, and `after` the one that ends there.
+  // The text to insert, by offset. `before` precedes the node that starts at an offset, and `after` follows the node
+  // that ends there.
   const before = new Map<number, string>()
   const after = new Map<number, string>()
   // Inner nodes are visited first, so a new wrapper goes outside any text already inserted at the same offsets.

@@ -6,46 +6,62 @@ const MAX_STEPS_PER_EVENT = 1_000_000
 /** A run's total budget of loop iterations and function calls grows by this much every ten simulated seconds. */
 const MAX_STEPS_PER_TEN_SECONDS = 50_000_000
 
-/** A solution that catches more TypeErrors and ReferenceErrors in one event is probably retrying a bug for ever. */
+/**
+ * The most TypeErrors and ReferenceErrors that a solution may catch during one event. Beyond this, it is probably
+ * retrying buggy code for ever.
+ */
 const MAX_CAUGHT_PER_EVENT = 1000
 
 /**
- * Indexes into the memory shared with the watchdog, the thread that kills a process which hangs. `beat` counts
- * heartbeats. `line` is where the learner's code last began a loop iteration or a function, or 0 while other code runs.
+ * Indexes into the memory shared with the watchdog, the thread that kills the judge's process if it hangs. `beat`
+ * counts heartbeats. `line` is the line on which the learner's code last began a loop iteration or a function, or 0
+ * while other code runs.
  */
 export const WATCHDOG_MEMORY_INDEXES = { beat: 0, line: 1 } as const
 
-/** Unwinds instrumented code once `codeError` is set. If caught, it is thrown again at the next iteration or call. */
+/**
+ * Thrown to unwind instrumented code once `codeError` is set. If the code catches it, it is thrown again at the next
+ * loop iteration or call.
+ */
 const HALT = new Error('the run has ended')
 
 /** A dummy `codeError` for `withCodeBlocked`. While any error is set, instrumented code throws as soon as it runs. */
 const CODE_BLOCKED: CodeError = { file: '', line: null, text: '' }
 
-/** The functions through which instrumented code reports what it does. compile.ts spells their names in strings. */
+/**
+ * The functions through which instrumented code reports what it does. compile.ts refers to them by name inside strings,
+ * so rename them there too.
+ */
 export interface InstrumentationHooks {
   /** Called when a function is entered. Counts towards the limit that stops endless loops. */
   enterFunction(line: number): void
   /** Called at the start of each loop iteration. Counts towards the limit that stops endless loops. */
   loop(line: number): void
-  /** Called when a `catch` block is entered, so that a bug which the block hides can be reported. */
+  /** Called when a `catch` block is entered, so that an error which the block swallows can be reported. */
   caught(error: unknown): void
-  /** Wraps the operand of each `return`, so that a reply object can be traced to its line. Gives back `value`. */
+  /** Called with the operand of each `return`, so that a reply object can be traced to its line. Returns `value`. */
   returns(line: number, value: unknown): unknown
-  /** Wraps an expression that may change a variable, so that the change can be traced to `line`. Gives back `value`. */
+  /**
+   * Called with the result of an expression that may have changed a variable. A listener can then compare the
+   * variables, and attribute any change to `line`. Returns `value`.
+   */
   afterExpression(line: number, value: unknown): unknown
 }
 
 /**
- * Watches the learner's and the exercise's code through the hooks that were compiled into it. It counts steps (loop
- * iterations and function calls), so that an endless loop is stopped at the same point on every computer. Once
- * `codeError` is set, it halts all of that code.
+ * Watches the learner's and the exercise's code through the hooks that were compiled into that code. It counts steps
+ * (loop iterations and function calls), so that an endless loop is stopped at the same point on every computer. Once
+ * `codeError` is set, all instrumented code is halted.
  */
 export class ExecutionMonitor {
   codeError: CodeError | null = null
   steps = 0
   /** The line that last returned each object, to show where a reply was made. Null unless the run is recorded. */
   returnLineByObject: WeakMap<object, number> | null = null
-  /** The likeliest bug among the errors that the solution has caught: the first ReferenceError, else TypeError. */
+  /**
+   * The likeliest bug among the errors that the solution has caught: the first ReferenceError or, failing that, the
+   * first TypeError.
+   */
   swallowedError: Error | null = null
   /**
    * Called with the line number after the solution has run a statement that may have changed a variable: an expression
@@ -56,7 +72,8 @@ export class ExecutionMonitor {
   #latestSimulatedSecond = 0
   /** The TypeErrors and ReferenceErrors that the solution has caught during the current event. */
   readonly #caught = new Set<Error>()
-  // The outermost loop that is still iterating near the limit. It is reported as endless if the limit is reached.
+  // The outermost loop that is still iterating as the step limit approaches. If the limit is reached, this loop is
+  // reported as endless.
   #suspectLoop: CodeLocation | null = null
   readonly #watchdogMemory: Int32Array
 
@@ -76,12 +93,15 @@ export class ExecutionMonitor {
   }
 
   /**
-   * Limits the loop iterations and function calls of the next event, to the lesser of the limit per event and what
-   * remains of the run's budget. That budget grows with `tenSecondPeriods`, the run's simulated length so far.
+   * Sets the limit on loop iterations and function calls for the next event. It is the lesser of the limit per event
+   * and what remains of the run's budget.
+   *
+   * The run's budget is `MAX_STEPS_PER_TEN_SECONDS` for each of `tenSecondPeriods`. The caller stops counting periods
+   * at the scenario's end, so they cannot be derived from `nowMs`.
    */
   startEvent(tenSecondPeriods: number, nowMs: number): void {
-    // Tell the watchdog that the code is not hanging whenever simulated time reaches a new second. Code that keeps time
-    // moving but does too much work is stopped by the step limit below.
+    // Whenever simulated time reaches a new second, tell the watchdog that the code is not hanging. Code that keeps
+    // time moving but does too much work is stopped by the step limit below.
     const second = Math.floor(nowMs / 1000)
     if (second > this.#latestSimulatedSecond) this.heartbeat()
     this.#latestSimulatedSecond = second
@@ -95,7 +115,7 @@ export class ExecutionMonitor {
     Atomics.add(this.#watchdogMemory, WATCHDOG_MEMORY_INDEXES.beat, 1)
   }
 
-  /** Sets the run's error, unless it has one already. The code is unwound at its next step. */
+  /** Sets the run's `codeError`, unless it is already set. The code is unwound at its next loop iteration or call. */
   report(location: CodeLocation, text: string): void {
     this.codeError ??= { ...location, text }
   }
@@ -107,8 +127,8 @@ export class ExecutionMonitor {
   }
 
   /**
-   * Records an error that the solution has caught, if it is a TypeError or ReferenceError. Returns true if this one
-   * takes the current event over `MAX_CAUGHT_PER_EVENT`.
+   * Records an error that the solution has caught, if it is a TypeError or ReferenceError. Returns true if the current
+   * event has now exceeded `MAX_CAUGHT_PER_EVENT`, in which case the caller should end the run with this error.
    */
   recordCaught(error: unknown): error is Error {
     if (!types.isNativeError(error) || !['TypeError', 'ReferenceError'].includes(error.name)) return false
@@ -154,7 +174,7 @@ export class ExecutionMonitor {
 
   /**
    * The hooks for one file, except `caught`, which `Realm` supplies. Only the learner's file (`isSolution`) reports its
-   * current line number, for `onStatement` and for the error message after a hang.
+   * current line number. That number goes to `onStatement`, and into the error message after a hang.
    */
   hooksFor(file: string, isSolution: boolean): Omit<InstrumentationHooks, 'caught'> {
     const step = (line: number): void => {
@@ -169,8 +189,9 @@ export class ExecutionMonitor {
     return {
       enterFunction: step,
       loop: line => {
-        // Blame the outermost loop (the lowest line) that still iterates near the limit. A loop around the endless one
-        // is stuck in one iteration, and so is not a candidate.
+        // Find the loop to blame. Loops inside the endless loop keep iterating too, whereas loops around it are stuck
+        // in one iteration. So of the loops that still iterate near the limit, the endless loop is the outermost, with
+        // the lowest line number.
         const isNearLimit = this.steps > this.#stepLimit - MAX_STEPS_PER_EVENT / 10
         if (isNearLimit && line < (this.#suspectLoop?.line ?? Infinity)) this.#suspectLoop = { file, line }
         step(line)

@@ -7,8 +7,8 @@ const OPTIONS = { customInspect: false }
  * Formats the arguments of `console.log` or `machine.show` without running any of the learner's code. A value whose own
  * `toString` would be needed goes through `util.inspect` instead, or becomes `[object]` if that fails too.
  *
- * The judge formats values only when it repeats a run to record it. A `toString` that throws or has side effects would
- * make that run differ from the judged one.
+ * The judge formats values only in the rerun that it records for the learner. A `toString` that throws or has side
+ * effects would make that rerun differ from the judged run.
  */
 export const formatLogValues = (monitor: ExecutionMonitor, values: readonly unknown[]): string => {
   const withoutStack = (value: unknown): unknown => (types.isNativeError(value) ? `${value}` : value)

@@ -16,8 +16,8 @@ const nonPlainObjectProblem = (value: object): string | null => {
 }
 
 /**
- * Says why a value cannot be serialised as JSON, and how to fix it; null if it can. `JSON.stringify` would silently
- * mangle most of these values. `undefined` and anything with a `toJSON` method are accepted.
+ * Says why a value cannot be serialised as JSON, and how to fix it. Returns null for a valid value, which includes
+ * `undefined` and anything with a `toJSON` method. `JSON.stringify` would silently mangle most invalid values.
  */
 export const findJsonProblem = (value: unknown, depth = 0): string | null => {
   if (typeof value === 'number')

@@ -20,15 +20,19 @@ const ASCII_ORIGINALS: Readonly<Record<string, string>> = {
   '\u2265': '>=',
 }
 
-/** For example `U+200B`. */
+/** Formats a character's code point, for example as `U+200B`. */
 export const formatCodePoint = (character: string): string =>
   `U+${character.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`
 
-/** The offset at which tokenising fails, or of an invisible character inside a name. Null if there is neither. */
+/**
+ * The offset at which tokenising fails, or the offset of an invisible character inside a name. Null if there is
+ * neither.
+ */
 const findInvalidCharacterOffset = (text: string): number | null => {
   try {
     for (const { type, start, end } of tokenizer(text, { ecmaVersion: 'latest' })) {
-      // A zero-width joiner is legal in a name, so `const` with one pasted into it would pass as an identifier.
+      // The tokenizer accepts a zero-width joiner in a name, so search names for one. A joiner pasted into a keyword
+      // such as `const` turns it into an identifier, which causes a syntax error with no visible reason.
       const joiner = type.label === 'name' ? text.slice(start, end).search(INVISIBLE) : -1
       if (joiner >= 0) return start + joiner
     }

@@ -13,7 +13,7 @@ import { copyIntoRealm, createNodeModuleStandIn, installGlobals } from './suppli
 import { createRealmHost, type MachineRuntime, type RealmHost } from './supplied/realm-host.ts'
 
 /**
- * A compiled file. `evaluate` runs it and returns its exports. Every evaluation has its own variables and its own
+ * A compiled file. `evaluate` runs the file and returns its exports. Every evaluation has its own variables and its own
  * `globalThis`.
  */
 export interface CompiledModule {
@@ -26,11 +26,11 @@ const createRealmIntrinsics = () => ({
   Promise,
   Error,
   parse: JSON.parse,
-  // The globals that `Realm.load` redeclares with `const`. Strict code cannot declare `eval`, and each evaluation of a
-  // file gets its own `globalThis`.
+  // The globals that `Realm.load` redeclares with `const`. Two are left out: `eval`, which strict code cannot declare,
+  // and `globalThis`, which each evaluation of a file gets afresh.
   globals: Object.freeze(Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name))),
-  // The wrapper belongs to the realm because this source is evaluated there. As a promise callback, it therefore goes
-  // into the realm's microtask queue, which `drain` runs, rather than into Node's.
+  // Wraps a function in one that belongs to the realm. When the wrapper is used as a promise callback, it goes into the
+  // realm's microtask queue, which `drain` runs, rather than into Node's queue.
   wrapInRealm:
     <Values extends unknown[], Result>(action: (...values: Values) => Result) =>
     (...values: Values): Result =>
@@ -48,20 +48,24 @@ const EMPTY_SCRIPT = new Script('')
 
 /**
  * The `node:vm` context in which all machines and runs of an exercise execute. It has its own microtask queue, which
- * `drain` empties synchronously, so that async code can react to an event of the synchronous simulator. It makes runs
- * repeatable; it is not a security boundary.
+ * `drain` empties synchronously, so that async code can react to an event of the synchronous simulator. The realm makes
+ * runs repeatable, but it is not a security boundary.
  */
 export class Realm {
   readonly monitor: ExecutionMonitor
   readonly intrinsics: ReturnType<typeof createRealmIntrinsics>
-  /** The runtime of the machine whose code is running. Global timers, clocks, `Math.random` and console use it. */
+  /**
+   * The runtime of the machine whose code is running. The global timers, clocks, `Math.random` and `console` delegate
+   * to it.
+   */
   currentRuntime: MachineRuntime | null = null
   /** Undoes a run's assignments to built-in objects. */
   readonly restoreBuiltIns: () => void
   /**
-   * `DONT_CONTEXTIFY` gives the context an ordinary global object. With Node's default global, assigning to an
-   * undeclared name throws only about ten times, and then succeeds. A mistyped name would fail a few runs, and then
-   * become a variable that all machines share.
+   * `DONT_CONTEXTIFY` gives the context an ordinary global object, so that assigning to an undeclared name always
+   * throws. Node's default global object is unreliable here: such an assignment throws on roughly its first ten
+   * executions, and then succeeds. A mistyped name would fail a few runs, and then become a variable that all machines
+   * share.
    */
   readonly #context = createContext(constants.DONT_CONTEXTIFY, {
     microtaskMode: 'afterEvaluate',
@@ -92,14 +96,14 @@ export class Realm {
   }
 
   /**
-   * Compiles a file without running it. `isSolution` marks the learner's file, and `imports` has the other files that
-   * it may import, by specifier. Throws UnusableCode.
+   * Compiles a file without running it. `isSolution` marks the learner's file. `imports` holds the other modules that
+   * the file may import, keyed by specifier. Throws UnusableCode if the file does not compile.
    */
   load(source: TextFile, isSolution: boolean, imports: Readonly<Record<string, CompiledModule>> = {}): CompiledModule {
     const { file } = source
     if (isSolution) this.#solutionFile = file
-    // Create the stand-ins for imported `node:` modules now, rather than when they are required. Creating one evaluates
-    // a script, which in the middle of a run would also drain the realm's microtask queue.
+    // Create the stand-ins for imported `node:` modules now, rather than when they are required. Creating a stand-in
+    // evaluates a script, and in the middle of a run that would also drain the realm's microtask queue.
     const nodeModules = new Map<string, object>()
     const code = compileAndInstrument(source, name => {
       const moduleExports = createNodeModuleStandIn(this.#context, this.#host, name)
@@ -131,13 +135,19 @@ export class Realm {
     EMPTY_SCRIPT.runInContext(this.#context)
   }
 
-  /** The innermost line of a loaded file in an error's stack trace. Falls back to `file` without a line. */
+  /**
+   * The location of the error's topmost stack frame that lies in a file compiled by `load`. If there is no such frame,
+   * returns `file` without a line.
+   */
   locationOf(error: unknown, file: string): CodeLocation {
     const [, index, line] = /exercise-file-(\d+):(\d+)/.exec(types.isNativeError(error) ? `${error.stack}` : '') ?? []
     return { file: this.#files[Number(index)] ?? file, line: line === undefined ? null : Number(line) }
   }
 
-  /** Describes a ReferenceError or TypeError that the solution has caught in this run, as it probably shows a bug. */
+  /**
+   * The likeliest bug among the errors that the solution has caught in the current run, described for the learner. It
+   * is the first ReferenceError or, failing that, the first TypeError.
+   */
   get swallowedError(): CodeError | null {
     const error = this.monitor.swallowedError
     if (error === null) return null
@@ -164,7 +174,6 @@ const remedyFor = ({ message }: Error): string | null => {
   return remedy === undefined ? null : `A simulated machine has no "${missing}"; ${remedy}.`
 }
 
-/** Describes a thrown value in a sentence for the learner. */
 export const describeThrown = (error: unknown): string =>
   types.isNativeError(error)
     ? (remedyFor(error) ?? `The code throws ${summaryOf(error)}.`)

@@ -19,34 +19,45 @@ export interface SearchWorkers {
   start(): void
   stop(): void
   /**
-   * The run's cost in simulated events, if a worker has found that it passes. The judge then skips the run, but still
-   * counts its cost. Null if the run fails or no worker has tried it, so that the judge must execute it.
+   * Returns a run's cost in simulated events, if a worker has found that the run passes. The judge then skips the run,
+   * but still adds its cost to the total, so that budgets do not depend on the workers. Returns null if the run fails
+   * or no worker has tried it, in which case the judge executes the run itself.
    */
   costOfPassingRun(index: number): Promise<number | null>
 }
 
 interface Failure extends RunOutcome {
-  /** The scenario as generated. The inherited `scenario` has each random fault pinned to where it struck. */
+  /**
+   * The scenario as generated, with its random faults. In the inherited `scenario`, they are replaced by deterministic
+   * faults at the points where they struck.
+   */
   readonly originalScenario: ExerciseScenario
 }
 
-/** After the first failure, the judge looks for a simpler one until either of these limits is reached. */
+/** After the first failing run, the judge looks for a simpler failing run until either of these limits is reached. */
 const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
-/** The judge starts to shrink no further failure of a rule once shrinking has simulated this many events. */
+/**
+ * The budget for shrinking the failing runs of one rule, in simulated events. Once it is spent, the judge finishes the
+ * current run and shrinks no more.
+ */
 const SHRINKING_BUDGET_EVENTS = 15_000
-/** The budget for the runs after a failure, which let the verdict say how often each rule is broken. */
+/**
+ * After a failure, the judge tries further runs to count how often each rule is broken. This is the total budget for
+ * those runs, in simulated events.
+ */
 const COUNTING_BUDGET_EVENTS = 250_000
 
 /**
- * Workers are slow to start. The judge starts them only once it has executed `runs` runs itself, and only if it expects
- * the rest to cost more than `events` simulated events.
+ * Workers are slow to start. The judge starts them only after executing `runs` runs itself, and only if it expects the
+ * remaining runs to cost more than `events` simulated events.
  */
 const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<Replay> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Shrinking starts from the scenario whose random faults are pinned. Pinning can reorder events within a microsecond,
-  // and so hide the failure. In that case, record the scenario as it was generated.
+  // Shrinking starts from a scenario in which deterministic faults replace the random ones. That replacement can
+  // reorder events within a microsecond, and so hide the failure. In that case, record the scenario as it was
+  // generated.
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 
@@ -82,8 +93,8 @@ const distinctReplays = (replays: readonly Replay[]): Replay[] =>
 const FAULTY_SCENARIOS_TO_COMPARE = 10
 
 /**
- * Finds a scenario for the learner to watch once their solution has passed. It tries a few, and picks the smallest (by
- * `scenarioSizeOf`) in which a fault strikes, or else the smallest of all.
+ * Finds a scenario for the learner to watch once their solution has passed. It tries a few scenarios, and picks the
+ * smallest in which a fault strikes, or else the smallest of all.
  */
 const findSmallFaultyScenario = async (runner: SolutionRunner, seed: number): Promise<ExerciseScenario> => {
   const scenarios: ExerciseScenario[] = []
@@ -97,9 +108,9 @@ const findSmallFaultyScenario = async (runner: SolutionRunner, seed: number): Pr
 const MAX_FAILURES_PER_RULE = 100
 
 /**
- * Judges a solution, and yields each update of the verdict: the counts of runs as they grow, a failing run as soon as
- * one has been shrunk, and the status last. After a failure it goes on, within a budget, to count how often each rule
- * is broken.
+ * Judges a solution, and yields updates of the verdict. The updates give the growing counts of runs, then a failing run
+ * as soon as one has been shrunk, and finally the status. After a failure, the judge tries further runs, within a
+ * budget, to count how often each rule is broken.
  */
 export async function* judge(
   runner: SolutionRunner,

@@ -23,8 +23,8 @@ const operationOf = ({ call, kind, key = '', value = null }: Access, index: numb
 })
 
 /**
- * What an exercise's rules get to see of a finished run: its requests, calls, messages, notes and faults, and a
- * linearizability check. This is the `Run` of `netsplit-judge.d.ts`, not that of a lab.
+ * Builds the view of a finished run that an exercise's rules check: its requests, calls, messages, notes and faults,
+ * and a linearizability check. The result is the `Run` type of `netsplit-judge.d.ts`, not a lab's run.
  */
 export const observedRunOf = ({ scenario, simulation, requests, network, notes, faults, recorder }: Cluster): Run => ({
   setup: scenario.setup,
@@ -39,7 +39,8 @@ export const observedRunOf = ({ scenario, simulation, requests, network, notes, 
   faults: faults.occurrences,
   linearizable: (accesses, { model = 'register', initial } = {}) => {
     const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
-    // Only a recorded run needs a counterexample. In any other run, `explanation` and `clash` below are empty.
+    // A counterexample is needed only when the run is recorded for the learner to watch. In any other run, the
+    // `explanation` and the conflicting operations (`clash`) below are empty.
     const verdict = checkLinearizable(history, objectModels[model], { initial, evidence: recorder !== null })
     if (verdict.answer === 'holds') return undefined
     if (verdict.answer === 'unknown') throw new Error(`the history is too hard to check: ${verdict.why}`)

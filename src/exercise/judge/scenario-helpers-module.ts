@@ -4,8 +4,8 @@ import type { CompiledModule, Realm } from '../code/realm.ts'
 const FILE = 'netsplit-days.ts'
 
 /**
- * The helpers for generating scenarios, compiled only if an exercise's judge.ts imports './netsplit-days'. ("Day" is
- * the exercise API's word for a scenario: one day in the life of the system.)
+ * Creates the module of helpers for generating scenarios. It is compiled only if an exercise's judge.ts imports
+ * './netsplit-days'. ("Day" is the exercise API's word for a scenario: one day in the life of the system.)
  */
 export const createScenarioHelpersModule = (realm: Realm): CompiledModule => ({
   file: FILE,

@@ -1,7 +1,10 @@
 import type { ExerciseScenario } from '../run/scenario.ts'
 import type { RunOutcome, SolutionRunner } from './solution-runner.ts'
 
-/** Shrinking a failure may simulate as many events as `BUDGET_IN_RERUNS` reruns would, within these bounds. */
+/**
+ * Shrinking a failure may simulate as many events as `BUDGET_IN_RERUNS` reruns of it would. That budget is kept between
+ * `MIN_BUDGET_EVENTS` and `MAX_BUDGET_EVENTS`.
+ */
 const MIN_BUDGET_EVENTS = 40_000
 
 const BUDGET_IN_RERUNS = 25
@@ -24,8 +27,9 @@ export const shrinkFailure = async (
   failing: RunOutcome,
   rule: string,
 ): Promise<ExerciseScenario> => {
-  // A run that ends in an exception or an exceeded quota gets the minimum budget for shrinking. If such a run is
-  // expensive, the code has probably flooded the network or another resource, and reruns would only fill the memory.
+  // A costly run normally gets a larger budget, but not if it ended in a code error, such as an exceeded quota. Its
+  // cost then probably comes from flooding the network or another resource, and repeating the flood would only use up
+  // memory.
   const reruns = failing.codeError === null ? BUDGET_IN_RERUNS : 0
   const limit =
     runner.totalCostInEvents +
@@ -37,7 +41,8 @@ export const shrinkFailure = async (
     if (rest.length === best[part].length || runner.totalCostInEvents > limit) return
     const candidate = { ...best, [part]: rest }
     const { breaches, scenario } = await runner.run(candidate)
-    // `scenario.faults` lists only those that struck. A fault drops out if its message is no longer sent.
+    // Keep only the faults that took effect in this run. For example, a fault that delays a particular message is
+    // dropped if that message is no longer sent.
     if (breaches.has(rule)) best = { ...candidate, faults: scenario.faults }
   }
   for (let before = Infinity; scenarioSizeOf(best) < before; ) {

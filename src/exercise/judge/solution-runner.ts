@@ -8,7 +8,7 @@ import { findJsonProblem } from '../code/json-problem.ts'
 import { type CompiledModule, describeThrown, type Realm } from '../code/realm.ts'
 import { INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
 import { Cluster } from '../run/cluster.ts'
-import type { CompiledExercise, CreateWatcher } from '../run/compiled-exercise.ts'
+import type { CompiledExercise, CreateInvariantWatcher } from '../run/compiled-exercise.ts'
 import { callErrorReportOf, uncaughtErrorOf } from '../run/machine/call-error.ts'
 import { type ExerciseScenario, findScenarioProblem, toExerciseScenario } from '../run/scenario.ts'
 import { observedRunOf } from './observed-run.ts'
@@ -19,27 +19,33 @@ import type { Replay } from './verdict.ts'
 interface JudgeModule {
   /** Generates a random scenario: the requests and faults of one run. */
   day(random: Random): Day
-  /** Generates a scenario without faults, for the first few runs (default: `day` with its faults dropped). */
+  /**
+   * Generates a scenario without faults, for the first few runs. By default, the judge calls `day` above and drops the
+   * faults.
+   */
   goodDay?(random: Random): Day
   readonly rules?: Rules
-  /** Creates the checks for invariants, the rules that must hold after every event. */
-  readonly watch?: CreateWatcher
+  /** Creates a `Watcher`, which checks the invariants: the rules that must hold after every event. */
+  readonly watch?: CreateInvariantWatcher
 }
 
 /** The result of running a solution through one scenario of requests and faults. */
 export interface RunOutcome {
   /**
-   * The scenario as it turned out, without randomness. Each request has its actual start time, and each random fault is
-   * replaced by one deterministic fault for every time that it struck.
+   * The scenario as it turned out, without randomness. Each request has its actual start time. A random fault that
+   * struck three times, say, is replaced by three deterministic faults.
    */
   readonly scenario: ExerciseScenario
   /**
-   * How each broken rule was broken, by rule id, in the exercise's order. A code error (`CODE_ERROR_RULE`) ends the run
-   * early and is then the only entry. So does breaking a rule that is checked after every event.
+   * The broken rules, keyed by rule id, in the exercise's order. If a code error (`CODE_ERROR_RULE`) or a broken
+   * invariant has ended the run early, that is the only entry.
    */
   readonly breaches: ReadonlyMap<string, Breach>
   readonly codeError: CodeError | null
-  /** A ReferenceError or TypeError that the solution has caught, which may hide a typo. Recorded runs only. */
+  /**
+   * A ReferenceError or TypeError that the solution has caught, which may be due to a typo. Always null unless the run
+   * is recorded.
+   */
   readonly swallowedError: CodeError | null
   /** The computing effort that the run took, roughly in simulated events. */
   readonly costInEvents: number
@@ -50,13 +56,13 @@ export const FAULT_FREE_RUN_COUNT = 5
 
 /**
  * Runs one solution through the scenarios that the exercise's judge.ts generates. The constructor throws UnusableCode
- * if a file does not compile. Methods throw it if judge.ts misbehaves or a run is not repeatable.
+ * if a file does not compile. The methods throw UnusableCode if judge.ts misbehaves or a run is not repeatable.
  */
 export class SolutionRunner {
   readonly exercise: Exercise
   /**
-   * The computing effort of all runs so far, roughly in simulated events. Budgets use it instead of time, so that a
-   * verdict is the same on every computer.
+   * The computing effort of all runs so far, roughly in simulated events. Budgets are measured in this effort rather
+   * than in time, so that a verdict is the same on every computer.
    */
   totalCostInEvents = 0
   readonly #program: CompiledExercise
@@ -78,12 +84,13 @@ export class SolutionRunner {
     this.#program = { ...this.#program, watch }
     if (typeof day !== 'function') this.#throwJudgeError('There is no "export function day(random)"; add it.')
     const [declared, implemented] = [Object.keys(exercise.rules).sort(), Object.keys(rules)]
-    // Every rule needs a function in `rules`, unless judge.ts exports `watch` to check some after every event.
+    // Every rule in exercise.yaml needs a function in `rules`. If the exercise's judge.ts exports `watch`, functions
+    // may be missing, because the watcher can check those rules as invariants.
     if (implemented.some(id => !declared.includes(id)) || (watch === undefined && implemented.length < declared.length))
       this.#throwJudgeError(`Export "rules" with exactly the rules of exercise.yaml: ${declared.join(', ')}.`)
   }
 
-  /** Generates the scenario for a 0-based run index. The first `FAULT_FREE_RUN_COUNT` have no faults. */
+  /** Generates the scenario for a 0-based run index. The first `FAULT_FREE_RUN_COUNT` scenarios have no faults. */
   generateScenario(seed: number, index: number): ExerciseScenario {
     const generator = new SeededRandom(seed, `day ${index}`)
     const random: Random = {
@@ -136,8 +143,9 @@ export class SolutionRunner {
   }
 
   /**
-   * Reruns a replay to add the variables that the solution exposes through `machine.inspect`. Only this rerun reads
-   * them, and it is discarded if it diverges, so a `machine.inspect` callback cannot affect the verdict or the story.
+   * Reruns a replay's scenario to record the variables that the solution exposes through `machine.inspect`. Variables
+   * are read for display only in this rerun. If the rerun differs from the original run, it is discarded, so displaying
+   * variables cannot affect the verdict or the story.
    */
   async inspect(replay: Replay): Promise<Replay> {
     const cluster = new Cluster(this.#program, replay.scenario, true)
@@ -174,8 +182,8 @@ export class SolutionRunner {
     realm.restoreBuiltIns()
     const swallowedError = cluster.recorder && realm.swallowedError
     const { simulation, network, quota } = cluster
-    // Estimates the computing effort of the run, in simulated events. The weights are heuristic. Steps are the code's
-    // loop iterations and calls, and characters are those of the JSON that it sends or stores.
+    // Estimate the computing effort of the run, in simulated events. The weights are heuristic. `steps` counts the
+    // code's loop iterations and calls, and `characters` counts the JSON text that the code sends or stores.
     const costInEvents =
       20 + simulation.world.nextIndex + network.packets.length + realm.monitor.steps / 50 + quota.used.characters / 500
     this.totalCostInEvents += costInEvents
@@ -201,7 +209,7 @@ export class SolutionRunner {
 
   #breachesOf(cluster: Cluster): RunOutcome['breaches'] {
     const { breach: invariantBreach } = cluster.invariantMonitor ?? {}
-    // A rule that is checked after every event has ended the run early, so the others cannot be judged.
+    // If an invariant was broken, the run ended early, so the other rules cannot be judged.
     if (invariantBreach) return new Map([[invariantBreach.rule, invariantBreach]])
     const run = observedRunOf(cluster)
     const breaches = new Map<string, Breach>()
@@ -233,8 +241,8 @@ export class SolutionRunner {
 }
 
 /**
- * Runs an action and returns its unhandled rejections. It is async because Node reports them only on the next turn of
- * the event loop.
+ * Runs an action and returns its unhandled rejections. This function is async, because Node reports such rejections
+ * only on the next turn of the event loop.
  */
 const collectRejections = async (action: () => void): Promise<readonly unknown[]> => {
   const rejections: unknown[] = []

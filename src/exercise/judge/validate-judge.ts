@@ -8,13 +8,15 @@ import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
 /** The options of `validateJudge`, which tests that an exercise accepts right solutions and rejects wrong ones. */
 export interface JudgeValidationOptions {
   readonly seed: number
-  /** In how many runs, at least, a deliberately wrong solution must break the rule that it is meant to break. */
+  /**
+   * The minimum number of runs in which a deliberately wrong solution must break the rule that it is meant to break.
+   */
   readonly minFailingRuns: number
 }
 
 /**
- * Describes how a solution fails to get its expected verdict, or returns null. `breaks` is the rule that the solution
- * should break, or null if the solution should pass.
+ * Describes how a solution misses its expected verdict, or returns null if the verdict is as expected. `breaks` is the
+ * rule that the solution should break, or null if the solution should pass.
  */
 const findVerdictMismatch = async (
   runner: SolutionRunner,
@@ -48,8 +50,9 @@ const findVerdictMismatch = async (
 /**
  * Tests an exercise's judge, and returns the problems found. It checks that:
  * - the reference solution passes, and survives each fault that the learner can inject with a key press
- * - the starter code and each sample solution break the rule that the author says they break, or else pass
- * - the starter code works until there are faults, unless exercise.yaml sets `starter.empty`
+ * - the starter code and each sample solution break the rule that the author names for them; if no rule is named, they
+ *   must pass
+ * - the starter code passes the runs without faults, unless exercise.yaml sets `starter.empty`
  */
 export const validateJudge = async (
   realm: Realm,

@@ -8,9 +8,15 @@ export interface Replay extends ExerciseRecording {
   /** The id of the broken rule, or null if the run passes. It is `CODE_ERROR_RULE` if `codeError` is set. */
   readonly rule: string | null
   readonly codeError: CodeError | null
-  /** In a failing run, a ReferenceError or TypeError that the code has caught, and that may be the cause. */
+  /**
+   * A ReferenceError or TypeError that the solution has caught, and that may have caused the failure. Null in a passing
+   * run.
+   */
   readonly swallowedError: CodeError | null
-  /** If the exercise draws a list, such as a Raft log: the 1-based position of the entry that breaks the rule. */
+  /**
+   * The 1-based position of the array entry that breaks the rule, such as an entry of a Raft log. The exercise's panel,
+   * which shows that array for each machine, marks this position.
+   */
   readonly offendingListPosition?: number | undefined
 }
 
@@ -21,14 +27,17 @@ export interface ExerciseVerdict {
    * exercise's judge.ts has a mistake, a run is not repeatable, or the judge's process has died.
    */
   readonly status: 'judging' | 'passed' | 'failed' | 'unusable'
-  /** The number of runs executed. After a failure, the judge goes on only within a budget; a code error stops it. */
+  /**
+   * The number of runs so far. It may end up below the number requested: after a broken rule the judge has only a
+   * limited budget for further runs, and after a `codeError` it stops.
+   */
   readonly runs: number
   /** For each rule id, the number of runs that broke the rule. */
   readonly broken: Readonly<Record<string, number>>
   readonly codeError: CodeError | null
   /**
-   * The runs for the learner to watch, in order. After a failure, they are shrunk failing runs. After a pass, there is
-   * at most one: a passing run, preferably with faults.
+   * The runs for the learner to watch, in order. If the solution fails, they are shrunk failing runs. If it passes,
+   * there is at most one run, preferably with faults.
    */
   readonly replays: readonly Replay[]
 }

@@ -17,10 +17,10 @@ export type JudgeJob = {
   readonly exercise: Exercise
   /**
    * Whether to skip reading the solution's variables for display. The learner's `machine.inspect` callback can hang or
-   * exhaust the memory, so a job whose process dies after calling it is retried with this flag.
+   * exhaust the memory. If the process dies after calling the callback, the job is therefore retried with this flag.
    */
   readonly skipsInspect?: boolean
-  /** How many cores the search for a failing run may use (default: all, up to three). */
+  /** How many cores the search for a failing run may use. The default is all cores, and the maximum is three. */
   readonly cores?: number
 } & (
   | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)
@@ -35,13 +35,17 @@ export interface JobReport extends ExerciseVerdict {
   readonly problems?: readonly CodeError[]
   /**
    * Whether the process has begun to call the learner's `machine.inspect` callbacks. They may hang, so if the process
-   * dies after that, the job is retried without them.
+   * dies once this is set, the job is retried without calling them.
    */
   readonly hasInspected?: boolean
 }
 
-/** What an error names when the job is killed: the solution's file, or the exercise's id if the job runs many. */
-export const fileToBlame = (job: JudgeJob): string => (job.kind === 'validate' ? job.exercise.id : job.source.file)
+/**
+ * The name that an error message blames if the job's process dies. It is the solution's file, except that a `validate`
+ * job runs several solutions and so blames the exercise's id.
+ */
+export const sourceNameToBlame = (job: JudgeJob): string =>
+  job.kind === 'validate' ? job.exercise.id : job.source.file
 
 /** The watchdog kills a judge process whose resident memory exceeds this. */
 export const MAX_JUDGE_MEMORY_MB = 256

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { deserialize } from 'node:v8'
 import { toShortLine } from '../code/code-error.ts'
 import { PENDING_VERDICT } from '../judge/verdict.ts'
-import { fileToBlame, type JobReport, type JudgeJob, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './job.ts'
+import { type JobReport, type JudgeJob, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE, sourceNameToBlame } from './job.ts'
 
 interface RunJobOptions {
   /** Aborts the job. `onChange` is not called again, and the promise resolves with the unfinished report. */
@@ -12,7 +12,9 @@ interface RunJobOptions {
   readonly onChange?: (report: JobReport) => void
 }
 
-/** The watchdog writes JSON, and all other updates are Base64. */
+/**
+ * Whether the watchdog wrote this line of the child's output. The watchdog writes JSON, and all other lines are Base64.
+ */
 const isFromWatchdog = (line: string): boolean => line.startsWith('{')
 
 /**
@@ -39,7 +41,8 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
     // Dates and sort orders must not depend on where the learner lives.
     const env = { ...process.env, NODE_OPTIONS: '', TZ: 'UTC', LC_ALL: 'en_US.UTF-8' }
     const spawnOptions = { env, signal, killSignal: 'SIGKILL', windowsHide: true } as const
-    // Fix the size of V8's young generation. Newer versions of Node let it grow until garbage alone reaches the limit.
+    // Pin the size of V8's young generation. Newer versions of Node let it grow until garbage alone reaches the
+    // watchdog's memory limit.
     const child = spawn(
       process.execPath,
       [
@@ -61,20 +64,25 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       errors += error
     }
     createInterface({ input: child.stdout }).on('line', line => {
-      // The watchdog kills the child after its report. If a `machine.inspect` callback may be the cause, drop the
-      // report: the status then stays `judging`, and the `close` handler retries the job without the callbacks.
+      // The watchdog writes an error and then kills the child. If the child has called a `machine.inspect` callback,
+      // the callback may be at fault, so ignore that error. The status then stays `judging`, and the `close` handler
+      // retries the job without the callbacks.
       if (!(isFromWatchdog(line) && report.hasInspected)) apply(parseUpdate(line))
     })
     child.stderr.on('data', collect)
     child.stdin.on('error', collect).end(JSON.stringify(job))
     child.on('error', collect).on('close', (code, killedBy) => {
-      // `machine.inspect` callbacks are only for display, so a death that they may have caused must not fail the code.
+      // The child may have died because of a `machine.inspect` callback that it called only for display. That must not
+      // give the solution a failing verdict, so retry without the callbacks.
       if (report.hasInspected && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob({ ...job, skipsInspect: true }, options))
       const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errors)
       const reason = toShortLine(/^\w*Error\b.*/m.exec(errors)?.[0] ?? `${killedBy ?? code}`)
       const text = isOutOfMemory ? OUT_OF_MEMORY_MESSAGE : `The judge stopped without a verdict (${reason}); try again.`
-      apply({ status: isOutOfMemory ? 'failed' : 'unusable', codeError: { file: fileToBlame(job), line: null, text } })
+      apply({
+        status: isOutOfMemory ? 'failed' : 'unusable',
+        codeError: { file: sourceNameToBlame(job), line: null, text },
+      })
       resolve(report)
     })
   })

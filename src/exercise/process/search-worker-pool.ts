@@ -2,21 +2,31 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import type { SearchWorkers } from '../judge/judge.ts'
 import type { JudgeJob } from './job.ts'
 
-/** A worker's result for one run. Workers report no details of failures, so the judge repeats a failing run. */
+/**
+ * The result of one run from a worker, a child process that helps the judge to search for a failing run. Workers report
+ * no details of a failure, so the judge repeats a failing run itself.
+ */
 export interface SearchWorkerResult {
   readonly index: number
-  /** The run's cost if it passed. Null if it broke a rule or ended in a code error. */
+  /**
+   * The computing effort of a passing run, roughly in simulated events, which the judge counts against its budgets.
+   * Null if the run broke a rule or ended in a code error.
+   */
   readonly costInEvents: number | null
 }
 
-/** Workers stay at least this many runs ahead of the judge's own process, so that it seldom waits for them. */
+/**
+ * A worker is given only runs whose index is at least this far beyond the judge's current run, so that the judge seldom
+ * waits for a worker.
+ */
 const MIN_RUNS_AHEAD = 6
-/** The number of runs queued at each worker, so that it does not have to wait for the judge. */
+/** The number of runs queued at each worker, so that a worker does not have to wait for its next run. */
 const QUEUED_RUNS = 3
 
 /**
- * Child processes that try upcoming runs in parallel. The judge skips a run that a worker has seen pass, and executes
- * all others itself, in order. The verdict therefore does not depend on how many workers there are, or on one dying.
+ * Child processes that try upcoming runs in parallel. The judge skips any run that has passed in a worker, and executes
+ * all other runs itself, in order. The verdict therefore does not depend on how many workers there are, or on whether a
+ * worker dies.
  */
 export class SearchWorkerPool implements SearchWorkers {
   readonly #job: JudgeJob & { kind: 'judge' }

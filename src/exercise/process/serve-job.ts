@@ -10,7 +10,7 @@ import { SolutionRunner } from '../judge/solution-runner.ts'
 import { validateJudge } from '../judge/validate-judge.ts'
 import type { Replay } from '../judge/verdict.ts'
 import { INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
-import { fileToBlame, type JobReport, type JudgeJob } from './job.ts'
+import { type JobReport, type JudgeJob, sourceNameToBlame } from './job.ts'
 import { SearchWorkerPool, type SearchWorkerResult } from './search-worker-pool.ts'
 import { startWatchdog } from './watchdog.ts'
 
@@ -18,8 +18,9 @@ import { startWatchdog } from './watchdog.ts'
 const report = (change: Partial<JobReport>): void => writeFileSync(1, `${serialize(change).toString('base64')}\n`)
 
 /**
- * Creates a function that reports an update of the verdict. Replays are recorded without the variables that the
- * solution exposes through `machine.inspect`, so it first reruns each replay in the update to add them.
+ * Creates a function that sends an update of the verdict to the parent process. The judge records replays without the
+ * variables that `machine.inspect` exposes, so that reading them for display cannot affect the verdict. The function
+ * therefore first reruns each replay in the update to add those variables.
  */
 const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partial<JobReport>) => Promise<void>) => {
   const inspected = new Map<Replay, Replay>()
@@ -77,7 +78,7 @@ export const serveJob = async (): Promise<void> => {
   // Turns off V8's inlining. Every run creates new closures, and this process ends before inlining would pay off.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=0')
   try {
-    await perform(job, new Realm(startWatchdog(fileToBlame(job))))
+    await perform(job, new Realm(startWatchdog(sourceNameToBlame(job))))
   } catch (error) {
     if (!(error instanceof UnusableCode)) throw error
     report({ status: 'unusable', codeError: error.codeError, broken: {}, replays: [] })

@@ -7,13 +7,17 @@ const LIMITS = {
   bytes: MAX_JUDGE_MEMORY_MB * 2 ** 20,
   outOfMemory: OUT_OF_MEMORY_MESSAGE,
   /**
-   * The CPU time allowed between two calls of `ExecutionMonitor.heartbeat`, which come whenever simulated time reaches
-   * a new second. It is CPU time, so that a busy or sleeping computer does not fail a solution.
+   * The CPU time allowed between two calls of `ExecutionMonitor.heartbeat`, which is called whenever simulated time
+   * reaches a new second. The limit is on CPU time, so that a solution does not fail because the computer is busy or
+   * asleep.
    */
   cpuUs: 3e6,
 }
 
-/** The watchdog's thread evaluates this function's source text, so it must not refer to anything else in this file. */
+/**
+ * The watchdog's thread evaluates this function's source text, so the function must not refer to anything else in this
+ * file.
+ */
 const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: string, limits: typeof LIMITS): void => {
   const parent = process.ppid
   let last = { beat: -1, usage: process.cpuUsage() }
@@ -38,9 +42,11 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
 }
 
 /**
- * Starts a thread that kills this process if it hangs or uses too much memory, after reporting an error in `file`.
- * `ExecutionMonitor` stops endless loops, but not a hang inside a built-in such as a regular expression. The thread
- * also kills the process if its parent dies. Returns the shared memory for the monitor's heartbeat.
+ * Starts a thread that kills this process if the process hangs, uses too much memory or loses its parent. A hang or too
+ * much memory is first reported as an error in `file`. Returns the shared memory for the heartbeats of
+ * `ExecutionMonitor`.
+ *
+ * `ExecutionMonitor` itself stops endless loops, but not a hang inside a built-in such as a regular expression.
  */
 export const startWatchdog = (file: string): Int32Array => {
   const sharedMemory = new Int32Array(new SharedArrayBuffer(8))

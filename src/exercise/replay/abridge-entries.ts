@@ -7,7 +7,10 @@ import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
 import { type FoldedEntries, foldEntries } from './fold.ts'
 import { entryTextOf, type RunLogEntry } from './run-log-entry.ts'
 
-/** The size of a recording, in log entries. Only the entries that are always kept (see `rankOf`) can exceed it. */
+/**
+ * The maximum number of log entries in a recording. A recording is larger only if more entries than this must always be
+ * kept (see `rankOf`).
+ */
 const MAX_ENTRIES = 4000
 const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 
@@ -17,11 +20,12 @@ const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 const MAX_SENTENCE_LENGTH = 120
 
 const selectEntries = (entries: readonly RunLogEntry[], foldedStory: FoldedEntries): ReadonlySet<RunLogEntry> => {
-  // Rank 0 is always kept: the scenario's requests and faults, and the end of the run. Then, while there is room:
-  // 1. entries of the run's summary
+  // An entry's priority. Rank 0 is always kept: the scenario's requests, its faults such as crashes, and the end of the
+  // run. The other ranks are kept in this order while there is room:
+  // 1. entries of the folded story, the run's summary
   // 2. changes of variables
-  // 3. other entries with the role `main`, unless they are in a `FaultGroup`
-  // 4. faults, and the sends of the messages that they affect
+  // 3. other foreground entries (role `main`), unless they are in a `FaultGroup`
+  // 4. the remaining message faults, and the sends of the messages that they affect
   // 5. the rest
   const rankOf = (entry: RunLogEntry, index: number): number => {
     if (entry.role === 'scenario' || index >= entries.length - FINAL_ENTRIES_ALWAYS_KEPT) return 0
@@ -34,7 +38,7 @@ const selectEntries = (entries: readonly RunLogEntry[], foldedStory: FoldedEntri
   const ranks: RunLogEntry[][] = [[], [], [], [], [], []]
   for (const [index, entry] of entries.entries()) ranks[rankOf(entry, index)]!.push(entry)
   const kept = new Set(ranks.shift())
-  // Within a rank, the latest entries go first.
+  // Fill the remaining room rank by rank. If a rank does not fit entirely, keep its latest entries.
   for (const entry of ranks.flatMap(rank => rank.reverse())) if (kept.size < MAX_ENTRIES) kept.add(entry)
   return kept
 }
@@ -62,6 +66,7 @@ const envelopeOf = (packet: ExercisePacket, latencyMs: number | null, isBackgrou
   return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isBackground }
 }
 
+/** The fields of a `ReplayStep` that has no details beyond its time, kind and text. */
 export const REPLAY_STEP_DEFAULTS = {
   foldedText: null,
   line: null,
@@ -71,8 +76,11 @@ export const REPLAY_STEP_DEFAULTS = {
 } as const
 
 /**
- * Turns the full log of a run into a recording of bounded size, by dropping the least important entries. Each kept
- * entry that has text becomes a `ReplayStep`, and a step of kind `gap` stands for dropped ones.
+ * Turns the full log of a run into a recording of bounded size. If the log is too long, routine entries such as
+ * background traffic are dropped first (see `selectEntries`).
+ *
+ * Each kept entry that has text becomes a `ReplayStep`, and a step of kind `gap` stands for dropped entries. The
+ * `envelopes` are the messages that the map draws in flight.
  */
 export const abridgeEntries = (
   entries: readonly RunLogEntry[],

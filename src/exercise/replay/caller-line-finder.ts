@@ -14,16 +14,26 @@ const linesOnStack = (): readonly number[] => {
   return frames.flatMap(frame => (frame.getFileName()?.startsWith('exercise-file-') && frame.getLineNumber()) || [])
 }
 
-/** Finds the line of the solution that has called the `machine` API, as in `machine.send`, for the story to cite. */
+/**
+ * Finds the line of the solution that made the current call to the `machine` API, such as `machine.send`, so that the
+ * story can cite that line.
+ */
 export class CallerLineFinder {
   readonly #lines: readonly string[]
-  /** The line that last called a helper, by `activityId`, message type or disk key, and line inside the helper. */
+  /**
+   * The line that last called each of the solution's helper functions, such as a retry loop. The key joins three parts:
+   * the `activityId` and `typeOrKey` arguments of `find`, and the line inside the helper.
+   */
   readonly #lastCallerOfHelper = new Map<string, number>()
-  /** For each message type or disk key, the only line that has it in quotes. Null if several lines do, or none. */
+  /**
+   * For each message type or disk key, the one line of the solution that contains it as a string literal. Null if
+   * several lines contain it, or none.
+   */
   readonly #onlyLineByTypeOrKey = new Map<string, number | null>()
   /**
-   * Results of `find` that need no more stack traces, by `activityId` and message type or disk key. A line is cached if
-   * it calls the `machine` API directly and is the only one to have that string.
+   * Results of `find`, keyed by its two arguments, which save taking a slow stack trace again. A result is cached only
+   * if it is unambiguous: the line calls the `machine` API directly, and no other line contains `typeOrKey` as a string
+   * literal.
    */
   readonly #cachedLines = new Map<string, number>()
 
@@ -32,9 +42,11 @@ export class CallerLineFinder {
   }
 
   /**
-   * Returns the innermost line on the stack whose source has `typeOrKey` (a message type or a disk key) in quotes, or
-   * else the innermost line. For `retry('charge')`, this finds that call rather than a line inside `retry`.
-   * `activityId` identifies the machine and the request that it is working on, to keep remembered lines apart.
+   * Returns the innermost line on the stack that contains `typeOrKey` (a message type or a disk key) as a string
+   * literal, or else the innermost line. For `retry('charge')`, this finds that call rather than a line inside `retry`.
+   *
+   * `activityId` identifies the machine and the request that it is working on. A line remembered for one activity is
+   * not reused for another.
    */
   find(typeOrKey: string | undefined, activityId: string): number | null {
     // Without this cache, recording a long run with many messages would spend a third of its time on stack traces.
@@ -47,8 +59,9 @@ export class CallerLineFinder {
     if (caller === innermost && caller === this.#onlyLineWith(typeOrKey))
       this.#cachedLines.set(`${activityId} ${typeOrKey}`, caller)
     if (caller === innermost) return caller
-    // The API was called from a helper, such as a retry loop. Once the helper has awaited something, its caller stays
-    // in the async stack trace only if it awaits the helper. So remember the caller for later attempts.
+    // The API was called from a helper, such as a retry loop. After the helper's first `await`, the helper's caller may
+    // be missing from the async stack trace, which includes only callers that await the helper. So remember the caller
+    // for later attempts.
     const key = `${activityId} ${typeOrKey} ${innermost}`
     if (caller !== undefined) this.#lastCallerOfHelper.set(key, caller)
     return this.#lastCallerOfHelper.get(key) ?? innermost
@@ -62,8 +75,9 @@ export class CallerLineFinder {
     return this.#onlyLineByTypeOrKey.get(typeOrKey) ?? null
   }
 
-  // Whether the string is in quotes on this line, or on up to `moreLines` lines of further arguments. Registering a
-  // handler with `.on(` does not count.
+  // Whether the source line contains `typeOrKey`, a message type or disk key, as a string literal. If the line ends
+  // with `(` or `,`, the call's arguments continue below, so up to `moreLines` further lines are searched. Registering
+  // a handler with `.on(` does not count.
   #mentions(line: number, typeOrKey: string, moreLines = 3): boolean {
     const text = this.#lines[line - 1] ?? ''
     if ([`'${typeOrKey}'`, `"${typeOrKey}"`, `\`${typeOrKey}\``].some(typeOrKey => text.includes(typeOrKey)))

@@ -1,18 +1,21 @@
 import type { MachineProcess } from '../run/machine/machine-process.ts'
 
-/** The most loop iterations and function calls for a `machine.inspect` callback that runs after every statement. */
+/**
+ * The limit on loop iterations and function calls each time that the tracker calls a `machine.inspect` callback, which
+ * it does after every statement.
+ */
 const MAX_STEPS_PER_CHECK = 10_000
 
 /**
- * The value itself, or for an array its length and last item. Comparing these with `===` misses other changes inside an
- * object, but is cheap enough to do after every statement.
+ * A cheap stand-in for a value: the value itself or, for an array, its length and last item. Comparing fingerprints
+ * with `===` misses other changes inside an object, but is fast enough to do after every statement.
  */
 const fingerprintOf = (value: unknown): readonly unknown[] =>
   Array.isArray(value) ? [value.length, value.at(-1)] : [value, undefined]
 
 /**
- * Tracks which line of the solution last changed each inspected variable (one that the `machine.inspect` callback
- * returns), by checking them after every statement.
+ * Tracks which line of the solution last changed each variable that the `machine.inspect` callback returns. It does so
+ * by reading those variables after every statement.
  */
 export class ChangeLineTracker {
   readonly #changes = new Map<string, { readonly fingerprint: readonly unknown[]; readonly line: number | null }>()

@@ -7,8 +7,8 @@ const MAX_KEYS = 40
 type JsonText = string | undefined
 
 /**
- * Mirrors one machine's disk for a recording: its values, which of them are not yet synced, and which were lost in a
- * crash.
+ * Mirrors one machine's disk for a recording. It tracks the values, which values are not yet synced, and which were
+ * lost in a crash.
  */
 export class DiskTracker {
   readonly #snapshots: Snapshotter
@@ -16,7 +16,10 @@ export class DiskTracker {
   readonly #readDurable: (key: string) => JsonText
   readonly #values = new Map<string, string>()
   readonly #unsynced = new Set<string>()
-  /** The entries on the screen. Beyond `MAX_KEYS`, the oldest is hidden until its next write, synced keys first. */
+  /**
+   * The entries on the screen, at most `MAX_KEYS`. To make room, the oldest synced entry is hidden, or the oldest entry
+   * if none is synced. A hidden key reappears at its next write.
+   */
   readonly #shownEntries = new Map<string, DiskEntry>()
 
   constructor(snapshots: Snapshotter, readDurable: (key: string) => JsonText) {
@@ -37,7 +40,10 @@ export class DiskTracker {
     return true
   }
 
-  /** Rechecks the unsynced keys against what the simulator has made durable. Returns whether there were any. */
+  /**
+   * Rechecks the unsynced keys against what the simulator has made durable. Returns whether any key was unsynced before
+   * the check.
+   */
   refreshUnsynced(): boolean {
     const keys = [...this.#unsynced]
     for (const key of keys) this.#put(key, this.#values.get(key))
@@ -46,7 +52,8 @@ export class DiskTracker {
 
   /** Reverts the unsynced keys to their durable values, and returns those keys. */
   recordCrash(): readonly string[] {
-    // The tracker has not been told of a sync that finished while the machine was paused.
+    // A sync may have finished while the machine was paused. A paused machine handles no events, so the tracker would
+    // not have been told.
     this.refreshUnsynced()
     const keys = [...this.#unsynced]
     for (const key of keys)

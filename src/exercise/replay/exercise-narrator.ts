@@ -42,7 +42,7 @@ const replyLabelOf = (body: unknown): string => {
   return value ? (name.length <= 8 ? toShortLine(name) : 'yes') : 'no'
 }
 
-/** The label of a message on the map. */
+/** The short label that the map shows on a message in flight. */
 export const packetLabelOf = (packet: ExercisePacket): string => {
   if (packet.kind === 'answer') return replyLabelOf(packet.body)
   return packet.kind === 'refusal' ? 'no' : toShortLine(packet.type, 12)
@@ -61,7 +61,9 @@ export class ExerciseNarrator {
     return lookup(this.#exercise.machines, id)?.client ? toDisplayName(id) : id
   }
 
-  /** For example `shop's charge to bank`, or for a reply `bank's answer to shop`. */
+  /**
+   * Names a message in a sentence, for example `shop's charge to bank`. A reply is named like `bank's answer to shop`.
+   */
   describePacket({ from, to, kind, type, call }: ExercisePacket): string {
     return `${this.nameOf(from)}'s ${call === null ? type : kind} to ${this.nameOf(to)}`
   }

@@ -4,15 +4,22 @@ import type { ExercisePacket } from '../run/packet.ts'
 import { formatRoughDurationMs } from './exercise-narrator.ts'
 import { entryTextOf, type FaultGroup, type RunLogEntry } from './run-log-entry.ts'
 
-/** The summary of a run replaces similar entries with a count once there are this many. */
+/** The folded story, a run's summary, replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
-/** The summary reports the faults of a `FaultGroup` in one sentence once there are this many. */
+/** The folded story reports the faults of a `FaultGroup` in one sentence once there are this many. */
 const MIN_GROUPED_FAULTS = 3
 
-/** Maps each entry in the run's summary to a sentence that covers several entries, or to null to keep its own. */
+/**
+ * The log entries that appear in the folded story, a short summary of the run. An entry that is not in the map is
+ * omitted. An entry that maps to null keeps its own text. Where several entries are merged, the first of them maps to a
+ * sentence that covers them all.
+ */
 export type FoldedEntries = Map<RunLogEntry, string | null>
 
-/** The packet that the entry is about or, if that is a reply, the call that it replies to. */
+/**
+ * The message that began the exchange to which the entry belongs. For a reply, that is the call that it answers.
+ * Otherwise it is the entry's own packet.
+ */
 const initiatingPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
 
 const sendsInitiatingPacket = ({ packet, latenciesMs }: RunLogEntry): boolean =>
@@ -28,16 +35,20 @@ const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
 }
 
 /**
- * Adds a segment, the entries between two of the scenario's requests or faults, to the summary. Of `MIN_REPEATS` or
- * more entries with the same `repeatKey`, the first and the last are kept, and a count replaces the rest.
+ * Adds a segment of the log to `foldedStory`. A segment is the entries between two of the scenario's requests or
+ * faults.
+ *
+ * Similar entries share a `repeatKey`, as do all `charge` calls from shop to bank. If there are `MIN_REPEATS` or more,
+ * the first and the last are kept, and a count replaces the rest.
  */
 const foldRepeats = (segment: readonly RunLogEntry[], foldedStory: FoldedEntries): void => {
   const groups = [...groupBy(segment, ({ repeatKey }) => repeatKey).values()]
   const retries = groups.filter(group => group.length >= MIN_REPEATS && sendsInitiatingPacket(group[0]!))
   const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(initiatingPacketOf)))
   for (const group of groups) {
-    // When a count such as "5 more times" replaces the attempts of a retry loop, hide their losses and timeouts too.
-    // `MIN_REPEATS` attempts cause only `MIN_REPEATS - 1` losses if the last attempt succeeds.
+    // When a count such as "5 more times" replaces the attempts of a retry loop, hide the losses and timeouts of those
+    // attempts too. Such a group may be one short of `MIN_REPEATS`: four attempts cause only three losses if the last
+    // attempt succeeds.
     const visible =
       group.length < MIN_REPEATS - 1
         ? group
@@ -49,12 +60,13 @@ const foldRepeats = (segment: readonly RunLogEntry[], foldedStory: FoldedEntries
 }
 
 /**
- * Selects the entries of the folded story, the summary that the screen shows with its details collapsed. It has
- * requests, faults and changes of variables, omits background traffic, and replaces repeats with a count.
+ * Selects the log entries for the folded story, a short summary of the run. The folded story has requests, faults and
+ * changes of variables. It omits background traffic, and replaces repeats with a count.
  */
 export const foldEntries = (entries: readonly RunLogEntry[]): FoldedEntries => {
   const foldedStory: FoldedEntries = new Map()
-  // If the run shows any variables changing, those changes replace all messages between the solution's machines.
+  // The folded story describes the solution's machines either by their changes of variables or by their messages to
+  // each other, never by both. It uses the messages only if the run has no change to show.
   const showsPeerMessages = entries.every(({ kind, text }) => kind !== 'change' || text === null)
   const summarisedGroups = new Set<FaultGroup | undefined>()
   for (const [faultGroup, faults] of groupBy(entries, entry => entry.faultGroup)) {

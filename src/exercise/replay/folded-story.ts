@@ -1,8 +1,8 @@
 import type { ExerciseRecording, ReplayStep } from '../run/recording.ts'
 
 /**
- * A row in the summary of a run (the story with its details folded away). `line` is the solution's source line. `step`
- * is an index into the recording's steps, or null if the row only says how much time passes.
+ * A row of the folded story, a short summary of the run. `line` is the solution's source line. `step` is an index into
+ * the recording's steps, or null if the row only says how much time passes.
  */
 export interface FoldedLine extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
   readonly step: number | null

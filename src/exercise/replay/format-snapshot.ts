@@ -36,7 +36,7 @@ const bracketsAndItemsOf = (value: object, isBrief: boolean): readonly [string, 
 
 /**
  * Formats a snapshot (a copy of a machine's value, made by `Snapshotter`) on one line. `isBrief` shortens each UUID to
- * its first digits.
+ * its first four digits.
  */
 export const formatSnapshot = (value: unknown, isBrief = false): string => {
   if (!isSnapshotContainer(value)) return formatScalar(value, isBrief)
@@ -76,7 +76,7 @@ const formatItems = (items: readonly unknown[]): string =>
 
 /**
  * The items that are not in `others`. Successive copies of a variable share their unchanged items, so items are
- * compared by reference first, and only the rest by value.
+ * compared by reference first. Only the unmatched items are then compared by value.
  */
 const difference = (items: readonly unknown[], others: readonly unknown[]): readonly unknown[] => {
   const [itemSet, otherSet] = [new Set(items), new Set(others)]
@@ -90,7 +90,8 @@ const describeItemChanges = (
   after: readonly unknown[],
 ): readonly string[] => {
   const [gained, lost] = [difference(after, before), difference(before, after)]
-  // With repeated items, gains and losses do not explain the new length. The caller then shows the whole value.
+  // If the array has duplicates, the gains and losses may not add up to the new length. Return nothing in that case, so
+  // that the caller shows the whole value.
   if (gained.length - lost.length !== after.length - before.length) return []
   return [
     ...(lost.length > 0 ? [`${name} loses ${formatItems(lost)}`] : []),

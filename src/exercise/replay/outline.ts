@@ -1,9 +1,12 @@
 import type { RunLogEntry } from './run-log-entry.ts'
 
 /**
- * Shortens the summary of a long run to its faults and to the requests and `world.note` calls of the given `types`
- * (default: all), which come from `outline` in exercise.yaml. Every other entry gets the role `background`, which hides
- * it from the summary. That includes messages lost at a cut link or a crashed machine.
+ * Reduces the folded story (the summary) of a long run to an outline, which keeps only:
+ * - the requests and `world.note` calls whose type is in `types`, a list from `outline` in exercise.yaml (default: all
+ *   types)
+ * - the faults, except for messages lost at a cut link or a crashed machine
+ *
+ * Every other entry gets the role `background`, which hides it from the folded story.
  */
 export const restrictToOutline = (
   entries: readonly RunLogEntry[],

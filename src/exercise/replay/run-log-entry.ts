@@ -2,34 +2,49 @@ import type { ExercisePacket } from '../run/packet.ts'
 import type { ClusterState, ReplayStep } from '../run/recording.ts'
 
 /**
- * Similar message faults that the summary of a run reports in one sentence, such as "12 messages are delayed". Groups
- * are compared by reference.
+ * A group of similar message faults, which the folded story (a run's summary) reports in one sentence, such as "12
+ * messages are delayed". Log entries belong to the same group only if they share this very object, so two groups with
+ * equal fields get separate sentences.
  */
 export interface FaultGroup {
   /** What happens to the messages, such as "are delayed". */
   readonly verbPhrase: string
-  /** Whether the group's messages were lost to a cut link or a crashed machine, not to a random message fault. */
+  /**
+   * Whether the messages were lost because their receiver was unreachable, behind a cut link or crashed. False for
+   * random message faults.
+   */
   readonly isUnreachable: boolean
 }
 
-/** An entry in the `Recorder`'s full log of a run. `abridgeEntries` turns the important ones into `ReplayStep`s. */
+/** An entry in the `Recorder`'s full log of a run. `abridgeEntries` turns the important entries into `ReplayStep`s. */
 export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' | 'machine'> {
   /**
-   * How the summary of the run treats the entry:
-   * - `scenario`: one of the scenario's requests, or a fault such as a crash or a cut link, which is always shown
-   * - `main`: shown, but replaced by a count if it repeats
-   * - `peer-message`: a message between the solution's machines, shown only if the run shows no variable changing
-   * - `background`: left out
+   * How the folded story, a short summary of the run, treats the entry:
+   * - `scenario`: always shown. The entry is one of the scenario's requests, or a fault such as a crash or a cut link.
+   * - `main`: shown, but replaced by a count if it repeats.
+   * - `peer-message`: a message between the solution's machines. Changes of variables are shown in place of such
+   *   messages, so it appears only if the whole run has no change to show.
+   * - `background`: left out.
    */
   readonly role: 'scenario' | 'main' | 'peer-message' | 'background'
-  /** The entry's sentence in the story, if any. Sentences about messages are lazy, as most are never needed. */
+  /**
+   * The entry's sentence in the story, if any. A sentence about a message is a function, because most such sentences
+   * are never needed.
+   */
   readonly text: string | (() => string) | null
-  /** Appended to `text` in the summary of the run only, for example ` and loses 3 unsynced keys`. */
+  /** Text that is appended to `text` only in the folded story, for example ` and loses 3 unsynced keys`. */
   readonly foldedSuffix?: string
-  /** Entries that share this key are repeats of each other, and exact repeats if they share `detail` too. */
+  /**
+   * Similar entries share this key, such as all `charge` calls from shop to bank, and the folded story may replace them
+   * with a count. If they also share `detail`, such as the message body, the count reads "5 more times" rather than
+   * "and 4 more like it".
+   */
   readonly repeatKey: string
   readonly detail: string
-  /** The type of the request or `world.note` call that the entry describes, if any, for `restrictToOutline`. */
+  /**
+   * The type of the request or `world.note` call that the entry describes, if any. An exercise can limit the folded
+   * story to certain types (see `restrictToOutline`).
+   */
   readonly requestOrNoteType?: string
   /** How much a fault has delayed the entry's message, on top of its latency. */
   readonly lateMs?: number
@@ -39,7 +54,7 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
   readonly packet: ExercisePacket | null
   /** Set on the entry that sends `packet`: its latency, then that of each duplicate. Empty if the packet is lost. */
   readonly latenciesMs?: readonly number[]
-  /** The kind of arrow to draw for the message in the timeline view, a space-time diagram. */
+  /** The kind of arrow to draw for the message in the timeline view, which is a space-time diagram. */
   readonly arrow?: 'lost' | 'arrives' | undefined
   /** The state of the cluster after this entry. */
   readonly clusterState: Omit<ClusterState, 'atUs' | 'stepCount'>

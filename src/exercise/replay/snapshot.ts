@@ -10,14 +10,20 @@ const MAX_DEPTH = 12
 const MAX_ENTRIES = 1000
 const MAX_STRING_LENGTH = 300
 const MAX_VARIABLES = 30
-/** How many values, nested ones included, are copied from one variable. `reduced` applies after `MAX_TOTAL_BYTES`. */
+/**
+ * How many values, nested ones included, are copied from one variable. The `reduced` limit applies once the run's
+ * snapshots have used up `MAX_TOTAL_BYTES`.
+ */
 const MAX_VALUES = { normal: 5000, reduced: 50 }
 /** The approximate memory budget for all snapshots of a run. */
 const MAX_TOTAL_BYTES = 10e6
 
 type Pair = readonly [unknown, unknown]
 
-/** A placeholder is a boxed string that stands in for what a snapshot cannot hold, such as a function or a cycle. */
+/**
+ * A placeholder stands in for what a snapshot cannot hold, such as a function or a cycle. It is a boxed string, which
+ * distinguishes it from the solution's own strings.
+ */
 const isPlaceholder = (value: unknown): boolean => types.isStringObject(value)
 
 /** Whether a snapshot (a copy of a machine's value, made by `Snapshotter`) is an array, object, Map or Set. */
@@ -45,7 +51,10 @@ const BUILDERS: Readonly<Record<ContainerKind, (pairs: readonly Pair[]) => objec
   object: pairs => Object.fromEntries(pairs),
 }
 
-/** Boxes `text`. Snapshots are compared by reference, so it reuses the previous snapshot's placeholder if equal. */
+/**
+ * Creates a placeholder for a value that cannot be copied, such as a function. The text is boxed to distinguish it from
+ * a real string. Snapshots are compared by reference, so the `previous` placeholder is reused if it has the same text.
+ */
 const toPlaceholder = (text: string, previous: unknown): unknown =>
   isPlaceholder(previous) && `${previous}` === text ? previous : Object(text)
 
@@ -88,8 +97,8 @@ export class Snapshotter {
 
   /**
    * Takes a separate snapshot of each property of `inspected`, so that one large variable cannot crowd out the others.
-   * Anything but an ordinary object becomes a single variable named "state". Returns `before` itself if nothing has
-   * changed.
+   * If `inspected` is not an ordinary object, it becomes a single variable named "state". Returns `before` itself if
+   * nothing has changed.
    */
   variablesOf(inspected: unknown, before: InspectedVariables): InspectedVariables {
     const hasNames =

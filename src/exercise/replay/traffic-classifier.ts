@@ -12,14 +12,17 @@ const getOrCreateGroup = (groups: Map<string, FaultGroup>, verbPhrase: string, i
 }
 
 /**
- * Decides how the summary of a run treats each message. It recognises background traffic, such as gossip and polling,
- * and sorts message faults into groups that get one sentence each.
+ * Decides how the folded story, a short summary of the run, treats each message. It recognises background traffic, such
+ * as gossip and polling, and sorts message faults into groups that get one sentence each.
  */
 export class TrafficClassifier {
   /** The messages that a fault has delayed. The `Recorder` adds them. */
   readonly delayedPackets = new Set<ExercisePacket>()
   readonly #machines: Exercise['machines']
-  /** The latest body by sender, receiver, kind (such as `call`) and type (such as `gossip`), to detect repeats. */
+  /**
+   * The latest message body, kept to detect repeats. The key joins the sender, the receiver, the kind (such as `call`)
+   * and the type (such as `gossip`).
+   */
   readonly #latestBodies = new Map<string, string>()
   readonly #unreachableGroups = new Map<string, FaultGroup>()
   readonly #randomFaultGroups = new Map<string, FaultGroup>()
@@ -39,9 +42,9 @@ export class TrafficClassifier {
   }
 
   /**
-   * Records a send, and returns how the summary of the run should treat it. A message is background traffic if it
-   * repeats the previous one of its type to that receiver, and does not stem from one of the scenario's requests or
-   * events.
+   * Records a send, and returns its `role`, which decides whether the folded story shows it. A message is background
+   * traffic if its body repeats the previous message of that type to that receiver, and it stems from a machine's own
+   * activity, such as a gossip timer.
    */
   classifySend(packet: ExercisePacket): RunLogEntry['role'] {
     const repeatKey = repeatKeyOf(packet)
@@ -52,27 +55,30 @@ export class TrafficClassifier {
   }
 
   /**
-   * Records a timeout, and returns how the summary of the run should treat it. The summary omits the timeout if the
-   * call is between the solution's machines, and does not stem from one of the scenario's requests or events.
+   * Records a timeout, and returns `background` to hide it from the folded story or `main` to show it. A timeout is
+   * hidden if the call is between the solution's machines and stems from their own activity, such as a gossip timer.
    */
   classifyTimeout(call: ExercisePacket): RunLogEntry['role'] {
     if (this.isBetweenSolutionMachines(call) && this.#isSelfInitiated(call)) return 'background'
-    // The caller may retry after the timeout. Forget the call, so that the retry is not taken for background traffic.
+    // A retry after this timeout would repeat the call's body, and so look like background traffic. Forget the body to
+    // prevent that.
     this.#latestBodies.delete(repeatKeyOf(call))
     return 'main'
   }
 
   /**
-   * The group for messages lost at a cut link or a crashed machine. Losses with the same `verbPhrase` share one
-   * sentence, such as "12 messages are lost at the cut", until `onReachabilityChange`.
+   * Returns the current group for messages lost at a cut link or a crashed machine. The folded story reports a group in
+   * one sentence, such as "12 messages are lost at the cut". Losses with the same `verbPhrase` join the same group
+   * until `onReachabilityChange` is called.
    */
   unreachableGroup(verbPhrase: string): FaultGroup {
     return getOrCreateGroup(this.#unreachableGroups, verbPhrase, true)
   }
 
   /**
-   * The group for a random message fault. Faults with the same `verbPhrase` share one sentence, such as "12 messages
-   * are delayed", until `startNewRandomFaultGroups`. Undefined unless the packet is between the solution's machines.
+   * Returns the current group for a random message fault. The folded story reports a group in one sentence, such as "12
+   * messages are delayed". Faults with the same `verbPhrase` join the same group until `startNewRandomFaultGroups` is
+   * called. Returns undefined unless the packet is between the solution's machines.
    */
   randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroup | undefined {
     return this.isBetweenSolutionMachines(packet)
@@ -81,8 +87,9 @@ export class TrafficClassifier {
   }
 
   /**
-   * Called when links are cut or healed, or when `machine` crashes, pauses or comes back. Later losses are counted in
-   * new sentences, and that machine's next messages are not background traffic, even if they repeat earlier ones.
+   * Called when links are cut or healed, or when `machine` crashes, pauses or comes back. It restarts counts such as
+   * "12 messages are lost at the cut". It also forgets what `machine` has sent, so that the machine's next messages are
+   * not taken for background traffic.
    */
   onReachabilityChange(machine?: string): void {
     this.#unreachableGroups.clear()
@@ -90,14 +97,15 @@ export class TrafficClassifier {
       if (repeatKey.startsWith(`${machine} `)) this.#latestBodies.delete(repeatKey)
   }
 
-  /** Restarts counts such as "12 messages are lost". It is called at each of the scenario's requests and faults. */
+  /** Restarts counts such as "12 messages are lost". Called at each of the scenario's requests and faults. */
   startNewRandomFaultGroups(): void {
     this.#randomFaultGroups.clear()
   }
 
   /**
-   * Whether the message stems from a machine's start-up code, such as a gossip timer. Only then is its correlation id
-   * the id of a machine.
+   * Whether the message stems from a machine's own activity, such as a gossip timer that the machine set when it
+   * started, rather than from the scenario. A correlation id names a message's origin, which for such activity is the
+   * machine's id.
    */
   #isSelfInitiated({ correlationId }: ExercisePacket): boolean {
     return Object.hasOwn(this.#machines, correlationId)

@@ -5,7 +5,10 @@ import { type InspectedVariables, Snapshotter } from './snapshot.ts'
 
 /** The limit on the steps (loop iterations and function calls) of one call of a `machine.inspect` callback. */
 const MAX_STEPS_PER_CALL = 100_000
-/** Bounds the time spent inspecting a run. A loop iteration, a function call and a copied value each count as 1. */
+/**
+ * Limits the work spent on inspecting the variables of one run. A loop iteration, a function call and a copied value
+ * each count as 1.
+ */
 const MAX_EFFORT_PER_RUN = 30e6
 
 const CALLBACK = 'The callback of machine.inspect'
@@ -25,8 +28,8 @@ export const INSPECT_PROBLEMS = {
 type InspectResult = { readonly variables: InspectedVariables } | { readonly problem: string }
 
 /**
- * Calls the `machine.inspect` callbacks of one run. Their exceptions do not fail the solution, and their loops and
- * calls do not count towards its step limit.
+ * Calls the `machine.inspect` callbacks of one run, to read the solution's variables for display. An exception in these
+ * calls does not fail the solution, and their steps do not count towards the solution's step limit.
  */
 export class VariableInspector {
   #problem: string | null = null
@@ -41,19 +44,21 @@ export class VariableInspector {
   }
 
   /**
-   * Reads the machine's variables through its `machine.inspect` callback, or returns null if that fails. `before` is
-   * the previous result. `isMidEvent` means that a handler is still running and may be between two assignments, so a
-   * failure does not set `problem`.
+   * Reads the machine's variables through its `machine.inspect` callback. `before` is the previous result.
+   *
+   * If the callback fails, this returns null and stores an explanation for the learner in `this.problem`. With
+   * `isMidEvent`, a handler is still running and the variables may be half updated, so an ordinary failure is not
+   * stored.
    */
-  read(code: MachineProcess, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
-    if (code.inspectCallback === null || this.#isReading || this.#hasStopped) return null
-    const first = this.#call(code, before)
+  read(machineProcess: MachineProcess, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
+    if (machineProcess.inspectCallback === null || this.#isReading || this.#hasStopped) return null
+    const first = this.#call(machineProcess, before)
     const variables = 'variables' in first ? first.variables : null
     if ('problem' in first && !isMidEvent) this.#problem ??= first.problem
     if (this.#steps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN) return this.#stop(INSPECT_PROBLEMS.large)
     if (variables === null || variables === before) return variables
     // Call the callback again. A different result means that it has a side effect.
-    const second = this.#call(code, variables)
+    const second = this.#call(machineProcess, variables)
     return 'variables' in second && second.variables === variables ? variables : this.#stop(INSPECT_PROBLEMS.effect)
   }
 
@@ -63,9 +68,11 @@ export class VariableInspector {
     return null
   }
 
-  #call(code: MachineProcess, before: InspectedVariables): InspectResult {
+  #call(machineProcess: MachineProcess, before: InspectedVariables): InspectResult {
     this.#isReading = true
-    const { result, steps } = code.realm.monitor.runUncounted(MAX_STEPS_PER_CALL, () => this.#evaluate(code, before))
+    const { result, steps } = machineProcess.realm.monitor.runUncounted(MAX_STEPS_PER_CALL, () =>
+      this.#evaluate(machineProcess, before),
+    )
     this.#isReading = false
     this.#steps += steps
     if (steps <= MAX_STEPS_PER_CALL) return result

@@ -17,7 +17,7 @@ import { Simulation } from './simulation.ts'
 
 /**
  * The simulated machines, network and faults of one run of an exercise. The cluster wires up these parts, plays the
- * scenario's requests and faults, and decides when the run ends. No part refers back to the cluster.
+ * scenario's requests and faults, and decides when the run ends. None of the parts refers back to the cluster.
  */
 export class Cluster {
   readonly scenario: ExerciseScenario
@@ -95,7 +95,8 @@ export class Cluster {
     requests.schedule(scenario.requests)
     this.#runUntilQuiet(scenario.settleMs ?? exercise.settleMs)
     simulation.isInFinalPhase = true
-    // If the exercise sets `patienceMs`, a request that is still unfinished here has timed out, which ends the run.
+    // An exercise may set `patienceMs`, the longest wait for unfinished requests after the scenario's last request or
+    // fault. If that wait has just run out, end the run without making the final requests.
     const hasGivenUp = exercise.patienceMs !== undefined && !requests.areFinished
     if (scenario.finalRequests.length > 0 && !hasGivenUp) {
       requests.schedule(scenario.finalRequests)
@@ -104,8 +105,9 @@ export class Cluster {
     realm.currentRuntime = null
   }
 
-  // Runs until `settleMs` after the last request or fault. While a request is unfinished, the wait is the exercise's
-  // `patienceMs` instead, capped by `limitMs`.
+  // Runs until `settleMs` after the last request or fault. While a request is unfinished, it runs until the exercise's
+  // `patienceMs` after that same moment instead. Either way, it stops waiting for requests and faults `limitMs` after
+  // this call.
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this
     const { exercise, realm } = this.#program

@@ -2,10 +2,13 @@ import type { Watcher, WatchTools } from '../../../lessons/exercises/netsplit-ju
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { CompiledModule, Realm } from '../code/realm.ts'
 
-/** The `watch` function that an exercise's judge.ts may export, to check invariants after each event. */
-export type CreateWatcher = (tools: WatchTools) => Watcher
+/**
+ * The type of the `watch` function that an exercise's judge.ts may export. It creates a `Watcher`, which checks the
+ * exercise's invariants after each event.
+ */
+export type CreateInvariantWatcher = (tools: WatchTools) => Watcher
 
-/** An exercise and a solution, compiled. */
+/** The compiled code that a run needs: the solution, and the exercise's own machines and invariant checks. */
 export interface CompiledExercise {
   readonly exercise: Exercise
   readonly realm: Realm
@@ -13,5 +16,6 @@ export interface CompiledExercise {
   readonly solutionText: string
   /** The exercise's machines.ts: the code of the machines that do not run the solution. */
   readonly machines: CompiledModule
-  readonly watch?: CreateWatcher | undefined
+  /** Creates the checker of the exercise's invariants. Undefined if the exercise has no invariants. */
+  readonly watch?: CreateInvariantWatcher | undefined
 }

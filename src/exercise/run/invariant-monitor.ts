@@ -1,30 +1,35 @@
 import type { Breach, Watcher } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import { toShortLine } from '../code/code-error.ts'
 import { ChangeLineTracker } from '../replay/change-line-tracker.ts'
-import type { CompiledExercise, CreateWatcher } from './compiled-exercise.ts'
+import type { CompiledExercise, CreateInvariantWatcher } from './compiled-exercise.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
 import type { NoteLog } from './note-log.ts'
 import type { Recorder } from './recorder.ts'
 import type { Simulation } from './simulation.ts'
 
-/** The violation of an invariant, a rule that is checked after every event rather than at the end of the run. */
+/** A breach of an invariant, which is a rule that is checked after every event rather than at the end of the run. */
 export interface InvariantBreach extends Breach {
   readonly rule: string
   /**
-   * The line of the solution that last changed the offending variable. Null unless the exercise's check has named that
-   * variable and this is the rerun that `SolutionRunner.inspect` makes.
+   * The line of the solution that last changed the offending variable, which the exercise identifies by passing `field`
+   * to `breach`. Null if no `field` was passed. Lines are tracked only in the rerun that `SolutionRunner.inspect`
+   * makes, so this is null in other runs too.
    */
   readonly line: number | null
-  /** If the exercise draws a list, such as a Raft log: the 1-based position of the entry that breaks the rule. */
+  /**
+   * The 1-based position of the array entry that breaks the rule, such as an entry of a Raft log. The exercise's panel,
+   * which shows that array for each machine, marks this position.
+   */
   readonly offendingListPosition: number | undefined
 }
 
-/** A machine whose async main function has not yet called `machine.inspect` goes unchecked for at most this long. */
+/** How long a starting machine may go unchecked while its async main function has yet to call `machine.inspect`. */
 const STARTUP_GRACE_MS = 1000
 
 /**
- * Checks an exercise's invariants during a run, and holds the first violation. After each event, it passes the state
- * that the solution exposes through `machine.inspect` to the checks that the exercise's author wrote (a `Watcher`).
+ * Checks an exercise's invariants during a run, and holds the first breach. The checks themselves are a `Watcher`,
+ * which the exercise's author writes. After each event, the watcher is given the state that the solution exposes
+ * through `machine.inspect`.
  */
 export class InvariantMonitor {
   breach: InvariantBreach | null = null
@@ -32,14 +37,14 @@ export class InvariantMonitor {
   // The machine that the exercise's `Watcher` is checking. Whatever the watcher reports is about this machine.
   #observedMachine = ''
   readonly #lines = new ChangeLineTracker()
-  readonly #create: CreateWatcher
+  readonly #create: CreateInvariantWatcher
   readonly #program: CompiledExercise
   readonly #simulation: Simulation
   readonly #notes: NoteLog
   readonly #recorder: Recorder | null
 
   constructor(
-    create: CreateWatcher,
+    create: CreateInvariantWatcher,
     program: CompiledExercise,
     simulation: Simulation,
     notes: NoteLog,
@@ -52,25 +57,29 @@ export class InvariantMonitor {
     this.#recorder = recorder
   }
 
-  /** Tracks which lines change variables, so that a violation can cite one. Only `SolutionRunner.inspect` needs it. */
-  beforeEvent(code: MachineProcess): void {
-    if (this.#recorder?.inspector) code.realm.monitor.onStatement = line => this.#lines.afterStatement(code, line)
+  /**
+   * Starts tracking which lines change the machine's variables, so that a breach can cite a line. Only the learner's
+   * replay shows that line, so tracking is limited to the rerun that `SolutionRunner.inspect` makes.
+   */
+  beforeEvent(machineProcess: MachineProcess): void {
+    if (this.#recorder?.inspector)
+      machineProcess.realm.monitor.onStatement = line => this.#lines.afterStatement(machineProcess, line)
   }
 
   /**
-   * Passes the machine's state to the invariant checks of judge.ts, after an event. An exception in those checks or in
+   * Passes the machine's state to the exercise's invariant checks, after an event. An exception in those checks or in
    * the `machine.inspect` callback counts as an error in the machine's code.
    */
-  observe(code: MachineProcess): void {
-    const { id, inspectCallback, isStarting } = code
-    if (code.realm.monitor.codeError !== null) return
-    if (inspectCallback === null && isStarting && code.uptimeMs() < STARTUP_GRACE_MS) return
-    this.#recorder?.beforeAction(code)
+  observe(machineProcess: MachineProcess): void {
+    const { id, inspectCallback, isStarting } = machineProcess
+    if (machineProcess.realm.monitor.codeError !== null) return
+    if (inspectCallback === null && isStarting && machineProcess.uptimeMs() < STARTUP_GRACE_MS) return
+    this.#recorder?.beforeAction(machineProcess)
     try {
       const state = typeof inspectCallback === 'function' ? inspectCallback() : undefined
       this.#watcherOf(id).observe(id, state)
     } catch (error) {
-      code.fail(error)
+      machineProcess.fail(error)
     }
   }
 

@@ -9,8 +9,8 @@ import type { Simulation } from './simulation.ts'
 
 /**
  * Carries packets between an exercise's machines, subject to the scenario's faults. It logs every packet, for the
- * exercise's rules to check after the run. It also reports each send and arrival to the `FaultInjector`, because either
- * may trigger a crash or pause.
+ * exercise's rules to check after the run. It also reports each send and each arrival to the `FaultInjector`, because
+ * both can trigger a crash or pause.
  */
 export class Network {
   /** Every packet sent so far. The simulator carries only a packet's index in this list. */
@@ -30,7 +30,8 @@ export class Network {
 
   transmit(packet: ExercisePacket, outbox: Outbox<number, string>): void {
     const index = this.packets.push(packet) - 1
-    // A duplicated call can get several replies. Keep the first success (`answer`), or else the latest `refusal`.
+    // A duplicated call can get several replies. Keep the first successful reply (`answer`), or else the latest error
+    // reply (`refusal`).
     if (packet.call !== null && packet.call.reply?.kind !== 'answer') packet.call.reply = packet
     const to = nodeId(packet.to)
     const link = linkStateOf(this.#simulation.world, nodeId(packet.from), to)
@@ -42,7 +43,8 @@ export class Network {
     this.#injector.afterAction(packet.from, packet.call === null ? 'send' : 'answer', packet.type)
     if (fate.isLost) return
     for (const lateMs of [fate.lateMs, ...fate.duplicateDelaysMs]) {
-      // The simulator reads latency from the link, and each copy of the packet has its own extra delay, so set it anew.
+      // The simulator reads a message's latency from the link. Each copy of the packet has its own delay, so overwrite
+      // the link's latency before every send.
       link.overrides = { latencyMs: fate.latencyMs + lateMs }
       outbox.send(to, index)
     }

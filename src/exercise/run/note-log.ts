@@ -5,8 +5,8 @@ import type { Recorder } from './recorder.ts'
 import type { Simulation } from './simulation.ts'
 
 /**
- * The notes of a run: records such as "an account was charged", which the exercise's author makes with `world.note`.
- * The correctness checks read them, the story tells them, and a fault can be set to strike after one.
+ * The notes of a run: records such as "an account was charged", which the exercise's code makes with `world.note`. The
+ * exercise's rules read the notes, the story mentions them, and a fault can be set to strike after a note.
  */
 export class NoteLog {
   readonly all: Note[] = []

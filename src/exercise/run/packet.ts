@@ -13,13 +13,16 @@ export class ExercisePacket implements Message {
   declare readonly type: string
   declare readonly json: string
   declare readonly atMs: number
-  /** The `Simulation.correlationId` at the send, such as the id of the client request that led to this message. */
+  /**
+   * Identifies what led to this message, such as the id of a client request. It is the value of
+   * `Simulation.correlationId` at the send.
+   */
   declare readonly correlationId: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null
   /** For a reply, the call that it answers. */
   declare readonly call: ExercisePacket | null
-  // When its first copy arrived, or null if none has.
+  // When the packet's first copy arrived, or null if no copy has arrived.
   receivedMs: number | null = null
   /**
    * The reply that was sent to this call, whether or not it arrived. If the call was handled twice, a successful reply
@@ -56,7 +59,7 @@ export class CallExchange implements Call {
   readonly type: string
   readonly atMs: number
   readonly request: ExercisePacket
-  // The reply that reached the caller. `request.reply` is the one that was sent.
+  // The reply that reached the caller, if any. In contrast, `request.reply` is set even if the reply was lost.
   reply: ExercisePacket | null = null
   endMs: number | null = null
   outcome: Call['outcome'] = 'open'
@@ -76,7 +79,10 @@ export class CallExchange implements Call {
     this.outcome = reply === null ? 'timeout' : reply.kind === 'answer' ? 'ok' : 'refused'
   }
 
-  /** A copy of the call as its receiver saw it: it has the reply that was sent, even if that never arrived. */
+  /**
+   * The call as the serving machine saw it, with the reply that was sent. If that reply has not reached the caller, the
+   * result is a copy that includes it. Otherwise the result is this call itself.
+   */
   get served(): CallExchange {
     const { reply } = this.request
     if (this.reply !== null || reply === null) return this

@@ -20,11 +20,14 @@ import type { ExercisePacket, PacketFate } from './packet.ts'
 import { EMPTY_MACHINE_STATE, type ExerciseRecording, type MachineState } from './recording.ts'
 
 /**
- * Logs everything that happens in a run of an exercise. `finish` condenses the log into an `ExerciseRecording`, because
- * only at the end is it known which entries matter.
+ * Logs everything that happens in a run of an exercise. `finish` condenses the log into an `ExerciseRecording`. This
+ * has to wait until the end, because only then is it known which entries matter.
  */
 export class Recorder {
-  /** While this is null, the callbacks of `machine.inspect` are not called. */
+  /**
+   * Reads the solution's variables for display. While it is null, the recorder does not call the `machine.inspect`
+   * callbacks.
+   */
   inspector: VariableInspector | null = null
   readonly #exercise: Exercise
   readonly #world: World
@@ -37,8 +40,9 @@ export class Recorder {
   /**
    * The packet that the running code is reacting to, or the call that has timed out.
    *
-   * `needsMention` is set while the story has yet to mention the arrival of a packet between the solution's machines.
-   * The next change of variables does so: "n1 gets n2's gossip: ...".
+   * `needsMention` is true if the packet travelled between the solution's machines and the story has yet to mention its
+   * arrival. The arrival is then mentioned with the receiver's next change of variables, as in "n1 gets n2's gossip:
+   * term = 2".
    */
   #cause: { readonly packet: ExercisePacket; readonly line: number | null; needsMention: boolean } | null = null
   #usesInspect = false
@@ -53,7 +57,8 @@ export class Recorder {
 
   /**
    * Builds the recording up to `atMs`. Its last step is the judge's conclusion, `text`, which points at `line` of the
-   * solution. `rule` is the broken rule, if any; exercise.yaml can choose for each rule what the summary shows.
+   * solution. `rule` is the broken rule, if any. It selects the entry of `outline` in exercise.yaml that says which
+   * requests and notes the folded story shows.
    */
   finish(text: string, atMs: number, line: number | null, rule: string | null): ExerciseRecording {
     const atUs = msToUs(atMs)
@@ -73,19 +78,25 @@ export class Recorder {
     }
   }
 
-  /** Called when a machine's code has finished handling an event, to log the changes of its inspected variables. */
-  afterEvent(code: MachineProcess): void {
-    this.#usesInspect ||= code.isSolution && code.inspectCallback !== null
-    this.#inspect(code, false)
+  /**
+   * Called when a machine has finished handling an event. Logs any changes of the variables that the machine exposes
+   * through `machine.inspect`.
+   */
+  afterEvent(machineProcess: MachineProcess): void {
+    this.#usesInspect ||= machineProcess.isSolution && machineProcess.inspectCallback !== null
+    this.#inspect(machineProcess, false)
     this.#cause = null
   }
 
-  /** Logs pending changes of variables before an action such as a send, so that the story has them in order. */
-  beforeAction(code: MachineProcess): void {
-    this.#inspect(code, true)
+  /**
+   * Called before an action such as a send. Logs the changes of variables so far, so that the story has them before the
+   * action.
+   */
+  beforeAction(machineProcess: MachineProcess): void {
+    this.#inspect(machineProcess, true)
   }
 
-  /** Logs a sentence about the machine, which consists of its name and `verbPhrase`, such as "prints: hello". */
+  /** Logs a sentence made of the machine's name and `verbPhrase`, such as "prints: hello". */
   recordSentence(machine: string, verbPhrase: string, line: number | null): void {
     const repeatKey = line === null ? verbPhrase : `${machine} ${line}`
     this.#log(`${this.#narrator.nameOf(machine)} ${verbPhrase}`, { machine, line, repeatKey })
@@ -126,7 +137,10 @@ export class Recorder {
     this.#log(text || null, { repeatKey: `note ${subject} ${type}`, requestOrNoteType: type, machine: subject, line })
   }
 
-  /** Logs the delivery of a client request, or of an `event`, a kind of fault that the exercise defines itself. */
+  /**
+   * Logs the delivery of a client request, or of a custom fault that the exercise defines itself. The exercise API
+   * calls a custom fault an `event`.
+   */
   recordScenarioInput(kind: 'request' | 'event', machine: string, type: string, body: unknown): void {
     const custom = this.#narrator.fillTemplate(`${kind} ${type}`, { by: machine }, body)
     if (kind === 'event') this.#logScenarioFault(custom ?? `${this.#narrator.nameOf(machine)}: ${type}`, machine)
@@ -134,8 +148,8 @@ export class Recorder {
   }
 
   /**
-   * Logs a send, and then its loss or delay if it has one. `isCut` says that the link is cut, which is then the reason
-   * for the loss.
+   * Logs a send, followed by the packet's loss or delay, if any. `isCut` means that the link is cut, which is then
+   * given as the reason for the loss.
    */
   recordSend(
     packet: ExercisePacket,
@@ -169,8 +183,8 @@ export class Recorder {
   }
 
   /**
-   * Remembers the packet as the cause of what the code does next. The arrival gets a log entry only if the packet is a
-   * duplicate or was delayed.
+   * Remembers the packet as the cause of what the code does next. The entry for the send already covers a normal
+   * arrival, so the arrival is logged only if the packet is a duplicate or was delayed.
    */
   recordReceive(packet: ExercisePacket, line: number | null): void {
     this.#cause = { packet, line, needsMention: this.#traffic.isBetweenSolutionMachines(packet) }
@@ -256,15 +270,16 @@ export class Recorder {
   }
 
   /**
-   * Reads a solution's variables through `machine.inspect`, and logs any change. A failing callback clears them, unless
-   * `isMidEvent` says that the code may be between two assignments.
+   * Reads a solution's variables through `machine.inspect`, and logs any change. If the callback fails, the recorded
+   * variables are cleared. With `isMidEvent` they are left as they were, because the callback may have failed only on
+   * half-updated variables.
    */
-  #inspect(code: MachineProcess, isMidEvent: boolean): void {
-    if (this.inspector === null || !code.isSolution) return
-    const { id } = code
+  #inspect(machineProcess: MachineProcess, isMidEvent: boolean): void {
+    if (this.inspector === null || !machineProcess.isSolution) return
+    const { id } = machineProcess
     const { variables: before, hasLostVariables } = this.#clusterState.machineStates[id] ?? EMPTY_MACHINE_STATE
     const isFirst = Object.keys(before).length === 0
-    const after = this.inspector.read(code, before, isMidEvent) ?? (isMidEvent || isFirst ? null : {})
+    const after = this.inspector.read(machineProcess, before, isMidEvent) ?? (isMidEvent || isFirst ? null : {})
     if (after === null || (after === before && !hasLostVariables)) return
     this.#setState(id, { variables: after, hasLostVariables: false })
     const names = Object.keys(after).filter(name => !Object.is(after[name], before[name]))
@@ -329,7 +344,10 @@ export class Recorder {
     this.#logScenarioEntry(text || null, { kind: 'fault', machine, foldedSuffix })
   }
 
-  /** Logs one of the scenario's requests or faults. Counts such as "12 messages are lost" start afresh after it. */
+  /**
+   * Logs one of the scenario's requests or faults. The folded story counts message faults separately before and after
+   * such an entry, in sentences such as "12 messages are lost".
+   */
   #logScenarioEntry(text: string | null, rest: Partial<RunLogEntry>): void {
     this.#traffic.startNewRandomFaultGroups()
     this.#log(text, { ...rest, role: 'scenario', packet: null })

@@ -8,7 +8,10 @@ export interface RecordedEnvelope {
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /** Whether the run's summary omits the message. The map hides it while the screen shows only the summary. */
+  /**
+   * Whether the folded story, the run's summary, omits the message. The map hides such a message while the story is
+   * folded.
+   */
   readonly isBackground: boolean
 }
 
@@ -34,11 +37,17 @@ export interface ReplayStep {
    */
   readonly kind: 'machine' | 'fault' | 'change' | 'gap' | 'finding'
   readonly text: string
-  /** The step's sentence in the run's summary, where it may stand for many steps. Null if the summary omits it. */
+  /**
+   * The step's sentence in the folded story, a summary of the run in which repeats are collapsed. The sentence may
+   * cover later steps too, as in "12 messages are delayed". Null if the folded story omits the step.
+   */
   readonly foldedText: string | null
   /** The line of the solution that sent, handled, wrote or threw in this step. */
   readonly line: number | null
-  /** The machine that acts, or else the message's sender or receiver: the first of these that runs the solution. */
+  /**
+   * The solution's machine that the step is about. The candidates are the acting machine, the message's sender and its
+   * receiver, in that order. Null if none of them runs the solution.
+   */
   readonly machine: string | null
   /** The message that the timeline draws as this step's arrow, if it has one. */
   readonly envelope: RecordedEnvelope | null
@@ -50,9 +59,9 @@ export interface DiskEntry {
   readonly key: string
   /** What `disk.get` returns. */
   readonly value: unknown
-  /** Set until `value` is synced. `durable` is the value that would survive a crash. */
+  /** Present while `value` is not yet synced. `durable` is the value that would survive a crash. */
   readonly unsynced?: { readonly durable: unknown }
-  /** The value that a crash has wiped. Set until the key is written again. */
+  /** The value that a crash has wiped. Present until the key is written again. */
   readonly lost?: { readonly value: unknown }
 }
 
@@ -81,7 +90,6 @@ export interface ClusterState {
   readonly stepCount: number
   /** For each machine, the lines that `machine.show` has put on its card, the box that represents it on the map. */
   readonly cards: Readonly<Record<string, readonly string[]>>
-  /** Whether each machine is up, paused or down. */
   readonly statuses: Readonly<Record<string, NodeStatus>>
   /** The links that are cut, with one entry for each direction. */
   readonly cuts: readonly { readonly from: string; readonly to: string }[]
@@ -98,7 +106,10 @@ export interface ExerciseRecording {
    * inspected variables, which only some reruns record.
    */
   readonly fingerprint: string
-  /** Whether the solution has registered a `machine.inspect` callback. Only a separate rerun reads it for display. */
+  /**
+   * Whether the solution has registered a `machine.inspect` callback. If so, the judge adds the variables in a separate
+   * rerun, so that reading them for display cannot affect the verdict.
+   */
   readonly usesInspect: boolean
   /** What is wrong with the `machine.inspect` callback, if anything. */
   readonly inspectProblem: string | null

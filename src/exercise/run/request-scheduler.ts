@@ -7,8 +7,8 @@ import type { Simulation } from './simulation.ts'
 /** Hands a scenario's requests to the clients, and keeps track of the unfinished ones. */
 export class RequestScheduler {
   /**
-   * The requests that have been handed to a client, with their actual start in `atMs`, and their end and result once
-   * they finish.
+   * The requests that have been handed to a client. `atMs` is a request's actual start. Its `endMs` and `result` are
+   * filled in when it finishes.
    */
   readonly started: (Run['requests'][number] & ScenarioRequest)[] = []
   /** The requests that are due and not yet finished, oldest first. */
@@ -24,16 +24,16 @@ export class RequestScheduler {
   }
 
   /**
-   * Whether all the requests that have fallen due are finished or abandoned. Those that are scheduled for later do not
-   * count.
+   * Whether all the requests that have fallen due are finished or abandoned. Requests that are scheduled for later do
+   * not count.
    */
   get areFinished(): boolean {
     return this.#open.length === 0
   }
 
   /**
-   * Schedules each request for `atMs` from now. A request is dropped if its client is down by then. It queues behind
-   * the client's earlier requests if the client is `oneAtATime`.
+   * Schedules each request for `atMs` from now. A request is dropped if its client is down by then. If the client is
+   * `oneAtATime`, the request queues behind that client's earlier requests.
    */
   schedule(requests: readonly ScenarioRequest[]): void {
     const simulation = this.#simulation

@@ -2,7 +2,10 @@ import type { Day, Fault, MachineFault, MessageFault, Request } from '../../../l
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 
-/** A request in a scenario. `id` stays the same when shrinking removes other requests. */
+/**
+ * A request in a scenario. Its `id` stays the same when the judge shrinks a failing scenario by removing other
+ * requests.
+ */
 export type ScenarioRequest = Request & { readonly id: string }
 
 /**
@@ -17,19 +20,22 @@ export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & M
 /** Whether the fault is a crash or pause that strikes right after an action of a machine, such as a send or a sync. */
 export const isAfterActionFault = (fault: ScenarioFault): fault is ScenarioFault & MachineFault => 'after' in fault
 
-/** Whether a message, a machine's action or a `world.note` triggers the fault, rather than a fixed time. */
+/**
+ * Whether the fault waits for a trigger rather than a fixed time. The trigger is a message, a machine's action such as
+ * a disk sync (`after`), or a `world.note` (`when`).
+ */
 export const isTriggeredFault = (fault: ScenarioFault): boolean =>
   isMessageFault(fault) || isAfterActionFault(fault) || 'when' in fault
 
-/** The requests and faults of one run: everything that the run depends on besides the code. */
+/** The input of one run: everything that the run depends on besides the code, above all its requests and faults. */
 export interface ExerciseScenario {
   readonly seed: number
-  /** The exercise's own data for this run, which its machines and its correctness checks can read. */
+  /** Data that the exercise's author generates for this run, which the exercise's own machines and rules can read. */
   readonly setup: unknown
   readonly requests: readonly ScenarioRequest[]
   /**
-   * Requests that are made once all other requests and faults have been over for `settleMs`. Shrinking a failing
-   * scenario never removes them.
+   * The requests that end the run. They are made `settleMs` after the last of the other requests and faults. Shrinking
+   * a failing scenario never removes them.
    */
   readonly finalRequests: readonly ScenarioRequest[]
   readonly faults: readonly ScenarioFault[]
@@ -54,8 +60,8 @@ export const toExerciseScenario = (
 })
 
 /**
- * Adds a fault that the learner has injected with a key press. It strikes at `atMs` or, if it targets something such as
- * a send or a sync, at the first one from then on. By default, it strikes only once.
+ * Adds a fault that the learner has injected with a key press. The fault strikes at `atMs`. If it targets an action
+ * such as a send or a sync, it strikes at the first such action from `atMs` on. By default, it strikes only once.
  */
 export const withKeyPressFault = (
   scenario: ExerciseScenario,

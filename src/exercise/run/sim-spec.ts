@@ -21,15 +21,17 @@ const PERFECT_NETWORK: LinkSpec = {
 /** The code of one machine, as the simulator sees it. */
 export interface MachineEventHandler {
   /**
-   * Handles one event. The simulator carries only indexes: a message is one into `Network.packets`. A `configured`
-   * event is borrowed to deliver a client request or custom fault, as an index into `Simulation.scenarioInputs`.
+   * Handles one event. The simulator carries only indexes, so a message is an index into `Network.packets`.
+   *
+   * The simulator has no event for a client request, or for a fault that the exercise defines itself. Both arrive as a
+   * `configured` event, whose `config` is an index into `Simulation.scenarioInputs`.
    */
   handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void
 }
 
 /**
- * Starts a machine with what is on its disk. `peers` are the others that run the same code, and `restarts` counts its
- * earlier starts in this run.
+ * Starts a machine with what is on its disk. `peers` are the other machines that run the same code, and `restarts`
+ * counts the machine's earlier starts in this run.
  */
 export type BootMachine = (
   id: string,
@@ -39,11 +41,12 @@ export type BootMachine = (
 ) => MachineEventHandler
 
 /**
- * Presents running code to the simulator as a protocol. The simulator holds only JSON, and closures are not JSON, so it
- * gets indexes instead:
+ * Presents running code to the simulator as a protocol. The simulator holds only JSON, and closures are not JSON, so
+ * the simulator gets indexes instead:
  * - a node's memory is an index into `instances`
  * - a message is an index into `Network.packets`
- * - a node's configuration, borrowed to deliver client requests, is an index into `Simulation.scenarioInputs`
+ * - a node's configuration is an index into `Simulation.scenarioInputs`, because client requests are delivered as
+ *   changes of configuration
  *
  * As a result, the simulator's state cannot be copied, and the screen uses a recording to step backwards.
  */
@@ -64,7 +67,7 @@ const createProtocolAdapter = (boot: BootMachine): Protocol<DiskContents, number
 
 /**
  * The simulator's specification for an exercise's machines. `syncMsOf` returns how long a machine's disk sync takes
- * right now, which a fault can change during the run. A machine's peers are the others that run the same code.
+ * right now, since a fault can change that time during the run.
  */
 export const exerciseSimSpecOf = (
   exercise: Exercise,

@@ -8,11 +8,16 @@ import type { World } from '../../sim/world.ts'
 import { type BootMachine, exerciseSimSpecOf } from './sim-spec.ts'
 
 /**
- * A client request, or a fault that the exercise defines itself (kind `event`). It is delivered to one of the
- * exercise's own machines, such as a client, which has registered a handler for its type with `world.on`.
+ * A client request or a custom fault, as delivered to one of the exercise's own machines. The machine registers a
+ * handler for the input's type with `world.on`.
+ *
+ * A custom fault (kind `event`) is a disturbance that the exercise's author defines, and its handler carries it out.
  */
 export interface ScenarioInput {
-  /** The request's id or the fault's type. Every message and timer that stems from this input inherits it. */
+  /**
+   * Identifies the origin of every message and timer that stems from this input. It is the request's id. A custom fault
+   * has no id, so its type is used.
+   */
   readonly correlationId: string
   readonly type: string
   readonly body: unknown
@@ -20,7 +25,10 @@ export interface ScenarioInput {
   done(result: unknown): void
 }
 
-/** A solution's limits (on loop iterations, calls, messages and so on) apply per this much simulated time. */
+/**
+ * A solution's limits, such as those on loop iterations, calls and messages, are allowances for each period of this
+ * length in simulated time.
+ */
 const LIMIT_PERIOD_US = 10e6
 
 interface SimulationListener {
@@ -32,13 +40,16 @@ interface SimulationListener {
 /** Drives the simulator for one run of an exercise, and starts the scenario's requests and faults between events. */
 export class Simulation {
   readonly world: World
-  /** The client requests and custom faults delivered so far. The simulator refers to them by index. */
+  /**
+   * The inputs that the scenario has handed to `world.on` handlers so far: client requests, and faults that the
+   * exercise defines itself. The simulator refers to them by index.
+   */
   readonly scenarioInputs: ScenarioInput[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * Identifies what the current event stems from: a client request (its id), a custom fault (its type) or a machine's
-   * start-up code (the machine's id). Messages, timers and syncs carry it along. `FaultSampler` uses it to recognise
-   * the same message in a shrunk run.
+   * Identifies the origin of the current event. It is the id of a client request, the type of a fault that the exercise
+   * defines itself, or a machine's id for anything that stems from that machine's start. Messages, timers and syncs
+   * carry this id along. `FaultSampler` uses it to recognise the same message after a scenario has been shrunk.
    */
   correlationId = ''
   /**
@@ -51,7 +62,10 @@ export class Simulation {
   readonly #listener: SimulationListener
   /** The scheduled callbacks in reverse order of time, so that the next one is last. */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
-  /** A lower bound for `scenarioEndUs`, from callbacks that have run and from `extendScenarioUntil`. */
+  /**
+   * The time of the latest scheduled callback that has already run, or a later time given to `extendScenarioUntil`.
+   * `scenarioEndUs` needs it, because a callback leaves `#scheduled` when it runs.
+   */
   #minScenarioEndUs = 0
 
   constructor(exercise: Exercise, seed: number, listener: SimulationListener) {
@@ -82,7 +96,11 @@ export class Simulation {
     return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / LIMIT_PERIOD_US))
   }
 
-  /** Keeps the run going until `ms`, unless that is Infinity. It is for a fault whose end needs no callback. */
+  /**
+   * Makes the scenario last at least until `ms`, unless that is Infinity. Use it for a fault that ends by itself, such
+   * as a delay. A fault that must be undone, such as a crash, already extends the scenario by scheduling its end with
+   * `at`.
+   */
   extendScenarioUntil(ms: number): void {
     if (ms < Infinity) this.#minScenarioEndUs = Math.max(this.#minScenarioEndUs, msToUs(ms))
   }
@@ -104,16 +122,16 @@ export class Simulation {
   }
 
   /**
-   * Applies an action to the simulator. Returns false if it is refused, for example a crash of a machine that is
-   * already down.
+   * Applies an action to the simulator. Returns false if the simulator refuses the action, such as crashing a machine
+   * that is already down.
    */
   apply(action: SimAction): boolean {
     return !('refused' in applyAction(this.#spec, this.world, action))
   }
 
   /**
-   * Delivers one of the scenario's requests or events to a machine. The simulator has no event for that, so the input's
-   * index travels as a change of the node's configuration.
+   * Delivers a client request or a custom fault to a machine. The simulator has no event for such inputs, so the
+   * input's index travels as a change of the node's configuration.
    */
   deliverScenarioInput(machine: string, input: ScenarioInput): void {
     this.apply({ act: 'configure', node: nodeId(machine), config: this.scenarioInputs.push(input) - 1 })
@@ -128,8 +146,8 @@ export class Simulation {
   }
 
   /**
-   * Runs the simulator's next event or the next scheduled callback. The callback goes first in a tie. If neither is due
-   * by `endUs`, it lets time pass until then and returns false.
+   * Runs the simulator's next event or the next scheduled callback, whichever is due first. The callback wins a tie. If
+   * neither is due by `endUs`, this advances the time to `endUs` and returns false.
    */
   advance(endUs: number): boolean {
     const eventUs = nextEventUs(this.world) ?? Infinity
@@ -151,7 +169,8 @@ export class Simulation {
   #step(): void {
     const cause = runNextEvent(this.#spec, this.world)?.cause
     if (cause?.type === 'arrive' && this.world.nodes[cause.node]?.status === 'down')
-      // The label is the index in `Network.packets`; see `describe` in `createProtocolAdapter`.
+      // The simulator carries each packet as its index in `Network.packets`, and uses that index as the message's
+      // label.
       this.#listener.onUndelivered(Number(cause.message.info.label))
   }
 }

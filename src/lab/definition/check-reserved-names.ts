@@ -7,9 +7,12 @@ const check = (name: string, path: DefinitionPath): void => {
 }
 
 /**
- * Throws a `LabError` for a key `__proto__` anywhere, and for any node, role, knob or goal named after a property of
- * `Object.prototype`, such as `constructor`. Plain objects can therefore be indexed directly by those four kinds of
- * name. Any other name needs `lookup`, which ignores inherited properties.
+ * Rejects names that would clash with JavaScript's built-in properties. Throws a `LabError` if the definition has a key
+ * `__proto__` anywhere, or if a node, role, knob or goal is named after a property of `Object.prototype`, such as
+ * `constructor`.
+ *
+ * Plain objects can therefore be indexed directly by those four kinds of name. Any other name needs `lookup`, which
+ * ignores inherited properties.
  */
 export const checkReservedNames = (definition: LabDefinition): void => {
   const path = pathToProto(definition)

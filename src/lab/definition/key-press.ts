@@ -1,10 +1,16 @@
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { Lab, LabKey } from './lab.ts'
 
-/** The lab's keyboard binding for a `key` command. Undefined for other commands, and for a knob's letter. */
+/**
+ * The entry of the lab's `keys` that a `key` command presses. Undefined if the command is of another kind, or if its
+ * letter is bound to a knob.
+ */
 export const pressedKeyOf = ({ keys }: Lab, command: Command): LabKey | undefined =>
   command.verb === 'key' ? keys.find(({ letter }) => letter === command.key) : undefined
 
-/** Expands a key press into the commands bound to it. Any other command expands to itself, to run as soon as it can. */
+/**
+ * Expands a key press into the commands that are bound to the key. Any other command is returned alone, scheduled to
+ * run as soon as possible.
+ */
 export const expandKeyPress = (lab: Lab, command: Command): readonly ScheduledCommand[] =>
   pressedKeyOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]

@@ -4,8 +4,8 @@ import { ScriptError } from '../language/scanner.ts'
 export type DefinitionPath = readonly (string | number)[]
 
 /**
- * An error in a lab definition. `message` is one sentence that includes the fix. The course loader turns `path` into a
- * line and column.
+ * An error in a lab definition. `message` is one sentence that also says how to fix the error. The course loader turns
+ * `path` into a line and column.
  */
 export class LabError extends Error {
   readonly path: DefinitionPath
@@ -16,7 +16,10 @@ export class LabError extends Error {
   }
 }
 
-/** Runs `parse`, and rethrows its ScriptError as a LabError at `path`, the location of the parsed text. */
+/**
+ * Runs `parse`. If it throws a ScriptError, throws a LabError instead. `path` is where the parsed text stands in the
+ * lab definition.
+ */
 export const parseAt = <T>(path: DefinitionPath, parse: () => T): T => {
   try {
     return parse()

@@ -9,7 +9,8 @@ import type { KnobDefinition, LabDefinition } from './lab-schema.ts'
  */
 const SIMULATION_REVISION = 1
 /**
- * Like `SIMULATION_REVISION`, but only for labs that set `syncMs`. Increment it for a change that affects no others.
+ * Increment this instead of `SIMULATION_REVISION` if a change affects only labs with a slow disk (`syncMs` above 0). It
+ * changes the hashes of those labs alone.
  */
 const SLOW_DISK_REVISION = 1
 
@@ -23,7 +24,10 @@ const protocolNamesOf = (definition: LabDefinition): readonly string[] => {
   return [...new Set(roles.map(role => role.protocol))].sort()
 }
 
-/** Strips what only the screen uses: the outlines on the map (`zones`), and the setting `restarts: on-screen`. */
+/**
+ * Strips the parts of a knob that cannot alter a trace. These are the outlines on the map (`zones`), and `restarts:
+ * on-screen`, which only makes the user interface start a new run when the learner changes the knob.
+ */
 const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition => ({
   ...knob,
   ...(typeof restarts === 'boolean' && { restarts }),
@@ -31,9 +35,11 @@ const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition
 })
 
 /**
- * A hash of everything in a lab that can alter a trace, including the `revision` of each protocol's code. A run code
- * carries it, to detect that the lab has changed since. Prose, goals and claims do not affect it. The result is four
- * digests of three characters each.
+ * A hash of everything in a lab that can alter a trace. A run code carries the hash, to detect that the lab has changed
+ * since the code was made. Prose, goals and claims do not affect it.
+ *
+ * The hash joins four digests of three characters each. They cover the nodes and their workloads, the revisions of the
+ * protocols and the simulator, the network, and the lab's controls and script.
  */
 export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): string => {
   const { nodes, roles, addresses, workloads, values, untilMs, deadlineMs, network, groups, keys, script } = definition

@@ -276,7 +276,10 @@ export const labSchema = z.strictObject({
 
 /** A lab as written in its file, with an id and a title filled in. `resolveLab` turns it into a runnable `Lab`. */
 export type LabDefinition = DeepReadonly<Omit<z.infer<typeof labSchema>, 'title' | 'about'>> & {
-  /** The id of the lab's lesson, or else the lab file's name. Run codes include it, so it has only `a-z0-9/-`. */
+  /**
+   * The id of the lab's lesson, or else the lab file's name. Run codes include it, so it may contain only the
+   * characters `a-z0-9/-`.
+   */
   readonly id: string
   readonly title: string
 }

@@ -9,7 +9,10 @@ export const completeKnobSettings = (lab: Lab, chosen: KnobSettings): KnobSettin
 const chosenValues = (lab: Lab, settings: KnobSettings): readonly KnobValue[] =>
   lab.knobs.flatMap(knob => knob.values.filter(({ name }) => name === (settings[knob.name] ?? knob.initial)))
 
-/** The protocol and options of a `LabRole`, given the knobs. Replacing the protocol discards the old one's options. */
+/**
+ * The protocol and options that the nodes of `role` get under the `chosen` knob values. If a knob replaces the
+ * protocol, the role's original options are discarded.
+ */
 const effectiveRole = (
   lab: Lab,
   role: string,

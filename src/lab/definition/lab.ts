@@ -15,7 +15,7 @@ import type { LabDefinition } from './lab-schema.ts'
 import type { ChartUnit, PriceDefinition } from './numbers-schema.ts'
 import type { PanelDefinition } from './panels/panel-schema.ts'
 
-/** The name of the chosen value, by knob. */
+/** The name of each knob's chosen value, keyed by the knob's name. */
 export type KnobSettings = { readonly [knob: string]: string }
 /** Values for a protocol's options, by name. */
 export type ProtocolConfig = { readonly [option: string]: Json }
@@ -34,20 +34,23 @@ export interface LabNode {
   /** The name of the node's `LabRole`, the template that supplies its protocol and options. */
   readonly role: string
   readonly kind: 'server' | 'client'
-  /** A client's home server, if any. The two have a low-latency link, and a partition keeps them together. */
+  /**
+   * A client's home server, if any. The client has a low-latency link to that server, and stays on its side in a
+   * partition.
+   */
   readonly at: NodeId | null
   /** The protocol options in which this node differs from its role. */
   readonly config: ProtocolConfig
   readonly clock: ClockSpec
-  /** How long its disk takes to make data durable. */
+  /** How long the node's disk takes to make data durable. */
   readonly syncMs: Distribution
-  /** How many messages can queue while it is paused or busy. Further ones are lost. */
+  /** How many messages can queue while the node is paused or busy. Further messages are lost. */
   readonly inboxLimit: number
 }
 
 /**
- * A template for nodes, such as `store` or `client`: a protocol with its options. Unlike the role of leader or
- * follower, it is fixed by the lab file.
+ * A template for nodes, such as `store` or `client`. It consists of a protocol and its options. A node's `LabRole` is
+ * fixed by the lab file, unlike a protocol's roles such as leader and follower.
  */
 export interface LabRole extends ProtocolEntry {
   readonly kind: 'server' | 'client'
@@ -84,7 +87,7 @@ export interface Price {
 export interface KnobValue {
   readonly name: string
   readonly label: string
-  /** The protocols that nodes run instead of their usual ones, by the name of their `LabRole`. */
+  /** Replacement protocols, keyed by the name of the `LabRole` whose nodes run them. */
   readonly protocolByRole: { readonly [role: string]: ProtocolEntry }
   /** Overrides of protocol options for all nodes of a role. */
   readonly optionsByRole: { readonly [role: string]: ProtocolConfig }
@@ -95,7 +98,10 @@ export interface KnobValue {
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   /** The nodes that are left out of the run. */
   readonly without: readonly NodeId[]
-  /** Replaces the lab's zones on the map, for a value that moves a machine. Null keeps them. */
+  /**
+   * The zones that the map shows instead of the lab's own, as when this value moves a machine to another region. Null
+   * keeps the lab's zones.
+   */
   readonly zones: readonly Zone[] | null
 }
 
@@ -108,9 +114,15 @@ export interface Knob {
   /** The `name` of the default among `values`. */
   readonly initial: string
   readonly values: readonly KnobValue[]
-  /** If false, changing the knob restarts the run. */
+  /**
+   * Whether the knob can change in mid-run. If not, the learner's change starts a new run, and a scripted `set` command
+   * is refused.
+   */
   readonly canChangeDuringRun: boolean
-  /** Whether the learner's key press restarts the run, even if a scripted `set` command changes the knob in mid-run. */
+  /**
+   * Whether pressing the knob's `key` starts a new run even if `canChangeDuringRun` is true. A scripted `set` command
+   * never restarts the run.
+   */
   readonly restartsOnKeyPress: boolean
 }
 
@@ -128,8 +140,9 @@ export interface Workload {
   readonly name: string
   readonly clients: readonly NodeId[]
   /**
-   * `open`: each client sends at a rate without waiting for replies, evenly spaced or at random. `closed`: it waits for
-   * each reply, and then for `thinkMs`.
+   * How the requests are paced. Under `open` load, each client sends at a given rate without waiting for replies, and
+   * the requests are spaced evenly or at random. Under `closed` load, a client waits for each reply, and then for
+   * another `thinkMs`.
    */
   readonly load:
     | { readonly type: 'open'; readonly ratePerS: number; readonly even: boolean }
@@ -146,7 +159,10 @@ export interface Workload {
 
 /** A run that a lab file specifies, such as a goal's solution: complete `RunInputs`, plus texts for display. */
 export interface RunRecipe {
-  /** Tells apart the variants of a run with an `over` list in the lab file, as in `machines=three`. Otherwise empty. */
+  /**
+   * The values that set this run apart, such as `machines=three`, if a claim repeats its run with several values. Empty
+   * for any other run.
+   */
   readonly label: string
   readonly settings: KnobSettings
   readonly commands: readonly ScheduledCommand[]
@@ -161,14 +177,16 @@ export interface WrongAttempt extends RunRecipe {
   readonly because: string
 }
 
-/** A multiple-choice question that the learner answers before watching `run`, which decides it. */
+/**
+ * A multiple-choice question about what will happen in `run`. The learner answers first, and then watches the run to
+ * see which option is right.
+ */
 export interface Prediction {
   readonly id: string
   readonly question: string
   readonly run: RunRecipe
   readonly options: readonly {
     readonly id: string
-    /** The text of this option. */
     readonly say: string
     /** The explanation that is shown after the run. */
     readonly why: string
@@ -179,13 +197,16 @@ export interface Prediction {
   }[]
 }
 
-/** One condition of a goal, shown with its own check mark. */
+/**
+ * One of the conditions that make up a goal, shown with its own check mark. A goal's steps have no order: all must hold
+ * at the same moment.
+ */
 export interface GoalStep {
   readonly description: string
   readonly when: Condition
   /**
-   * Shows how far the learner has got. Braces are filled in with numbers measured in the run: `{waiting of alice} s so
-   * far` may become `3 s so far`.
+   * A text that shows how close the learner is to meeting the condition, or null. Its placeholders are filled in with
+   * numbers measured in the run. For example, `{waiting of alice} s so far` may become `3 s so far`.
    */
   readonly progressTemplate: string | null
 }
@@ -194,20 +215,31 @@ export interface GoalStep {
 export interface Goal {
   readonly id: string
   readonly description: string
-  /** The conditions that must all hold at once, each shown with a check mark. Empty if the goal gives only `when`. */
+  /**
+   * The parts of `when`, each shown with its own check mark. They have no order, and must all hold at the same moment.
+   * Empty if the lab file gives the goal as a single condition.
+   */
   readonly steps: readonly GoalStep[]
   readonly when: Condition
   /** The goal counts as reached only while these knobs have these values. */
   readonly settings: KnobSettings
-  /** The knobs without which the goal must be unreachable. `lesson check` tests each by leaving it unturned. */
+  /**
+   * The knobs that the learner must change to reach the goal. For each of them, `lesson check` tries runs in which the
+   * knob keeps the value that it has when the page opens. None of those runs may reach the goal.
+   */
   readonly requiredKnobs: readonly string[]
-  /** Whether `lesson check` must fail if maxing out every knob, or pressing each lab key once, reaches the goal. */
+  /**
+   * Whether `lesson check` verifies that two shortcuts fail to reach the goal: setting every knob to the last of its
+   * values, and pressing each offered key once.
+   */
   readonly mustResistBruteForce: boolean
-  /** The explanation that is shown once the goal is reached. It must be true of every run that reaches it. */
+  /** The explanation that is shown once the goal is reached. It must be true of every run that reaches the goal. */
   readonly reason: string | null
   /**
-   * Conditions that end the attempt as a failure, each with the reason that the learner is given. A count that has
-   * passed its limit in `when` is detected automatically, and needs no entry.
+   * Conditions that end the attempt as a failure, each with the reason that the learner is given.
+   *
+   * An exceeded count needs no entry here. For example, if the goal allows at most 10 messages, the attempt fails
+   * automatically at the 11th.
    */
   readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
@@ -231,14 +263,18 @@ export interface Puzzle extends Goal {
    * knobs so that the goal holds in every scenario.
    */
   readonly kind: 'break' | 'hold'
-  /** The scripted runs on which the learner's knob settings are tried. Empty for a `break` puzzle. */
+  /**
+   * The scripted runs on which the learner's knob settings are tried. Empty if the learner solves the puzzle by
+   * pressing keys in a single run (the kind `break`).
+   */
   readonly scenarios: readonly PuzzleScenario[]
   readonly why: PuzzleExplanation | null
 }
 
 /**
- * What a puzzle shows once it is solved or given away: why the solution `works`, why the most `tempting` wrong attempt
- * fails, and what to do in `production`. A replayed run illustrates it.
+ * The explanation that is shown once the learner has solved a puzzle or asked for its solution. It says why the
+ * solution `works`, why the most `tempting` wrong attempt fails, and what to do in `production`. A replayed run
+ * illustrates it.
  */
 export interface PuzzleExplanation {
   readonly works: string
@@ -246,7 +282,10 @@ export interface PuzzleExplanation {
   readonly production: string
   /** The replay stops when this condition first holds. Null to let it reach its end. */
   readonly decisiveMoment: Condition | null
-  /** The scenario to replay: the one that the author names as hardest, or else the last. 0 if there are none. */
+  /**
+   * The index of the scenario to replay. The author may name the hardest scenario, and the default is the last. A
+   * puzzle without scenarios has 0 here.
+   */
   readonly scenarioIndex: number
 }
 
@@ -254,14 +293,15 @@ export interface PuzzleExplanation {
 export interface Claim {
   readonly id: string
   /**
-   * The runs that verify the lesson's statement, such as one for each value of a knob. It must hold for all of them.
+   * The setups in which the claim must hold, such as one for each value of a knob. Each is simulated with `seedCount`
+   * seeds.
    */
   readonly variants: readonly RunRecipe[]
   /** How many consecutive seeds each of the `variants` is simulated with, starting at its own seed. */
   readonly seedCount: number
   /**
-   * If set, every interleaving of the requests is tried instead of seeds, and `expectedFrequency` applies to the
-   * interleavings that produce this finding.
+   * If set, the claim is checked by enumerating all interleavings of the requests and their messages, instead of by
+   * trying seeds. `expectedFrequency` then says how many of the interleavings must show this finding.
    */
   readonly findingToCount: FindingName | null
   /** The condition that is tested at the end of each simulated run. Null if only `measure` is checked. */
@@ -284,7 +324,8 @@ export interface RateSeries {
 }
 
 /**
- * A chart of numbers measured in a run. It has one of `rates`, `bars` and `table`, and the others are empty or null.
+ * A chart of numbers measured in a run. Exactly one of `rates`, `bars` and `table` is filled in, and the other two are
+ * empty or null.
  */
 export interface LabChart {
   /** A page may ask for charts by id. If it names none, it shows the charts whose id is null. */
@@ -304,8 +345,8 @@ export interface LabChart {
 }
 
 /**
- * The experiment behind the chart of request latency against stale reads, which has a point for each value of `knob`.
- * `writer` writes `key` to a quorum store, and `readers` read it `afterMs` after the write is acknowledged.
+ * The experiment behind the chart of request latency against stale reads. `writer` writes `key` to a quorum store, and
+ * `readers` read it `afterMs` after the write is acknowledged. Each value of `knob` gives one point in the chart.
  */
 export interface StalenessExperiment {
   readonly knob: Knob
@@ -315,7 +356,10 @@ export interface StalenessExperiment {
   readonly key: string
 }
 
-/** The fields that a `Lab` copies from its definition, with defaults filled in. Two times become µs instead. */
+/**
+ * The fields that a `Lab` copies from its definition, with defaults filled in. `settlingMs` and `deadlineMs` are left
+ * out, because a `Lab` holds them in µs.
+ */
 type FromDefinition = Required<
   Pick<LabDefinition, 'id' | 'title' | Exclude<keyof typeof labDefaults, 'settlingMs' | 'deadlineMs'>>
 >
@@ -323,25 +367,24 @@ type FromDefinition = Required<
 /** A runnable, immutable lab, with names resolved, commands and conditions parsed, and defaults filled in. */
 export interface Lab extends FromDefinition {
   readonly definition: LabDefinition
-  /** In file order, which is also their order in sequence diagrams. */
+  /** The nodes in the order of the lab file, which is also their order in sequence diagrams. */
   readonly nodes: readonly LabNode[]
   readonly roles: { readonly [role: string]: LabRole }
   /** The default properties of every link. */
   readonly network: LinkSpec
-  /** Overrides by directed link, such as `n1>n2`. */
+  /** The properties in which individual links differ from `network`, keyed by directed link, such as `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   readonly groups: { readonly [name: string]: readonly NodeId[] }
   /** The node behind each logical address. For example, a lab can send messages for `bank` to an attacker's node. */
   readonly addresses: { readonly [address: string]: NodeId }
-  /** The position of each node on the map. */
   readonly map: MapPositions
   /** The labelled outlines around groups of nodes on the map. */
   readonly zones: readonly Zone[]
   /** When a non-interactive run ends. */
   readonly untilUs: number
   /**
-   * How long the cluster gets to recover after a fault, before a missing write counts as lost or differing replicas as
-   * diverged.
+   * How long the cluster gets to recover after a fault. Only then does a missing write count as lost, or do differing
+   * replicas count as diverged.
    */
   readonly settlingUs: number
   /** How long a client waits for a reply before the outcome counts as unknown. */
@@ -358,13 +401,16 @@ export interface Lab extends FromDefinition {
   /** The panels by name: those of the lab file, or else the default ones of the lab's protocols. */
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
+  /** The experiment behind the chart of request latency against stale reads. Null if the lab has no such chart. */
   readonly tradeoff: StalenessExperiment | null
-  /** The unit prices from which a run's cost is computed. */
   readonly prices: readonly Price[]
   readonly predictions: readonly Prediction[]
   readonly goals: readonly Goal[]
   readonly puzzle: Puzzle | null
   readonly claims: readonly Claim[]
-  /** A hash of everything that can alter a trace. A run code carries it, to detect that the lab has changed since. */
+  /**
+   * A hash of everything that can alter a trace. A run code carries the hash, to detect that the lab has changed since
+   * the code was made.
+   */
   hash(): string
 }

@@ -6,8 +6,9 @@ import { durationOption, linkProperties } from '../language/link-properties.ts'
 import { defaultLocalLink } from './defaults.ts'
 
 /**
- * Wraps the validator of a link property or duration in a schema. Commands use that validator without zod, so they
- * accept the same values as a lab file. `defaultValue` only goes into the description.
+ * Builds the zod schema of a link property or a duration from the option's own `accepts` function. The command parser
+ * calls the same function, so commands and lab files accept the same values. `defaultValue` appears only in the
+ * description.
  */
 const optionSchema = <Value extends Json>({ accepts, expects, doc }: ProtocolOption<Value>, defaultValue?: Json) =>
   z
@@ -50,7 +51,10 @@ export const linksSchema = z
       'Where two entries set the same property of a link, the later one wins.',
   )
 
-/** A lab's `network`: the default link, overrides for some `links`, and a client's `local` link to its home server. */
+/**
+ * The schema of a lab's `network`. It has the default properties of every link, overrides for individual `links`, and
+ * the `local` link between a client and its home server.
+ */
 export const networkSchema = z.strictObject({
   ...link,
   links: linksSchema.exactOptional(),

@@ -10,7 +10,7 @@ import { parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { parseNodeList } from './resolve-nodes.ts'
 
-/** Expands the links and nodes to which each of a lab's prices applies. Keeps the file's order. Throws LabError. */
+/** Resolves a lab's prices in file order, and expands the links and nodes to which each applies. Throws LabError. */
 export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly Price[] =>
   Object.entries(prices ?? {}).map(([id, price]) => {
     const path = ['prices', id]
@@ -25,7 +25,10 @@ export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): read
     }
   })
 
-/** The CPU time that a node has used so far, which its protocol reports as the card value `cpu`. 0 if it has none. */
+/**
+ * The CPU time that a node has used so far, which its protocol reports as the fact `cpu`. 0 if the node reports no such
+ * fact.
+ */
 const cpuMs = (node: NodeId, nodes: { view(node: NodeId): NodeView }): number =>
   nodes.view(node).facts.find(({ label }) => label === FACT_LABELS.cpu)?.amount ?? 0
 

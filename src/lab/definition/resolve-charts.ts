@@ -52,7 +52,10 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
     })),
   }))
 
-/** Looks up the knob and the clients of a lab's `tradeoff`. Each client needs a home server (`at`). Throws LabError. */
+/**
+ * Resolves the staleness experiment, which a lab file calls `tradeoff`, by looking up its knob and its clients. Each
+ * client needs a home server (`at`). Throws LabError.
+ */
 export const resolveStalenessExperiment = (
   { knob: name, writer, readers, afterMs = 0, key = 'x' }: StalenessExperimentDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,

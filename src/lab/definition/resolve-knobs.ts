@@ -17,7 +17,10 @@ interface Context {
 
 type ProtocolOverrides = Pick<KnobValue, 'protocolByRole' | 'optionsByRole' | 'optionsByNode'>
 
-/** What a knob value overrides: the protocol and options of a `LabRole`, and the options of single nodes. */
+/**
+ * Resolves the protocols and protocol options that a knob value overrides. An option applies to a single node, or to
+ * all nodes that share an entry of the lab file's `roles`.
+ */
 const protocolOverridesOf = (
   definition: KnobValueDefinition,
   context: Context,
@@ -106,7 +109,7 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
       definition.restarts !== true &&
       // A puzzle's knob that has a keyboard shortcut is set before an attempt, so it cannot change during the run.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
-      // Nor can a knob whose values leave nodes out of the run (`without`) or replace a protocol.
+      // A knob cannot change during the run if any of its values leaves nodes out (`without`) or replaces a protocol.
       values.every(value => value.without.length === 0 && Object.keys(value.protocolByRole).length === 0),
   }
 }

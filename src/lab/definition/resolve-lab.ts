@@ -62,7 +62,10 @@ const checkDisplaySettings = (
   for (const name of Object.keys(called ?? {})) requireNode(name, nodes, ['called', name])
 }
 
-/** The data type that the checkers assume by default: the first that supports all the lab's kinds of operation. */
+/**
+ * The data type that the checkers assume if the lab names none. It is the first candidate that supports every kind of
+ * operation in the lab.
+ */
 const defaultModel = (
   lab: Pick<Lab, 'keys' | 'script' | 'workloads' | 'goals' | 'claims' | 'predictions' | 'puzzle'>,
 ): ModelName => {
@@ -85,8 +88,9 @@ const defaultModel = (
 }
 
 /**
- * Turns a schema-valid definition into a runnable lab: looks up the nodes and protocols that it names, and parses its
- * commands and conditions. Throws a LabError that locates the first mistake in the lab file.
+ * Turns a definition that has passed `labSchema` into a runnable lab. Looks up the nodes and protocols that the
+ * definition names, and parses its commands and conditions. Throws a LabError that locates the first mistake in the lab
+ * file.
  */
 export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry): Lab => {
   checkReservedNames(definition)
@@ -116,7 +120,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     script,
     workloads,
     ...tasks,
-    // A `break` puzzle (break the system) is judged like any goal. A `hold` puzzle has a goal in each scenario.
+    // A `break` puzzle, in which the learner breaks the system, is judged like any other goal. A `hold` puzzle is left
+    // out, because each of its scenarios has its own goal.
     goals: puzzle?.kind === 'break' ? [...tasks.goals, puzzle] : tasks.goals,
     puzzle,
   }
@@ -132,7 +137,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     zones: resolveZones(definition.zones ?? {}, names, ['zones']),
     ...resolveNetwork(definition, nodes, names),
     groups: names.groups,
-    // The lab's display labels. No prototype, because any displayed value is looked up here, even `constructor`.
+    // `words` maps a value to the text that the screen shows in its place. Any value may be looked up, even
+    // `constructor`, so the object has no prototype.
     words: Object.assign(Object.create(null), withDefaults.words),
     addresses: Object.fromEntries(
       addresses.map(([name, node]) => [name, requireNode(node, nodes, ['addresses', name])]),

@@ -44,7 +44,6 @@ const layOutCircleOrGrid = (nodes: readonly MapNode[]): MapPositions => {
     return Object.fromEntries(
       nodes.map(({ id }, index) => [id, positions[String.fromCharCode(97 + index)] ?? { x: 0.5, y: 0.5 }]),
     )
-  // The grid has about one and a half times as many columns as rows.
   const columns = Math.ceil(Math.sqrt(nodes.length * 1.5))
   const rows = Math.ceil(nodes.length / columns)
   return Object.fromEntries(
@@ -56,8 +55,8 @@ const layOutCircleOrGrid = (nodes: readonly MapNode[]): MapPositions => {
 }
 
 /**
- * Puts servers of a single role in a circle. Several roles get a column each, in the order in which the lab lists their
- * nodes, which should be the order in which a call passes through them.
+ * Lays out the servers. If all have the same role, they form a circle. Otherwise each role gets a column. The columns
+ * follow the order of the lab's nodes, so a lab should list its nodes in the order in which a call passes through them.
  */
 const layOutServers = (servers: readonly MapNode[]): MapPositions => {
   const roles = [...new Set(servers.map(({ role }) => role))]
@@ -77,8 +76,8 @@ const layOutServers = (servers: readonly MapNode[]): MapPositions => {
 const CLIENT_MARGIN = 0.26
 
 /**
- * From this many servers on, only the rows that contain a client leave a margin for clients. This heuristic gives the
- * servers more room, but their columns no longer line up.
+ * With at least this many servers, only the rows that contain a client leave a margin for clients. This heuristic gives
+ * the servers more room, but their columns no longer line up.
  */
 const MIN_CROWDED_SERVERS = 7
 
@@ -108,8 +107,8 @@ const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPos
 }
 
 /**
- * Three or more clients of one role whose names differ only in a final number are drawn as a single figure, a crowd.
- * Returns the first member of the node's crowd, or the node's own id if it is in none.
+ * Returns the first member of the node's crowd, or the node's own id if it is in no crowd. A crowd is three or more
+ * clients of one role whose names differ only in a final number. The map draws a crowd as a single figure.
  */
 const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): NodeId => {
   const name = id.replace(/\d+$/, '')
@@ -118,9 +117,9 @@ const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): N
 }
 
 /**
- * Positions every node on the map. `drawing` is the lab file's `map`: lines of text with each node's name where it
- * belongs. Without it, the layout is automatic. Three or more numbered clients of one role, such as `c1..c8`, share one
- * position unless the drawing places them. Throws LabError.
+ * Positions every node on the map. `drawing` is the lab file's `map`: lines of text in which each node's name marks its
+ * position. Without a drawing, the layout is automatic. Three or more numbered clients of one role, such as `c1..c8`,
+ * share one position unless the drawing places them separately. Throws LabError.
  */
 export const resolveMap = (drawing: readonly string[] | undefined, nodes: readonly MapNode[]): MapPositions => {
   const visible = nodes.filter(node => firstOfCrowd(node, nodes) === node.id)

@@ -31,8 +31,8 @@ export const resolveLinks = (
 }
 
 /**
- * Resolves the default link and the per-link overrides. A client inherits the links of its home server (`at`), and has
- * a low-latency link (`local`) to it. Overrides that name the client itself take precedence.
+ * Resolves the default link and the per-link overrides. A client has a low-latency link (`local`) to its home server
+ * (`at`), and inherits that server's links to other nodes. Overrides that name the client itself take precedence.
  */
 export const resolveNetwork = (
   definition: LabDefinition,

@@ -2,10 +2,13 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { Puzzle, PuzzleExplanation, PuzzleScenario, RunRecipe } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
-import { parseConditionAt, type RunResolutionContext, resolveGoal, resolveRunRecipe } from './resolve-tasks.ts'
+import { parseConditionAt, type RunDefinitionContext, resolveGoal, resolveRunRecipe } from './resolve-tasks.ts'
 import type { PuzzleDefinition } from './task-schema.ts'
 
-/** Rejects commands that a learner could not enter on the screen: anything but timed key presses, in order. */
+/**
+ * Rejects commands that a learner could not enter on the screen. Only key presses are allowed, with fixed times in
+ * ascending order.
+ */
 const checkPresses = (commands: readonly ScheduledCommand[], openAtMs: number, path: DefinitionPath): void => {
   let lastUs = openAtMs * 1000
   for (const { do: command, when } of commands) {
@@ -22,7 +25,7 @@ const checkPresses = (commands: readonly ScheduledCommand[], openAtMs: number, p
 
 const resolveExplanation = (
   { why, days = {} }: PuzzleDefinition,
-  { names }: RunResolutionContext,
+  { names }: RunDefinitionContext,
 ): PuzzleExplanation | null => {
   if (why === undefined) return null
   const scenarioCount = Object.keys(days).length
@@ -51,7 +54,7 @@ const resolveExplanation = (
  */
 export const resolvePuzzle = (
   definition: PuzzleDefinition,
-  context: RunResolutionContext,
+  context: RunDefinitionContext,
   openAtMs: number,
 ): Puzzle => {
   const { why: _, ...asGoal } = definition

@@ -30,9 +30,9 @@ const expandRanges = (value: Json): Json =>
     : value
 
 /**
- * Validates the value of a protocol option, and returns it with node ranges such as `n1..n3` expanded. A knob can make
- * a node run different protocols, so there may be several `protocols`. At least one must declare the option, and all
- * that declare it must accept the value. Throws LabError.
+ * Validates the value of a protocol option, and returns the value with node ranges such as `n1..n3` expanded. A knob
+ * can make a node run different protocols, so there may be several `protocols`. At least one of them must declare the
+ * option. Each protocol that declares the option must accept the value. Throws LabError.
  */
 export const resolveProtocolOption = (
   option: string,
@@ -54,7 +54,7 @@ export const resolveProtocolOption = (
   return value
 }
 
-/** Validates every option of a config, and returns it with node ranges expanded. It does not fill in defaults. */
+/** Validates every option of a config, and returns the config with node ranges expanded. Defaults are not filled in. */
 export const resolveProtocolConfig = (
   config: ProtocolConfig | undefined,
   protocols: readonly ProtocolEntry[],
@@ -68,8 +68,8 @@ export const resolveProtocolConfig = (
   )
 
 /**
- * Resolves a lab's roles, the templates for its nodes: looks up each protocol and validates its options. A role is a
- * server unless its `kind` says otherwise or it is named `client`. Throws LabError.
+ * Resolves a lab's roles, which are the templates for its nodes. Looks up each role's protocol and validates its
+ * options. If a role has no `kind`, the role named `client` is a client and any other is a server. Throws LabError.
  */
 export const resolveRoles = (
   definition: LabDefinition,

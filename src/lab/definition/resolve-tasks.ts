@@ -13,8 +13,11 @@ import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
 
-/** What parsing a `RunDefinition` or a condition needs: the lab's names, and a run's default seed and end time. */
-export type RunResolutionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
+/**
+ * The parts of a lab that are needed to resolve a `RunDefinition` or a condition: the names that may be used, and a
+ * run's default seed and end time.
+ */
+export type RunDefinitionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
 /** Parses a condition in a lab definition. If it is invalid, throws a LabError at `path`. */
 export const parseConditionAt = (text: string, names: LabNames, path: DefinitionPath): Condition =>
@@ -29,12 +32,13 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 /**
  * Turns a run as written in a lab file into one that can be simulated. Throws LabError.
  *
- * `variantValues` is one combination from the run's `over` lists. For example, `{reads: 'local', who: 'bob'}` sets the
- * knob `reads` and, if there is no knob `who`, replaces `$who` in the commands.
+ * A claim can repeat its run with different values, and `variantValues` holds the values for one repetition. A name
+ * that belongs to a knob sets that knob. Any other name is a placeholder: `{who: 'bob'}` replaces `$who` in the
+ * commands with `bob`.
  */
 export const resolveRunRecipe = (
   run: RunDefinition,
-  { names, seed, untilUs }: RunResolutionContext,
+  { names, seed, untilUs }: RunDefinitionContext,
   path: DefinitionPath,
   variantValues: KnobSettings = {},
 ): RunRecipe => {
@@ -58,7 +62,7 @@ export const resolveRunRecipe = (
 
 /**
  * Every way to pick one value for each name: `{a: [1, 2], b: [3, 4]}` gives a=1 b=3, a=1 b=4, a=2 b=3 and a=2 b=4, in
- * this order. With no names there is one, which is empty.
+ * this order. An empty object gives a single, empty combination.
  */
 export const valueCombinations = (over: { readonly [name: string]: readonly string[] }): readonly KnobSettings[] =>
   Object.entries(over).reduce<readonly KnobSettings[]>(
@@ -68,7 +72,7 @@ export const valueCombinations = (over: { readonly [name: string]: readonly stri
 
 const resolvePrediction = (
   definition: PredictionDefinition,
-  context: RunResolutionContext,
+  context: RunDefinitionContext,
   path: DefinitionPath,
 ): Prediction => ({
   id: definition.id,
@@ -90,13 +94,13 @@ const resolvePrediction = (
 })
 
 /** Parses a goal. Its solution and its wrong attempts inherit its knob settings. Throws LabError. */
-export const resolveGoal = (definition: GoalDefinition, context: RunResolutionContext, path: DefinitionPath): Goal => {
+export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const settings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): RunRecipe =>
     resolveRunRecipe({ ...run, knobs: { ...settings, ...run.knobs } }, context, [...path, ...subPath])
   const steps = (definition.steps ?? []).map(({ say: description, when, now: progressTemplate = null }, index) => {
     const stepPath = [...path, 'steps', index]
-    // Parse the placeholders (the odd parts), such as `{waiting of alice}`, only to report mistakes.
+    // The parts at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const [position, part] of splitPlaceholders(progressTemplate ?? '').entries())
       if (position % 2 === 1) parseAt([...stepPath, 'now'], () => parseMeasure(part, context.names))
     return { description, when: parseConditionAt(when, context.names, [...stepPath, 'when']), progressTemplate }
@@ -133,7 +137,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunResolutionCo
   }
 }
 
-const resolveClaim = (definition: ClaimDefinition, context: RunResolutionContext, path: DefinitionPath): Claim => {
+const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext, path: DefinitionPath): Claim => {
   const { names } = context
   const { measure } = definition
   const expect =
@@ -164,12 +168,12 @@ const resolveClaim = (definition: ClaimDefinition, context: RunResolutionContext
 /** Parses and validates a lab's predictions, goals and claims. Throws LabError. */
 export const resolvePredictionsGoalsAndClaims = (
   { predictions, goals, claims }: LabDefinition,
-  context: RunResolutionContext,
+  context: RunDefinitionContext,
 ): Pick<Lab, 'predictions' | 'goals' | 'claims'> => {
   const resolveEach = <Definition extends { readonly id: string }, Resolved>(
     name: string,
     list: readonly Definition[] = [],
-    resolve: (definition: Definition, context: RunResolutionContext, path: DefinitionPath) => Resolved,
+    resolve: (definition: Definition, context: RunDefinitionContext, path: DefinitionPath) => Resolved,
   ): readonly Resolved[] =>
     list.map((definition, index) => {
       if (list.findIndex(({ id }) => id === definition.id) < index)

@@ -5,7 +5,10 @@ import { LabError } from './lab-error.ts'
 import type { LabDefinition, WorkloadDefinition } from './lab-schema.ts'
 import { parseNodeList } from './resolve-nodes.ts'
 
-/** Open-loop load (fixed rate) if the workload has `ratePerS`, and otherwise closed-loop (wait, then think). */
+/**
+ * The load is open-loop if the workload has `ratePerS`: clients send at that rate. Otherwise it is closed-loop: clients
+ * wait for each reply, and then for `thinkMs`.
+ */
 const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['load'] =>
   ratePerS === undefined
     ? { type: 'closed', thinkMs: thinkMs ?? 0 }

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { STABLE_ID } from '../../kernel/stable-ids.ts'
+import { STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
 
 const text = z.string().min(1)
@@ -22,7 +22,7 @@ const run = {
 const option = z.strictObject({
   id: z
     .string()
-    .regex(STABLE_ID, 'an id is one word')
+    .regex(STABLE_ID_PATTERN, 'an id is one word')
     .exactOptional()
     .describe('Names it in saved progress (default: a slug of `say`). Set it to the old slug before you reword `say`.'),
   say: text.describe('The answer to choose.'),
@@ -209,7 +209,11 @@ export type PuzzleDefinition = DeepReadonly<z.infer<typeof puzzleSchema>>
 /** A statement to verify by simulation, as written in a lab file, with its commands and conditions still unparsed. */
 export type ClaimDefinition = DeepReadonly<z.infer<typeof claimSchema>>
 /**
- * A run as a lab file writes it: knobs, commands, seed and end time. A run that verifies a lesson's claim may add
- * `over`, which repeats it for several values of knobs or of `$name` placeholders.
+ * A run as a lab file writes it: knobs, commands, seed and end time. The type is taken from a claim's run, which has
+ * every field that other runs have.
+ *
+ * Only a claim's run may also have `over`, which repeats the run for each of several values. For example, `over: {who:
+ * [alice, bob]}` gives two runs, and each puts its name in place of `$who` in the commands. `over` can vary a knob in
+ * the same way.
  */
 export type RunDefinition = ClaimDefinition['run']

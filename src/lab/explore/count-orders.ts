@@ -2,13 +2,19 @@ import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { nodeOfTransition } from './transitions.ts'
 
-/** How many distinct interleavings a lab's events have (`orders`), and how many of them are `showing` the finding. */
-export interface OrderCounts {
+/**
+ * `orders` is the number of distinct interleavings of a lab's events. `showing` is the number of those in which the
+ * finding occurs.
+ */
+export interface InterleavingCounts {
   readonly orders: number
   readonly showing: number
 }
 
-/** A transition on the current path, with its node and all transitions that were enabled in the state before it. */
+/**
+ * A transition on the current path. `node` is the node at which it happens, and `enabled` holds all transitions that
+ * were possible at that point.
+ */
 interface PathEntry {
   readonly transition: number
   readonly node: number
@@ -19,14 +25,14 @@ interface PathEntry {
 const MAX_PATH_LENGTH = 500
 
 /**
- * Counts the distinct interleavings of all runs that continue until no transition is enabled. Returns null if that
+ * Counts the distinct interleavings of all runs that continue until no transition is enabled. Returns null if counting
  * takes more than `maxTransitions`, or if a run does not end.
  *
  * Runs in which each node sees the same sequence of events count as one, because no node can tell them apart
- * (Mazurkiewicz, "Trace Theory", 1987). Only the canonical run is followed, in which independent transitions are sorted
- * by node index.
+ * (Mazurkiewicz, "Trace Theory", 1987). Of such equivalent runs, only the canonical one is followed. In the canonical
+ * run, independent transitions are sorted by node index.
  */
-export const countOrders = (space: StateSpace, maxTransitions: number): OrderCounts | null => {
+export const countInterleavings = (space: StateSpace, maxTransitions: number): InterleavingCounts | null => {
   let [orders, showing, transitions] = [0, 0, 0]
   const path: PathEntry[] = []
   const isCanonical = (transition: number, node: number): boolean => {

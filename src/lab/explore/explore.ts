@@ -11,26 +11,26 @@
  * **Time** passes only when a timer fires. A timer set for 150 to 300 ms can fire at any time in that range, at the
  * rate of its node's clock, but never after another timer's latest time. The search takes the earliest possible time,
  * so it can miss a run that needs a timer to fire late. Most protocols set timers but never read their clock
- * (`ignoresClock`). For them the clock stands still, which leaves fewer distinct states. For the others, such as
- * leases, it runs.
+ * (`ignoresClock`). For them the clock stands still, which leaves fewer distinct states. The clock advances only for
+ * protocols that read it, such as leases.
  *
- * **Two searches** alternate (state-space-search.ts). One is exhaustive and breadth-first, so it finds the shortest
- * counterexample. The other prefers runs with few delays and faults, and gets deeper (Emmi, Qadeer and Rakamaric,
- * "Delay-Bounded Scheduling", POPL 2011).
+ * **Two searches** alternate (state-space-search.ts). The exhaustive search is breadth-first, so it finds the shortest
+ * counterexample. The delay-bounded search prefers runs with few delays and faults, and gets deeper (Emmi, Qadeer and
+ * Rakamaric, "Delay-Bounded Scheduling", POPL 2011).
  *
  * **Before searching**, the requests are simply run with a few hundred seeds (seed-search.ts), because a run in which
  * nobody holds messages back is more realistic.
  *
  * **Grace periods.** Some findings need time to pass: a write counts as lost only after the cluster has had time to
  * recover. When a state suggests such a finding, the search lets the run continue undisturbed for that long and checks
- * again (state-space.ts). These transitions do not count towards the depth.
+ * again (state-shows-finding.ts). The transitions during that wait do not count towards the depth.
  *
  * **A counterexample** counts only if the simulator reproduces it. Its transitions become commands that hold and
- * release messages (replay-path.ts), the simulator runs them with its usual latencies, and the checkers must report the
- * same finding. The run is then shortened (session/shorten-run.ts).
+ * release messages (replay-path.ts), the simulator runs the commands with its usual latencies, and the checkers must
+ * report the same finding. The run is then shortened (session/shrink-commands.ts).
  *
- * **Complete** means that the search visited every reachable state within the depth limit or, if it found a
- * counterexample, that no counterexample is shorter.
+ * **Complete** has two meanings. Without a counterexample, it means that the search visited every reachable state
+ * within the depth limit. With a counterexample, it means that there is no shorter one.
  */
 import type { FindingName } from '../../check/finding.ts'
 import { type InterruptibleWork, runSubtask } from '../../check/interruptible-work.ts'
@@ -39,18 +39,18 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { createRequestAction } from '../run/resolve-command.ts'
 import type { RunInputs } from '../run/run-state.ts'
-import { shortenRunStepwise, showsFinding } from '../session/shorten-run.ts'
-import { countOrders, type OrderCounts } from './count-orders.ts'
+import { showsFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
+import { countInterleavings, type InterleavingCounts } from './count-orders.ts'
 import { GRACE_PERIOD_BY_FINDING } from './finding-monitor.ts'
 import { replayPath } from './replay-path.ts'
 import type { RequestCommand } from './requests.ts'
 import { createSearchOrigin } from './search-origin.ts'
 import {
   findRunByTryingSeeds,
+  findSeedWithoutHeldMessages,
   MAX_SEED_ATTEMPTS,
   shortenIfReproduced,
   withLateRead,
-  withoutHeldMessages,
 } from './seed-search.ts'
 import { StateSpace } from './state-space.ts'
 import { type SearchLimits, StateSpaceSearch } from './state-space-search.ts'
@@ -63,34 +63,39 @@ export interface ExploreOptions {
   readonly inputs: RunInputs
   readonly atUs: number
   readonly finding: FindingName
-  /** The requests to interleave. The requests of any one client keep this order. */
+  /** The requests to interleave. Each client makes its own requests in the order of this list. */
   readonly requests: readonly RequestCommand[]
-  /** The kinds of fault that the search may inject. A path has at most `maxFaults` faults in total. */
+  /** The kinds of fault that the search may inject. Each explored run has at most `maxFaults` faults in total. */
   readonly faults: readonly InjectableFault[]
   readonly maxFaults: number
-  /** If false, messages can be delayed arbitrarily. */
+  /** If true, a timer can fire only when no message is in flight. If false, messages can be delayed arbitrarily. */
   readonly deliversBeforeTimers: boolean
   readonly limits: SearchLimits
 }
 
 /** The result of a model checker's search for a counterexample, or its progress so far. */
 export interface Exploration {
-  /** The states stored by both searches (see the top of this file). A state that both have reached counts twice. */
+  /**
+   * The number of states that the exhaustive and the delay-bounded search have stored. A state that both have reached
+   * counts twice.
+   */
   readonly states: number
   /**
-   * The number of transitions in the counterexample or, without one, in the longest path of the exhaustive search. 0 if
-   * simply running the requests in the simulator produced a counterexample.
+   * The number of transitions in the counterexample. Without a counterexample, it is the length of the exhaustive
+   * search's longest path. It is 0 if simply running the requests in the simulator produced a counterexample.
    */
   readonly depth: number
-  /** Whether a counterexample is being replayed in the simulator. No new states are visited meanwhile. */
+  /**
+   * Whether the simulator is replaying a suspected counterexample to confirm it. No new states are visited meanwhile.
+   */
   readonly isReplaying: boolean
   /** Whether the result is conclusive: within the bounds, no counterexample exists, or none shorter than `found`. */
   readonly complete: boolean
   /** The inputs that reproduce the counterexample, or null if there is none so far. */
   readonly found: RunInputs | null
-  /** Null if the search is complete. */
+  /** Why the result is not conclusive. Null if the search is complete. */
   readonly incompleteReason: string | null
-  /** The memory that the visited states take. */
+  /** The size in memory of the stored states. */
   readonly bytes: number
 }
 
@@ -113,8 +118,8 @@ const toSingleClientRequestsWithValues = ({
   )
 }
 
-const boundsOf = (request: Omit<ExploreOptions, 'limits'>, requests: readonly RequestCommand[]): StateSpaceOptions => {
-  const { finding, faults, maxFaults, deliversBeforeTimers } = request
+const boundsOf = (options: Omit<ExploreOptions, 'limits'>, requests: readonly RequestCommand[]): StateSpaceOptions => {
+  const { finding, faults, maxFaults, deliversBeforeTimers } = options
   return {
     finding,
     faults,
@@ -133,11 +138,11 @@ const boundsOf = (request: Omit<ExploreOptions, 'limits'>, requests: readonly Re
  * the path, or if the replay does not show the finding.
  */
 function* reproduce(
-  request: ExploreOptions,
+  options: ExploreOptions,
   requests: readonly RequestCommand[],
   path: readonly SearchTransition[],
 ): Generator<void, RunInputs | null, void> {
-  const { lab, inputs, atUs, finding } = request
+  const { lab, inputs, atUs, finding } = options
   const firstSeed = inputs.seed ?? lab.seed
   for (let seed = firstSeed; seed < firstSeed + MAX_SEED_ATTEMPTS; seed++) {
     let wasReplayed = false
@@ -146,15 +151,17 @@ function* reproduce(
       yield
       if (commands === null) continue
       wasReplayed = true
-      // A finding with a grace period, such as a lost write, is reported only at an event after that period. So also
-      // try the run with an extra read at its end, by the client of the first request, to supply such an event.
+      // A finding with a grace period, such as a lost write, is reported only if some event happens after that period.
+      // To supply such an event, also try the run with an extra read at its end. The client of the first request makes
+      // that read.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shortenIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
-        if (found !== null) return yield* withoutHeldMessages(request, found)
+        if (found !== null) return yield* findSeedWithoutHeldMessages(options, found)
       }
     }
-    // The simulator followed `path` but saw no finding. Other seeds would be forced into the same order, so give up.
+    // Further seeds help only if the simulator could not follow `path`. Here it did follow the path, but saw no
+    // finding. Any other seed would have to repeat the same sequence of events, so give up.
     if (wasReplayed) return null
   }
   return null
@@ -163,7 +170,10 @@ function* reproduce(
 /** How many new states the exhaustive or the delay-bounded search visits before the other takes over. */
 const STATES_PER_TURN = 20_000
 
-/** Alternates between the two searches and yields what either finds. It ends when the exhaustive one does. */
+/**
+ * Alternates between the exhaustive and the delay-bounded search, and yields what either finds. Ends when the
+ * exhaustive search ends.
+ */
 function* alternateSearches(
   exhaustive: StateSpaceSearch,
   delayBounded: StateSpaceSearch,
@@ -187,13 +197,13 @@ function* alternateSearches(
 }
 
 /**
- * Searches for a run that shows the finding, as the top of this file describes. That run has the fewest transitions
- * possible only if the result is `complete`.
+ * Runs the model checker, which searches for a run that shows the finding. The top of this file describes how. If the
+ * result is `complete`, no run with fewer transitions shows the finding.
  */
-export function* explore(request: ExploreOptions): InterruptibleWork<Exploration> {
-  const { lab, inputs, atUs, limits } = request
-  const requests = toSingleClientRequestsWithValues(request)
-  const space = new StateSpace(createSearchOrigin(lab, inputs, atUs), boundsOf(request, requests))
+export function* explore(options: ExploreOptions): InterruptibleWork<Exploration> {
+  const { lab, inputs, atUs, limits } = options
+  const requests = toSingleClientRequestsWithValues(options)
+  const space = new StateSpace(createSearchOrigin(lab, inputs, atUs), boundsOf(options, requests))
   const exhaustive = new StateSpaceSearch(space, limits, 'exhaustive')
   const delayBounded = new StateSpaceSearch(space, limits, 'delay-bounded')
   const resultOf = (
@@ -201,7 +211,8 @@ export function* explore(request: ExploreOptions): InterruptibleWork<Exploration
     found: RunInputs | null = null,
     depth = exhaustive.depth,
   ): Exploration => {
-    // Both searches start with the initial state. Count it only once until the delay-bounded search has begun.
+    // The delay-bounded search holds the initial state even before its first turn. Leave it out of the count until it
+    // has begun.
     const states = exhaustive.table.size + (delayBounded.table.size > 1 ? delayBounded.table.size : 0)
     return {
       states,
@@ -213,13 +224,13 @@ export function* explore(request: ExploreOptions): InterruptibleWork<Exploration
       bytes: exhaustive.table.bytes + delayBounded.table.bytes,
     }
   }
-  const plain = yield* runSubtask(findRunByTryingSeeds(request, requests), resultOf)
+  const plain = yield* runSubtask(findRunByTryingSeeds(options, requests), resultOf)
   if (plain !== null) return resultOf('there may be a shorter run', plain, 0)
   let failedReplays = 0
   for (const [search, path] of alternateSearches(exhaustive, delayBounded)) {
     yield resultOf
     if (path === null) continue
-    const found = yield* runSubtask(reproduce(request, requests, path), incompleteReason => ({
+    const found = yield* runSubtask(reproduce(options, requests, path), incompleteReason => ({
       ...resultOf(incompleteReason),
       isReplaying: true,
     }))
@@ -233,8 +244,8 @@ export function* explore(request: ExploreOptions): InterruptibleWork<Exploration
 
 /**
  * Removes the commands that a run does not need to show the finding. Nothing is searched, but the result is an
- * `Exploration` so that callers can report both alike: `complete` means only that the shortening has finished, and
- * `found` is null if the run does not show the finding at all.
+ * `Exploration`, so that callers can report it like the result of `explore`. Here `complete` means only that the
+ * shortening has finished. `found` is null if the run does not show the finding at all.
  */
 export function* shortenCounterexample(
   lab: Lab,
@@ -251,7 +262,7 @@ export function* shortenCounterexample(
     bytes: 0,
   })
   if (!showsFinding(lab, inputs, finding)) return result(true, null, null)
-  const work = shortenRunStepwise(lab, inputs, finding)
+  const work = shrinkCommandsStepwise(lab, inputs, finding)
   for (;;) {
     const { done, value: commands } = work.next()
     if (done) return result(true, null, { ...inputs, commands })
@@ -263,19 +274,19 @@ export function* shortenCounterexample(
 const MAX_COUNTED_TRANSITIONS = 500_000
 
 /**
- * Counts the distinct interleavings of the requests and their messages (see `countOrders`), and those that show
- * `finding`. No faults are injected, and messages arrive before any timer fires. Returns null if there are too many
- * interleavings, or if a run never ends.
+ * Counts the distinct interleavings of the requests and their messages, and how many of them show `finding`.
+ * `countInterleavings` defines which are distinct. No faults are injected, and messages arrive before any timer fires.
+ * Returns null if there are too many interleavings, or if a run never ends.
  */
-export const countRequestOrders = (
-  request: Pick<ExploreOptions, 'lab' | 'inputs' | 'atUs' | 'finding' | 'requests'>,
-): OrderCounts | null => {
+export const countLabInterleavings = (
+  options: Pick<ExploreOptions, 'lab' | 'inputs' | 'atUs' | 'finding' | 'requests'>,
+): InterleavingCounts | null => {
   const bounds = boundsOf(
-    { ...request, faults: [], maxFaults: 0, deliversBeforeTimers: true },
-    toSingleClientRequestsWithValues(request),
+    { ...options, faults: [], maxFaults: 0, deliversBeforeTimers: true },
+    toSingleClientRequestsWithValues(options),
   )
-  return countOrders(
-    new StateSpace(createSearchOrigin(request.lab, request.inputs, request.atUs), bounds),
+  return countInterleavings(
+    new StateSpace(createSearchOrigin(options.lab, options.inputs, options.atUs), bounds),
     MAX_COUNTED_TRANSITIONS,
   )
 }

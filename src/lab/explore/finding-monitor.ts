@@ -12,11 +12,11 @@ import type { SearchOrigin } from './search-origin.ts'
 interface MonitorState {
   readonly history: History
   /**
-   * A counter that only clients' invocations and responses advance. Detectors compare timestamps, so those are stamped
-   * `2 * logicalTime` µs, and any other event 1 µs later, which places it strictly between two of them.
+   * A clock that advances only when a client invokes an operation or gets a response. Detectors need timestamps, so an
+   * invocation or a response is stamped `2 * logicalTime` µs. Any other event is stamped `2 * logicalTime + 1` µs, so
+   * that it never ties with an invocation or a response.
    */
   readonly logicalTime: number
-  /** The opaque state of the finding's detector. */
   readonly detectorState: unknown
   readonly isFound: boolean
 }
@@ -40,21 +40,30 @@ const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
 ]
 
 /**
- * The conditions under which a problem must persist before it is reported as a finding. For example, a missing write
- * counts as lost only after the cluster has had time to recover.
+ * How long, and under which conditions, a problem must persist before it is reported as a finding. For example, a
+ * missing write counts as lost only after the cluster has had time to recover.
  */
 export interface FindingGracePeriod {
-  /** The field of `Lab` that holds how long the problem must persist: the recovery time, or a client's timeout. */
+  /**
+   * The field of `Lab` that holds how long the problem must persist. `settlingUs` is the time that the cluster gets to
+   * recover from a fault. `deadlineUs` is the time that a client waits for a reply.
+   */
   readonly durationField: 'settlingUs' | 'deadlineUs'
   /** The problem must persist while no fault is active. Time during a fault does not count. */
   readonly requiresNoFaults?: true
   /** The problem must persist while servers exchange only heartbeats. Any other message restarts the wait. */
   readonly requiresQuietNetwork?: true
-  /** Conclusive evidence needs no wait. For example, replicas with conflicting writes have already diverged. */
+  /**
+   * The detector skips the grace period in some cases, where the evidence is already conclusive. For example, replicas
+   * with conflicting writes have certainly diverged.
+   */
   readonly canBeReportedAtOnce?: true
 }
 
-/** How long the detectors wait before they report a finding. The search has to imitate this wait itself. */
+/**
+ * How long each finding's detector waits before it reports the finding. The model checker has to imitate this wait
+ * itself.
+ */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
   'acked-write-lost': { durationField: 'settlingUs', requiresNoFaults: true },
   'dirty-read': { durationField: 'settlingUs', requiresNoFaults: true },
@@ -73,7 +82,7 @@ const DETECTOR_NOTES: readonly string[] = [NOTES.applied, NOTES.rolledBack, NOTE
 
 /**
  * An automaton that runs the detector for one kind of finding, such as `stale-read`, along every path of the model
- * checker's search. Its states are interned, and each search state holds the id of one.
+ * checker's search. The monitor's states are interned, and each state of the search holds the id of a monitor state.
  *
  * The monitor replaces simulated time by logical time: the order of the clients' invocations and responses. Paths on
  * which the clients saw the same things in the same order therefore share a monitor state, whatever happened in
@@ -96,8 +105,9 @@ export class FindingMonitor {
   /** Undefined if the finding is reported as soon as it occurs. */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * Whether every invocation and response advances logical time. Otherwise consecutive invocations share a time, and a
-   * detector cannot tell whether an event, such as an election, came before or after one of them.
+   * Whether every invocation and response advances logical time. If false, consecutive invocations share a time, so
+   * that more paths merge into one state. A detector then cannot tell whether an event, such as an election, came
+   * before or after one of those invocations. It is true for the findings that depend on such events.
    */
   readonly #keepsExactOrder: boolean
 
@@ -108,8 +118,11 @@ export class FindingMonitor {
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
     this.#keepsExactOrder = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
-    // The detector's state comes from the simulator and may hold timestamps up to `nowUs`. New events are stamped `2 *
-    // logicalTime`, so start above `nowUs / 2`, at an even value as after an invocation (see `nextLogicalTime`).
+    // The detector's state comes from the simulator, and may hold timestamps up to `nowUs`. New events are stamped `2 *
+    // logicalTime` and must come later, so logical time has to start above `nowUs / 2`.
+    //
+    // The formula rounds `nowUs / 2` up to an even number, and adds 2 to get strictly above it. To `nextLogicalTime`,
+    // an even time means that no response has come since the latest invocation.
     const state = run.detectorStates[run.setup.detectors.indexOf(detector)]
     const logicalTime = 2 * Math.ceil(world.nowUs / 4) + 2
     this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
@@ -141,8 +154,8 @@ export class FindingMonitor {
   }
 
   /**
-   * Returns the id of the monitor state that follows `stateId` when a node handles one input. `cluster` returns the
-   * cluster as it is afterwards.
+   * Returns the id of the monitor state that follows `stateId` when a node handles one input. `cluster` must return a
+   * snapshot of the cluster after that transition.
    */
   advance(stateId: number, localTransition: LocalTransition, cluster: () => ClusterSnapshot): number {
     if (this.readsClusterState) return this.#computeNext(stateId, localTransition, cluster())
@@ -191,9 +204,11 @@ export class FindingMonitor {
   }
 
   /**
-   * Unless `keepsExactOrder` is set, invocations get even logical times and responses odd ones. Consecutive invocations
-   * thus share a time, as do consecutive responses, and paths that differ only in their order merge. This is safe
-   * because that order does not decide which operations overlap.
+   * The logical time of the next invocation or response. Unless `keepsExactOrder` is set, invocations get even times
+   * and responses get odd times. Consecutive invocations thus share a time, as do consecutive responses.
+   *
+   * For example, if Alice and Bob both invoke an operation, the monitor reaches the same state whoever goes first. This
+   * is safe because their operations overlap either way.
    */
   #nextLogicalTime(earlier: number, isInvocation: boolean): number {
     if (this.#keepsExactOrder) return earlier + 1
@@ -277,5 +292,8 @@ const partitionStandIn = (kind: 'cut' | 'heal'): LocalTransition => ({
   completions: [],
   changesAuthority: false,
 })
-/** Dummy transitions that tell `FindingMonitor` when a partition starts or ends. It accepts no other kind of input. */
+/**
+ * Dummy transitions that tell `FindingMonitor` when a partition starts or ends. They are needed because
+ * `FindingMonitor.advance` takes a `LocalTransition`, and a partition is not a transition of any node.
+ */
 export const PARTITION_STAND_IN_TRANSITIONS = { cut: partitionStandIn('cut'), heal: partitionStandIn('heal') }

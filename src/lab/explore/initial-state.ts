@@ -6,7 +6,7 @@ import { pendingEnvelopes, type SearchOrigin } from './search-origin.ts'
 import { NEVER_US, type StateVectorCodec } from './state-vectors.ts'
 import { pendingSyncs } from './sync-timers.ts'
 
-/** How a state space encodes its states. */
+/** What `initialStateOf` needs from a `StateSpace` to build a state vector. */
 interface StateEncoding {
   readonly localTransitions: LocalTransitionCache
   readonly codec: StateVectorCodec
@@ -14,10 +14,11 @@ interface StateEncoding {
   readonly clients: readonly NodeId[]
   /** Whether any node reads its clock, so that the time is part of a state. */
   readonly isTimed: boolean
+  /** The id of the `FindingMonitor`'s initial state. */
   readonly monitorStart: number
 }
 
-/** Encodes as a state vector the moment at which the search branches off the simulated run. */
+/** Builds the search's initial state vector from the stopped simulator run at which the search starts. */
 export const initialStateOf = (
   { spec, run, world, timerRanges }: SearchOrigin,
   { localTransitions, codec, clients, isTimed, monitorStart }: StateEncoding,

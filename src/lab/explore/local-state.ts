@@ -7,16 +7,19 @@ import type { MessageRecord } from '../../kernel/trace.ts'
  * twice gives the same `SearchMessage`. `from` and `to` are indexes into the spec's nodes.
  */
 export interface SearchMessage {
-  /** The message as detectors see it. Sends are not tracked, so its `id`, `sentUs` and `sentAt` are placeholders. */
+  /**
+   * The message as detectors see it. The model checker does not track individual sends, so `id`, `sentUs` and `sentAt`
+   * are placeholders.
+   */
   readonly record: MessageRecord
   readonly content: Json
   readonly from: number
   readonly to: number
 }
 
-/** The state of one node between two events. */
+/** The state of one node between two events, as the model checker stores it. */
 export interface NodeLocalState {
-  /** Null while the node is down. Its disk then survives in `durable`. */
+  /** The protocol's memory and disk. Null while the node is down, when only `durable` remains. */
   readonly state: ProtocolState<Json, Json> | null
   /**
    * The disk contents that would survive a crash. Null for a running node whose syncs take no time, because its entire
@@ -25,7 +28,10 @@ export interface NodeLocalState {
   readonly durable: Json
   /** The names of the node's pending timers, sorted. */
   readonly timers: readonly string[]
-  /** A snapshot of the disk for each unfinished sync (fsync), oldest first. */
+  /**
+   * The disk contents that are still being synced (fsync): one snapshot for each unfinished sync, oldest first. A
+   * snapshot becomes `durable` when its sync finishes.
+   */
   readonly syncs: readonly Json[]
   /** How many payloads the node has encrypted (`Outbox.seal`). The count makes each ciphertext unique, like a nonce. */
   readonly sealCount: number

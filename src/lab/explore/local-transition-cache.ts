@@ -30,8 +30,9 @@ export interface LocalTransition {
   /** The interned id of the node's `NodeLocalState` after it has handled the input. */
   readonly nextLocalStateId: number
   /**
-   * The node's pending timers afterwards, sorted by name. A timer that keeps running is given as its index among the
-   * node's previous timers. A timer that was just set is given as its range of delays, corrected for clock drift.
+   * The node's pending timers after the transition, sorted by name. A timer that keeps running is given as its index in
+   * the previous `NodeLocalState.timers`. A timer that was just set is given as its range of delays, corrected for
+   * clock drift.
    */
   readonly timers: readonly (number | TimerRange)[]
   /** The interned ids of the messages that the node sends to other nodes. */
@@ -65,11 +66,15 @@ export class LocalTransitionCache {
   #transitionCount = 0
   readonly #views: (NodeView | undefined)[][]
   /**
-   * The cache for calls of `transitionOf` with `nowUs` at the search's start, by node, local state id and input id.
-   * Most nodes ignore their clock and are always given that time, so this common case avoids building a string key.
+   * The transitions that happen at the search's start time, indexed by node, local state id and input id. A node that
+   * ignores its clock behaves the same at any time, so `transitionOf` is always given the start time for it. Most nodes
+   * are like that, and this cache spares them the cost of building a string key.
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
-  /** The cache for any other `nowUs`, which only nodes that read their clock are given. Its keys include the time. */
+  /**
+   * The transitions that happen later than the search's start time. Only nodes that read their clock have any. The keys
+   * include the time.
+   */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>
   readonly #spec: SimSpec
@@ -114,7 +119,7 @@ export class LocalTransitionCache {
     return localStateId
   }
 
-  /** What the node shows of itself in this state, such as its role and values: the cached result of `Protocol.view`. */
+  /** The cached result of `Protocol.view` for the node in this local state, which includes its role and its values. */
   view(node: number, localStateId: number): NodeView {
     const views = this.#views[node] as (NodeView | undefined)[]
     const { state } = this.localState(node, localStateId)
@@ -151,8 +156,9 @@ export class LocalTransitionCache {
   }
 
   /**
-   * What the node does on an input at `nowUs`. The ids come from `internLocalState` and `internInput`. Unless
-   * `usesClock(node)`, pass the search's starting time, so that one cached transition serves for all times.
+   * What the node does on an input at `nowUs`. The ids come from `internLocalState` and `internInput`. If the node
+   * ignores its clock (see `usesClock`), pass the search's start time as `nowUs`, so that one cached transition serves
+   * for all times.
    */
   transitionOf(node: number, localStateId: number, inputId: number, nowUs: number): LocalTransition {
     const isTimed = nowUs !== this.#world.nowUs

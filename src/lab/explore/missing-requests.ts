@@ -21,13 +21,18 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
   return length === 0 ? `nobody ${verb}s` : `it takes ${needed} ${verb}s and there is only ${length}`
 }
 
-/** Says which requests are lacking, as in "nobody reads", if the finding needs more. Null if only a search can tell. */
+/**
+ * Checks whether the run and `requests` together have too few reads or writes for the finding to occur. If so, returns
+ * a reason such as "nobody reads". Returns null if no shortage is apparent, which does not prove that the finding can
+ * occur.
+ */
 export const describeMissingRequests = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
-  // Gather every request that might happen. A scripted one may appear twice, in the history and in the script. That is
-  // safe: at worst, a shortage goes unnoticed and the caller runs a search that finds nothing.
+  // Gather every request that might happen. A scripted request may be counted twice, once from the history and once
+  // from the script. Counting too many is safe, because it never rules out a finding that can occur. At worst, the
+  // caller runs a search that finds nothing.
   const all: readonly Request[] = [
     ...runLab(lab, inputs, { findings: [], incrementalChecks: false }).history,
     ...[...scripted, ...requests].flatMap(command =>

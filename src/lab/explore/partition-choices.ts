@@ -12,7 +12,10 @@ export interface PartitionChoice {
   readonly links: ReadonlySet<string>
 }
 
-/** With more servers, trying every partition would make the search too wide, so it only isolates single servers. */
+/**
+ * The largest cluster in which the search tries every partition. In a larger one, there would be too many, so the
+ * search only isolates single servers.
+ */
 const MAX_SERVERS_FOR_ALL_PARTITIONS = 5
 /** For the same reason, only this many servers are tried in isolation. */
 const MAX_ISOLATED_SERVERS = 16
@@ -29,8 +32,10 @@ const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[]
 }
 
 /**
- * Lists the ways to split the servers in two, with the smaller side named first. A large cluster gets only the splits
- * that isolate one server. A client stays with its home server.
+ * Lists the ways to split the servers in two, with the smaller side named first. A client stays with its home server.
+ *
+ * In a large cluster, only the splits that isolate one server are listed. The loop enumerates subsets of the servers,
+ * so it is limited to the first 16, and later servers are never isolated.
  */
 export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
   const { servers } = run.setup

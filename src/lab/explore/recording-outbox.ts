@@ -30,7 +30,8 @@ export class RecordingOutbox implements Outbox<Json, string> {
   readonly completions: { readonly op: RequestId; readonly result: Completion }[] = []
   /**
    * The node's pending timers, by name. A timer that was just set maps to its range of delays, corrected for clock
-   * drift. Any other maps to its index in the previous state, where the search looks up its remaining time.
+   * drift. A timer that was already running maps to its index in the node's previous `NodeLocalState.timers`. The
+   * search uses that index to look up the timer's remaining time.
    */
   readonly timers: Map<string, number | TimerRange>
   /** Events that the node handles immediately: messages to itself, and syncs that take no time. */
@@ -86,8 +87,9 @@ export class RecordingOutbox implements Outbox<Json, string> {
   }
 
   /**
-   * Starts a sync of `disk`, which the model checker treats as a timer. The delay can be anything that `syncMs` allows,
-   * except its extreme tails, which may be unbounded. The drift of the node's clock does not affect it.
+   * Starts a sync of `disk`. The model checker treats the sync as a timer, whose range of delays covers the
+   * distribution `syncMs`. The distribution's extreme tails are cut off, because they may be unbounded. The drift of
+   * the node's clock does not affect the delay.
    */
   startSync(disk: Json, syncMs: NodeSpec['syncMs']): void {
     const range = {

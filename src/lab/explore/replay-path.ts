@@ -15,15 +15,15 @@ import type { SearchTransition } from './transitions.ts'
 type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
 
 /**
- * When a replay delivers a message. With `natural`, it arrives after its simulated latency, unless it has to be held
- * back to keep the path's order. With `at once`, it arrives as soon as its turn comes, with no latency.
+ * Decides when a replay delivers a message. With `natural`, the message arrives after its simulated latency, unless it
+ * has to be held back to keep the path's order. With `at once`, it arrives as soon as its turn comes, with no latency.
  */
 type DeliveryTiming = 'natural' | 'at once'
 
 /**
  * Turns a path that the model checker found into simulator commands, which hold and release messages to force the
- * path's order. The path starts at the time `atUs` of `baseRun`, whose own commands come first in the result. A
- * client's n-th `request` transition becomes that client's n-th command in `requests`.
+ * path's order. The path branches off `baseRun` at the time `atUs`, so the result begins with the commands of
+ * `baseRun`. A client's n-th `request` transition becomes that client's n-th command in `requests`.
  *
  * Returns null if the simulator cannot follow the path, as when a randomly sampled timer fires out of order. Another
  * seed may then work.
@@ -103,8 +103,8 @@ class PathReplayer {
   }
 
   /**
-   * Moves the clock on by 1 µs if a response or a restart has just happened, unless an event is due by then. The
-   * checkers order events by time, and would otherwise not see that the next request came afterwards.
+   * Makes sure that the next request gets a later timestamp than a response or a restart that has just happened,
+   * because the checkers order events by time. To do so, it moves the clock on by 1 µs, unless an event is due by then.
    */
   #waitBeforeRequest(): void {
     const { world } = this.#run
@@ -165,8 +165,9 @@ class PathReplayer {
   }
 
   /**
-   * Advances the run to the target event. Every message that would arrive earlier is held until a later command
-   * releases it. Gives up if another timer would fire first.
+   * Advances the run through the event that `isTarget` picks: a delivery, a timer or a disk sync. Messages that would
+   * arrive earlier are held, until `deliver` or `releaseAll` lets them go. Gives up if any timer is due before the
+   * target.
    */
   #advanceTo(isTarget: (entry: QueueEntry) => boolean): 'reached' | 'not next' {
     for (;;) {

@@ -14,8 +14,9 @@ export interface SearchOrigin {
   readonly spec: SimSpec
   readonly world: World
   /**
-   * When each timer was last set and with which range of delays, before correcting for clock drift. It is keyed by node
-   * and timer name, as in `n1 election`. The simulator keeps only the delay that it sampled from the range.
+   * When each timer was last set, and its range of delays before the correction for clock drift. The keys combine node
+   * and timer name, as in `n1 election`. The ranges are recorded here because the simulator keeps only the delay that
+   * it sampled.
    */
   readonly timerRanges: ReadonlyMap<string, TimerRange & { readonly setUs: number }>
 }

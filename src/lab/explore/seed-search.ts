@@ -2,7 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { RunInputs } from '../run/run-state.ts'
-import { shortenRunStepwise, showsFinding } from '../session/shorten-run.ts'
+import { showsFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
 import type { RequestCommand } from './requests.ts'
 
 /** How many seeds are tried to make the simulator show a finding. The seed decides latencies and timeouts. */
@@ -13,14 +13,17 @@ const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 
 type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
 
-/** A time by which the cluster has surely recovered from the commands: twice its usual allowance after the last one. */
+/**
+ * A time by which the cluster has surely recovered from the commands. It lies `2 * lab.settlingUs` after the last
+ * command, which is twice the time that the checkers allow for recovery.
+ */
 const settledUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
 
 /**
- * Appends a read of the given request's key, by the same clients. The read comes after earlier requests have timed out
- * and the cluster has recovered. The simulator runs the checkers only after events, so in an idle cluster it takes a
- * request to reveal a lost write.
+ * Returns `commands` plus a final read, which uses the key and the clients of the given request. The read comes after
+ * earlier requests have timed out and the cluster has recovered. The simulator runs the checkers only after events, so
+ * in an idle cluster it takes a request to reveal a lost write.
  */
 export const withLateRead = (
   lab: Lab,
@@ -35,9 +38,9 @@ export const withLateRead = (
 ]
 
 /**
- * Removes the commands that a run does not need to show the finding. Returns null if it does not show it. The run ends
- * at the lab's usual time, or later if the finding needs the cluster to settle first. It yields now and then, so that
- * the caller can pause.
+ * Removes the commands that a run does not need to show the finding. Returns null if the run does not show the finding
+ * at all. The resulting run ends at `lab.untilUs`, or later if the finding needs the cluster to settle first. The
+ * generator yields now and then, so that the caller can pause.
  */
 export function* shortenIfReproduced(
   lab: Lab,
@@ -46,7 +49,7 @@ export function* shortenIfReproduced(
 ): Generator<void, RunInputs | null, void> {
   const run = { ...inputs, untilUs: Math.max(lab.untilUs, settledUs(lab, inputs.commands)) }
   if (!showsFinding(lab, run, finding)) return null
-  const work = shortenRunStepwise(lab, run, finding)
+  const work = shrinkCommandsStepwise(lab, run, finding)
   for (let next = work.next(); ; next = work.next()) {
     if (next.done) {
       const short = { ...run, commands: next.value, untilUs: lab.untilUs }
@@ -75,9 +78,9 @@ function* searchSeeds(
 }
 
 /**
- * Looks for the finding by simply running `requests` from `target.atUs` on, with different seeds and gaps between them.
- * It neither holds messages back nor injects faults. Returns the first run that shows the finding, without the commands
- * that it does not need, or null.
+ * Looks for the finding by simply running `requests` from `target.atUs` on. It tries different seeds, and different
+ * gaps between the requests, but neither holds messages back nor injects faults. Returns the first run that shows the
+ * finding, stripped of unnecessary commands. Returns null if no run does.
  */
 export const findRunByTryingSeeds = (
   target: SearchTarget & { readonly atUs: number },
@@ -95,10 +98,11 @@ const holdsBack = ({ do: command }: ScheduledCommand): boolean =>
   command.verb === 'message' && ['hold', 'release', 'deliver'].includes(command.do)
 
 /**
- * Removes the commands that hold messages back, if with some seed the network's own delays produce the finding.
- * Otherwise returns the run unchanged.
+ * Searches for a seed with which the network's own delays produce the finding, so that the commands that hold messages
+ * back can be removed from `found`. Returns the run with that seed, or `found` unchanged if the search fails. The
+ * generator yields between attempts, so that the caller can pause.
  */
-export function* withoutHeldMessages(
+export function* findSeedWithoutHeldMessages(
   { lab, finding }: Omit<SearchTarget, 'inputs'>,
   found: RunInputs,
 ): Generator<void, RunInputs, void> {

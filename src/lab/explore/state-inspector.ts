@@ -38,14 +38,18 @@ export class StateInspector {
       view: id => this.#localTransitions.view(indexOf(id), this.#codec.localStateId(state, indexOf(id))),
       status: id => (this.#codec.isDown(state, indexOf(id)) ? 'down' : 'up'),
       faulty: this.hasActiveFault(state),
-      // Not an exact count: 1 stands for any number of messages between servers, other than heartbeats.
+      // The detectors only ask whether this count is 0, so 1 stands for any positive number. Heartbeats are not
+      // counted.
       serverMessagesInFlight: this.isQuiet(state) ? 0 : 1,
       initial: this.#lab.initial,
       invariants: this.#lab.invariants,
     }
   }
 
-  /** Whether a server is down or any link is blocked, by a partition or to withhold one server's messages. */
+  /**
+   * Whether a server is down or any link is blocked. A link is blocked by a partition, or because the search is
+   * withholding all messages of one server.
+   */
   hasActiveFault(state: Int32Array): boolean {
     return (
       state[BLOCKED_LINKS_SLOT] !== 0 ||

@@ -12,8 +12,9 @@ const MAX_GRACE_PERIOD_TRANSITIONS = 5000
  * Whether the state shows the finding that is searched for. Some findings, such as a lost write, count only if the
  * problem persists for a while, their grace period (`GRACE_PERIOD_BY_FINDING`).
  *
- * The delay-bounded search may have withheld messages that would repair the state during that period. In that case,
- * only a finding that is reported at once counts.
+ * `isDelayBounded` says that the state comes from `StateSpace.expandDelayBounded`, which may withhold messages. A
+ * withheld message might repair the problem during the grace period, and a state does not record whether any was
+ * withheld. So if withholding is allowed, only a finding that is reported at once counts.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBounded = false): boolean => {
   const { monitor } = space
@@ -24,8 +25,9 @@ export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayB
 }
 
 /**
- * Whether the detector would report the finding if the run ended in this state. False while the cluster may still
- * recover: servers are exchanging more than heartbeats, or a fault is active and `requiresNoFaults` is set.
+ * Whether the detector would report the finding if the run ended in this state. The result is false while the cluster
+ * may still recover. That is the case while servers exchange messages other than heartbeats or, if `requiresNoFaults`
+ * is set, while a fault is active.
  */
 const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }: FindingGracePeriod): boolean => {
   if ((requiresNoFaults && space.inspector.hasActiveFault(state)) || !space.inspector.isQuiet(state)) return false
@@ -35,9 +37,11 @@ const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }
 /**
  * Whether the problem persists while the cluster gets its time to recover, with prompt delivery and no new faults.
  *
- * A quiet network does not prove that the problem will last, because recovery waits for timers: a restarted Raft server
- * has an empty state machine until a leader tells it what is committed. Only one schedule is followed. Any other starts
- * with a successor of this state, which the search checks in turn.
+ * A quiet network does not prove that the problem will last, because recovery waits for timers. For example, a
+ * restarted Raft server has an empty state machine until a leader tells it what is committed.
+ *
+ * This function follows only one order of events. Other orders are left to the search, which goes on to check each
+ * successor of `start`.
  */
 const outlastsGracePeriod = (space: StateSpace, start: Int32Array, gracePeriod: FindingGracePeriod): boolean => {
   let state = start

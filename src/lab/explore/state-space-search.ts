@@ -19,9 +19,12 @@ export interface SearchLimits {
 }
 
 /**
- * The cost of an encoded transition in the delay-bounded search. Deliveries are free, and so are the steps that keep up
- * a server's isolation, because starting it was charged. The other weights are a heuristic: a timer costs twice as much
- * as a request, a fault or withholding messages, so paths with few timeouts come first.
+ * The cost of an encoded transition in the delay-bounded search. Deliveries are free. Withholding costs 1, whether it
+ * affects one message or all messages of a server. In the latter case, the `isolation-step` transitions that remove the
+ * individual messages are free.
+ *
+ * The other weights are a heuristic. A request or a fault costs 1 and a timer costs 2, so that paths with few timeouts
+ * come first.
  */
 const transitionCost = (transition: number): number => {
   const kind = transition % TRANSITION_KIND_COUNT
@@ -74,7 +77,7 @@ export class StateSpaceSearch {
         this.depth = Math.max(this.depth, depth)
         if (stateShowsFinding(this.#space, state, this.#isDelayBounded)) {
           yield table.pathTo(index).map(transition => decodeTransition(transition, this.#space.tables))
-          // Do not expand this state: its successors would only repeat the counterexample.
+          // Do not expand this state. Every path through it would begin with the counterexample that was just yielded.
           continue
         }
         if (depth >= this.#limits.depth) continue
@@ -97,7 +100,8 @@ export class StateSpaceSearch {
     this.isDone = true
   }
 
-  // Adds a state to the frontier, unless already reached as cheaply. In the exhaustive search, cost equals depth.
+  // Adds a state to the frontier, unless it has already been reached at the same or a lower cost. In the exhaustive
+  // search, cost equals depth.
   #enqueue(parent: number, transition: number, state: Int32Array, size: number, cost: number, depth: number): void {
     const { table } = this
     const oldSize = table.size

@@ -42,7 +42,10 @@ import {
  */
 type SuccessorVisitor = (transition: number, state: Int32Array, length: number) => void
 
-/** A timer that can fire next. `earliestInUs` is the time until its range of delays begins. */
+/**
+ * A timer that can fire next. A timer may fire at any time within a range, and `earliestInUs` is the time from now
+ * until the start of that range.
+ */
 interface EnabledTimer {
   readonly node: number
   readonly name: string
@@ -60,9 +63,11 @@ export class StateSpace {
   readonly inspector: StateInspector
   readonly #partitions: readonly PartitionChoice[]
   /**
-   * Every set of links that a state can block: one for each of `partitions`, and then one for each node, which cuts it
-   * off from all servers so that the delay-bounded search can withhold all its messages. A state's `BLOCKED_LINKS_SLOT`
-   * holds an index into this list plus 1, or 0 if no link is blocked.
+   * Every set of links that a state can block. The list starts with one set for each of `partitions`. Then comes one
+   * set for each node, which cuts that node off from all servers. The delay-bounded search uses those to withhold all
+   * of a node's messages.
+   *
+   * A state's `BLOCKED_LINKS_SLOT` holds 1 plus an index into this list, or 0 if no link is blocked.
    */
   readonly #blockedLinkSets: readonly ReadonlySet<string>[]
   readonly #ids: readonly NodeId[]
@@ -144,7 +149,8 @@ export class StateSpace {
     for (let index = 0; index < this.#clients.length; index++) {
       const { node, inputIds } = this.#clients[index]!
       const progress = state[FIRST_CLIENT_SLOT + index] as number
-      // `progress` is twice the number of requests sent, plus 1 while one is outstanding. Only an idle client sends.
+      // `progress` is `2 * requestsMade`, plus 1 while the client waits. For example, it starts at 0, becomes 3 when
+      // the first request is sent, and drops to 2 on the response. Only an idle client sends.
       const inputId = progress % 2 === 0 ? inputIds[progress / 2] : undefined
       if (inputId !== undefined)
         this.#applyInput(state, node, inputId, KIND_REQUEST + TRANSITION_KIND_COUNT * index, visit, {
@@ -154,12 +160,15 @@ export class StateSpace {
   }
 
   /**
-   * Like `expand`, but visits fewer successors, so that the search gets deeper. Every message arrives before any timer
-   * fires or any client makes a request, unless it is withheld for the rest of the path. Withholding is the "delay" of
-   * delay-bounded search: it adds to the path's `transitionCost` but, unlike a drop, is not a fault.
+   * Like `expand`, but visits fewer successors, so that the search gets deeper. Timers fire and clients make requests
+   * only when no message is in flight. A message must therefore either arrive promptly, or be withheld for the rest of
+   * the path.
    *
-   * Deliveries to different nodes are independent. So only one node receives next: the receiver of the first message in
-   * the state vector.
+   * Withholding is the "delay" of delay-bounded search. It makes a path more costly (`transitionCost`), so that the
+   * path is explored later. Unlike a drop, it does not count as a fault.
+   *
+   * Deliveries to different nodes are independent, so they are tried in one order only. The next node to receive is
+   * always the receiver of the first message in `state`.
    */
   expandDelayBounded(state: Int32Array, visit: SuccessorVisitor): void {
     const { localTransitions } = this
@@ -186,7 +195,8 @@ export class StateSpace {
         localTransitions.messages.at(state[index] as number).to === to
       )
         this.#expandMessage(state, firstMessage, index, visit)
-    // Withhold either just the first message in the vector, or all messages of its sender, by isolating that server.
+    // There are two ways to withhold the first message in `state`. One withholds just that message. The other isolates
+    // its sender, and so withholds all of that server's messages. Later messages get their turn once they come first.
     if (this.mayWithholdMessages) {
       this.#visitSuccessor(state, KIND_WITHHOLD, visit, { removedMessageSlot: firstMessage })
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
@@ -343,7 +353,8 @@ export class StateSpace {
     if (localTransition !== undefined) {
       if (localTransition.completions.length > 0) {
         const index = this.#clients.findIndex(entry => entry.node === node)
-        // The lowest bit of a client's slot says that it has a request outstanding. Clear it.
+        // The client's element of the state vector has its lowest bit set while a request is outstanding. The request
+        // has now completed, so clear that bit.
         if (index >= 0) next[FIRST_CLIENT_SLOT + index] = (next[FIRST_CLIENT_SLOT + index] as number) & ~1
       }
       if (monitor.isRelevant(localTransition))
@@ -367,8 +378,9 @@ export class StateSpace {
   }
 
   /**
-   * Whether the delay-bounded search may withhold messages. It may not if the finding always needs the problem to
-   * persist for a while, because the replay releases withheld messages at its end, and they might repair it.
+   * Whether the delay-bounded search may withhold messages. It may not if the finding can be reported only after a
+   * grace period. When `replayPath` confirms a counterexample, it releases the withheld messages at the end, and they
+   * might repair the problem during that period.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
@@ -382,7 +394,10 @@ export class StateSpace {
     return onlySuccessor(visit => this.#deliver(state, firstMessage, { removedMessageSlot: firstMessage }, visit))
   }
 
-  /** The state after the earliest timer has fired, and the time that took; undefined if none is due `withinUs`. */
+  /**
+   * Fires the earliest timer, and returns the resulting state and the time that has passed. Undefined if no timer is
+   * due within `withinUs`.
+   */
   fireEarliest(state: Int32Array, withinUs: number): { state: Int32Array; elapsedUs: number } | undefined {
     const [timer] = this.#enabledTimers(state, this.#codec.firstMessageSlot(state)).sort(
       (a, b) => a.earliestInUs - b.earliestInUs,
@@ -406,7 +421,7 @@ export class StateSpace {
 const linksToAndFrom = (node: NodeId, peers: readonly NodeId[]): ReadonlySet<string> =>
   new Set(peers.flatMap(peer => [`${node}>${peer}`, `${peer}>${node}`]))
 
-/** A copy of the successor that `expand` visits. It must visit exactly one. */
+/** Returns a copy of the successor that the callback `expand` visits. The callback must visit exactly one. */
 const onlySuccessor = (expand: (visit: SuccessorVisitor) => void): Int32Array => {
   let successor = new Int32Array()
   expand((_, next, length) => {

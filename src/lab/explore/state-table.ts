@@ -13,8 +13,8 @@ export class StateTable {
   size = 0
 
   /**
-   * Returns the index of the state that consists of the first `length` integers of `state`. A new state is appended
-   * with its `parent` (-1 for the initial state) and `transition`.
+   * Returns the index of the state that consists of the first `length` integers of `state`. If the state is new, it is
+   * first added to the table, with its `parent` (-1 for the initial state) and `transition`.
    */
   intern(state: Int32Array, length: number, parent: number, transition: number): number {
     const hash = hashOf(state, length)

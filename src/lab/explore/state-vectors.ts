@@ -13,8 +13,8 @@ export const FAULT_COUNT_SLOT = 2
 /** The slot of a state vector that holds the id of the `FindingMonitor`'s state. */
 export const MONITOR_SLOT = 3
 /**
- * Where the clients' slots start in a state vector (see `StateVectorCodec`). Each client that makes requests has one,
- * which holds `2 * requestsMade`, plus 1 while the client waits for a response.
+ * Where the clients' slots start in a state vector (see `StateVectorCodec`). Each client that makes requests has one
+ * slot. It holds twice the number of requests that the client has sent, plus 1 while the client waits for a response.
  */
 export const FIRST_CLIENT_SLOT = 4
 
@@ -73,7 +73,10 @@ export class StateVectorCodec {
     readonly isTimed: boolean
     /** Whether each link delivers in order, at the index `from * nodeCount + to`. */
     readonly isFifo: readonly boolean[]
-    /** Whether delivered messages can be delivered again, as in TLA+ specifications that keep them all in a set. */
+    /**
+     * Whether a message stays in flight after its delivery, so that it can be delivered again. TLA+ specifications
+     * often model a network in this way, as the set of all messages ever sent.
+     */
     readonly keepsMessages: boolean
     /** The simulated time from the initial state to the end of the run. A timer that takes longer never fires. */
     readonly timeLeftUs: number
@@ -109,8 +112,9 @@ export class StateVectorCodec {
   }
 
   /**
-   * The key by which messages are sorted in a state vector. All messages of a FIFO link share a key, and insertion is
-   * stable, so they keep their order. That key is negative, to set it apart from the ids by which other messages sort.
+   * The key by which messages are sorted in a state vector. On a FIFO link, all messages share one negative key.
+   * Insertion is stable, so they keep the order in which they were sent. On any other link, a message's key is its id,
+   * which is never negative.
    */
   #sortKey(message: number): number {
     const { from, to } = this.#localTransitions.messages.at(message)
@@ -118,13 +122,19 @@ export class StateVectorCodec {
     return this.#isFifo[link] ? -1 - link : message
   }
 
-  /** Whether the message in this slot must wait for an earlier one on the same FIFO link (see `sortKey`). */
-  isQueuedBehindAnother(state: Int32Array, firstMessage: number, slot: number): boolean {
+  /**
+   * Whether the message in `slot` must wait for an earlier one on the same FIFO link. `sortKey` gives each FIFO link
+   * its own negative key, so the messages of such a link are adjacent.
+   */
+  isQueuedBehindAnother(state: Int32Array, firstMessageSlot: number, slot: number): boolean {
     const sortKey = this.#sortKey(state[slot] as number)
-    return sortKey < 0 && slot > firstMessage && this.#sortKey(state[slot - 1] as number) === sortKey
+    return sortKey < 0 && slot > firstMessageSlot && this.#sortKey(state[slot - 1] as number) === sortKey
   }
 
-  /** Builds a state vector from `head`, its slots up to and including the timers, and the messages in flight. */
+  /**
+   * Builds a state vector by appending the `messages` in flight to `head`. `head` holds all the slots that come before
+   * the messages.
+   */
   withMessages(head: readonly number[], messages: readonly number[]): Int32Array {
     this.next = new Int32Array(head.length + messages.length + 1024)
     this.next.set(head)
@@ -146,7 +156,8 @@ export class StateVectorCodec {
     if (change.blockedLinksId !== undefined) next[BLOCKED_LINKS_SLOT] = change.blockedLinksId
     next[FAULT_COUNT_SLOT] = (state[FAULT_COUNT_SLOT] as number) + (change.injectedFaults ?? 0)
     if (change.requestingClient !== undefined)
-      // The slot holds `2 * requestsMade + (isWaiting ? 1 : 0)`, and both terms go up.
+      // The slot holds `2 * requestsMade + (isWaiting ? 1 : 0)`. Add 2 for the new request, and 1 because the client
+      // now waits.
       next[FIRST_CLIENT_SLOT + change.requestingClient] =
         (state[FIRST_CLIENT_SLOT + change.requestingClient] as number) + 3
     if (localTransition !== undefined) next[this.#firstNodeSlot + node] = localTransition.nextLocalStateId

@@ -5,8 +5,9 @@ import type { World } from '../../sim/world.ts'
 const PREFIX = '#sync '
 
 /**
- * The name of the timer by which the model checker represents an unfinished disk sync. `position` is 0 for the node's
- * oldest sync, so the name changes as older ones finish. Syncs overlap, but finish in order.
+ * The name of the timer that stands for an unfinished disk sync. The model checker has no separate event for the end of
+ * a sync, and uses a timer instead. `position` is 0 for the node's oldest sync, so the name changes as older syncs
+ * finish. Syncs overlap, but finish in order.
  */
 export const syncTimerName = (position: number): string => `${PREFIX}${position}`
 
@@ -15,10 +16,16 @@ export const syncTimerName = (position: number): string => `${PREFIX}${position}
  */
 export const OLDEST_SYNC_TIMER = syncTimerName(0)
 
-/** Whether this timer name represents a disk sync that has to wait for an older one. */
+/**
+ * Whether the timer stands for a disk sync that has to wait for an older sync. The model checker represents each
+ * unfinished sync by a timer, which fires when the sync ends.
+ */
 export const isQueuedSync = (timer: string): boolean => timer !== OLDEST_SYNC_TIMER && timer.startsWith(PREFIX)
 
-/** A node's unfinished disk syncs in the simulator, oldest first, each with its `timer` name in the model checker. */
+/**
+ * Lists a node's unfinished disk syncs in the simulator, oldest first. The model checker (explore.ts) represents each
+ * sync by a timer that fires when the sync ends, and `timer` is the name of that timer.
+ */
 export const pendingSyncs = (
   { queue }: World,
   node: NodeId,

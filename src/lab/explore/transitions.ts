@@ -23,7 +23,10 @@ export interface StateSpaceOptions {
   readonly faults: readonly InjectableFault[]
   /** The maximum number of faults in one run. Heals and restarts do not count. */
   readonly maxFaults: number
-  /** If false or omitted, messages can be delayed arbitrarily. */
+  /**
+   * If true, a timer can fire only when no message is in flight. If false or omitted, messages can be delayed
+   * arbitrarily.
+   */
   readonly deliversBeforeTimers?: boolean
   /** Whether a delivered message stays in the network and can be delivered again. Only tests set it. */
   readonly keepsMessages?: boolean
@@ -38,9 +41,13 @@ export type SearchTransition =
   | { readonly type: 'cut'; readonly cut: PartitionChoice }
   | { readonly type: 'heal' }
   /**
-   * Only the delay-bounded search has these. `withhold` holds back one message for the rest of the path, or isolates a
-   * server to hold back all its messages. Each `isolation-step` then removes one of that server's messages from the
-   * state, as it comes up for delivery. Once no messages are in flight, a last one ends the isolation.
+   * The transitions by which the delay-bounded search delays messages beyond the end of the path. A delayed message is
+   * simply removed from the state. They name no message, because a replay holds back every message that the path does
+   * not deliver.
+   * - `withhold` delays one message. Alternatively, it starts to isolate a server, which delays all of that server's
+   *   messages.
+   * - `isolation-step` removes one message to or from the isolated server. If no message is in flight, it ends the
+   *   isolation instead.
    */
   | { readonly type: 'withhold' | 'isolation-step' }
 

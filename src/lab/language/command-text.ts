@@ -6,12 +6,11 @@ import { printMessageSelector } from './message-selector.ts'
 import { printNodeSet } from './node-set.ts'
 import { printValue, type Scanner, withoutUndefined } from './scanner.ts'
 
-/** Scans the name of a command, such as `crash`. */
 export const scanVerb = (scanner: Scanner): string => scanner.expectOneOf('command', Object.keys(COMMAND_SYNTAX))
 
 /**
- * Scans one command without its timing: either a press of a lab's key (one letter) or a verb with its arguments in
- * parentheses. Only `heal` may omit them.
+ * Scans one command without its timing. The command is either a single letter, which presses a lab key, or a verb with
+ * its arguments in parentheses. Only `heal` may omit the parentheses.
  */
 export const scanCommand = (scanner: Scanner): Command => {
   const letter = scanner.peekWord()

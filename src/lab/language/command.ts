@@ -7,8 +7,8 @@ import type { MessageSelector } from './message-selector.ts'
 import type { NodeSet } from './node-set.ts'
 
 /**
- * An action on a run. Its targets are still words such as `n1` or `leader`, which the run resolves when the command is
- * due.
+ * An action on a run. Its targets are still words such as `n1` or `leader`, which are resolved to nodes when the
+ * command is due.
  */
 export type Command =
   /**
@@ -21,17 +21,22 @@ export type Command =
    * cut off from one another. `oneWay` blocks only the first side's messages to the second.
    */
   | ({ readonly verb: 'cut' } & LinkSides)
-  /** Restores the cut links between the groups of nodes in `sides`, or all cut links if it is empty. */
+  /** Restores the cut links between the groups of nodes in `sides`. If `sides` is empty, all cut links are restored. */
   | ({ readonly verb: 'heal' } & LinkSides)
-  /** `default` restores the properties that the lab gives these links. */
+  /**
+   * Changes the properties of the links between `sides`. `set: 'default'` restores the properties that the lab gives
+   * these links.
+   */
   | ({ readonly verb: 'link'; readonly set: Partial<LinkSpec> | 'default' } & LinkSides)
   | { readonly verb: 'crash'; readonly nodes: NodeSet }
   | { readonly verb: 'restart'; readonly nodes: NodeSet; readonly disk: 'kept' | 'lost' }
   | { readonly verb: 'pause'; readonly nodes: NodeSet; readonly forMs?: number }
   | { readonly verb: 'resume'; readonly nodes: NodeSet }
-  /** Every event takes the node `costMs` of processing time. 0 makes it fast again. */
+  /** Makes the nodes spend `costMs` of processing time on every event. 0 makes them fast again. */
   | { readonly verb: 'slow'; readonly nodes: NodeSet; readonly costMs: number }
-  /** The nodes lose each message that they send, or receive, with this probability. */
+  /**
+   * Makes the nodes lose each message that they send or receive, depending on `direction`, with the given probability.
+   */
   | {
       readonly verb: 'omit'
       readonly nodes: NodeSet
@@ -54,10 +59,9 @@ export type Command =
       readonly path: readonly (string | number)[]
       readonly bit: number
     }
-  /** Makes the nodes Byzantine, until `honest`. `strategy` names how they lie, such as `equivocate`. */
+  /** Makes the nodes Byzantine until an `honest` command. `strategy` names how they lie, such as `equivocate`. */
   | { readonly verb: 'lie'; readonly nodes: NodeSet; readonly strategy: string }
   | { readonly verb: 'honest'; readonly nodes: NodeSet }
-  /** Turns a knob to this value. */
   | { readonly verb: 'set'; readonly knob: string; readonly value: string }
   /**
    * Each of the clients makes this request. Writes without a `value` get generated values in turn: 1, 2, 3, or A, B, C
@@ -76,24 +80,30 @@ export type Command =
       readonly do: 'hold' | 'release' | 'deliver' | 'drop' | 'duplicate' | 'garble'
       readonly selector: MessageSelector
     }
-  /** Routes the messages for a logical address, such as `store`, to this node, or nowhere if it is null. */
+  /** Routes the messages for a logical address, such as `store`, to `node`. If `node` is null, they go nowhere. */
   | { readonly verb: 'address'; readonly address: string; readonly node: string | null }
 
 /**
- * A position between two events of a run, given by simulated time. An event index would not do, because it shifts
- * whenever a fault adds or removes earlier events. In a script, `@500+2` is the position after the first two events at
- * 500 ms, and a plain `@500` is the position after all of them.
+ * A position between two events of a run. It is given by simulated time, because an event's index shifts whenever a
+ * fault adds or removes earlier events. In a script, `@500+2` is the position after the first two events at 500 ms. A
+ * plain `@500` is the position after all events at 500 ms.
  */
 export interface RunPosition {
   readonly atUs: number
-  /** The position is after this many of the events at `atUs` (default: all), not counting the commands' own events. */
+  /**
+   * How many of the events at `atUs` come before this position. If omitted, all of them do. Events that a command
+   * caused, such as a crash, are not counted.
+   */
   readonly after?: number
 }
 
 /** The start of a run: time 0, before any of the events at that time. */
 export const RUN_START: RunPosition = { atUs: 0, after: 0 }
 
-/** When a command is executed. Times are microseconds of simulated time. */
+/**
+ * When a command is executed: as soon as possible, at a given time, after a given event, or once a condition holds.
+ * Times are microseconds of simulated time.
+ */
 export type CommandTiming =
   /** As soon as the command's targets exist: `crash(leader)` waits for a leader. This is the default. */
   | { readonly type: 'soon' }

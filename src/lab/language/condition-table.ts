@@ -101,7 +101,7 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
 
 interface NodeConditionSyntax {
   readonly examples: SyntaxExamples
-  /** Parses what follows the node set and the keyword. In `n1 is leader`, that is `leader`. */
+  /** Parses what follows the node set and the keyword, such as the word `leader` in `n1 is leader`. */
   readonly read: (scanner: Scanner, nodes: NodeSet) => Condition
 }
 

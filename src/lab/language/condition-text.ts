@@ -67,7 +67,10 @@ const scanJoined = (
 export const scanCondition = (scanner: Scanner): Condition =>
   scanJoined(scanner, 'any', 'or', s => scanJoined(s, 'all', 'and', scanAtom))
 
-/** Parses one condition. Throws ScriptError for bad syntax, or for a name that is not in `names`, if given. */
+/**
+ * Parses one condition. Throws ScriptError if the syntax is wrong. If `names` is given, it also throws for a name that
+ * the lab does not define.
+ */
 export const parseCondition = (text: string, names: LabNames | null = null): Condition => {
   const scanner = new Scanner(text, names)
   const condition = scanCondition(scanner)

@@ -8,9 +8,13 @@ import type { NodeSet } from './node-set.ts'
 import type { OperationSelector } from './operation-selector.ts'
 
 /**
- * What a condition can test about a client's request. `ok` succeeded, `fail` was refused, and `open` is still waiting
- * for its reply. `unknown` means that the client gave up, or that the run ended first. `invoked` matches every request,
- * and `returned` every one that has a reply.
+ * The statuses of a client's request that a condition can test for:
+ * - `ok`: the request succeeded.
+ * - `fail`: it was refused.
+ * - `open`: it is still waiting for its reply.
+ * - `unknown`: the client gave up, or the run ended before a reply came.
+ * - `returned`: it has a reply of any kind.
+ * - `invoked`: it has been made, which is true of every request.
  */
 export type OperationStatus = 'ok' | 'fail' | 'unknown' | 'open' | 'invoked' | 'returned'
 
@@ -38,12 +42,12 @@ export type Condition =
       readonly type: 'operation'
       readonly selector: OperationSelector
       readonly is: OperationStatus
-      /** Counts only reads that returned this value, and other operations that had it as their input. */
+      /** Counts only operations with this value: the output of a read, or the input of any other operation. */
       readonly value?: Json
       readonly key?: string
       /** Counts only operations that one of these nodes served. */
       readonly servedBy?: NodeSet
-      /** A command's verb, such as `heal`. Counts only operations invoked since the last such command. */
+      /** Counts only operations invoked since the last command with this verb, such as `heal`. */
       readonly after?: string
       readonly min?: number
     }
@@ -73,7 +77,7 @@ export type Condition =
     }
   /** A command with this verb has been executed (`cut`, `crash`, `drop`, ...). */
   | { readonly type: 'did'; readonly verb: string }
-  /** With `is: true` (`faulty` in a lab file), some fault is active. With `is: false` (`calm`), none is. */
+  /** Tests whether any fault is active. A lab file writes `faulty` for `is: true`, and `calm` for `is: false`. */
   | { readonly type: 'faulty'; readonly is: boolean }
   | { readonly type: 'ended' }
   | { readonly type: 'all'; readonly of: readonly Condition[] }

@@ -10,7 +10,6 @@ export interface NodeNames {
 export interface LabNames extends NodeNames {
   /** The keyboard keys that the lab binds to commands or to a knob. */
   readonly keys: readonly string[]
-  /** The names of the values that each knob can take. */
   readonly knobs: { readonly [knob: string]: readonly string[] }
   /** The ids in the lab file's price list for traffic and machines, for use in `cost of ID`. */
   readonly prices: readonly string[]

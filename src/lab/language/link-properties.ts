@@ -59,7 +59,7 @@ export const durationOption = (declaration: {
 
 const probability = (doc: string): ProtocolOption<number> => numberOption({ min: 0, max: 1, default: 0, doc })
 
-/** The default, documentation and validation of each property of a link, for lab files and `link` commands. */
+/** The default, documentation and validation of each link property that a lab file or a `link` command can set. */
 export const linkProperties = {
   latencyMs: durationOption({ default: { normal: { mean: 10, sd: 2 } }, doc: 'The one-way latency of a message.' }),
   minMs: numberOption({ min: 0, default: 0.1, doc: 'The minimum latency, in ms.' }),

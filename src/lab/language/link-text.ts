@@ -6,7 +6,10 @@ import { linkProperties } from './link-properties.ts'
 import { type NodeSet, printNodeSet, scanFixedNodes, scanNodeSet } from './node-set.ts'
 import { printValue, Scanner } from './scanner.ts'
 
-/** The links that a command such as `cut(n1,n2|n3)` acts on: all those that run from one side to another. */
+/**
+ * The groups of nodes (sides) that a command such as `cut(n1,n2|n3)` names. The command acts on every link from one
+ * side to another.
+ */
 export interface LinkSides {
   readonly sides: readonly NodeSet[]
   /** Whether only the links from the first side to the second are meant. */
@@ -27,7 +30,10 @@ export const scanLinkSides = (scanner: Scanner): LinkSides => {
 /** Formats the sides as a script writes them, such as `n1,n2|n3` or `gate>p1`. */
 export const printLinkSides = ({ sides, oneWay }: LinkSides): string => sides.map(printNodeSet).join(oneWay ? '>' : '|')
 
-/** Every distinct link `[from, to]` between two sides. With `oneWay`, only from an earlier side to a later one. */
+/**
+ * Lists every distinct link `[from, to]` whose ends are on different sides. A side is a group of nodes, such as one
+ * part of a partition. With `oneWay`, a link must lead from an earlier side to a later one.
+ */
 export const linksBetween = (
   sides: readonly (readonly NodeId[])[],
   oneWay: boolean,
@@ -53,7 +59,10 @@ export const parseLinks = (text: string, names: NodeNames): readonly string[] =>
   return linksBetween(sides, oneWay).map(([from, to]) => `${from}>${to}`)
 }
 
-/** Scans link properties such as `loss=0.3 latencyMs=200`, or `default`, which restores those in the lab file. */
+/**
+ * Scans link properties such as `loss=0.3 latencyMs=200`. The word `default` instead asks to restore the properties
+ * that the lab file gives the link.
+ */
 export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' => {
   if (scanner.eatWord('default')) return 'default'
   const overrides: { [name: string]: Json } = {}
@@ -71,7 +80,7 @@ export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' 
   return overrides
 }
 
-/** Prints what a `link` command changes, in the form that `scanLinkChange` parses. */
+/** Formats the properties that a `link` command changes, in the syntax that `scanLinkChange` parses. */
 export const printLinkChange = (overrides: Partial<LinkSpec> | 'default'): string =>
   overrides === 'default'
     ? 'default'

@@ -8,7 +8,7 @@ export type Statistic = (typeof STATISTICS)[number]
 
 interface MeasureDefinition {
   readonly description: string
-  /** The statistic for an expression that names none, such as `latency of alice`. */
+  /** The statistic to use if an expression, such as `latency of alice`, does not name one. */
   readonly defaultStatistic: Statistic
   readonly example: string
 }
@@ -67,11 +67,20 @@ type MeasureName = keyof typeof MEASURES
 /** A parsed measure expression, such as `calls of n1` or `latency of alice p99`. */
 export interface MeasureSelector {
   readonly name: MeasureName
-  /** For `fact commitIndex`, the label `commitIndex`. A fact is a labelled value that a node shows on its card. */
+  /**
+   * The label of the fact to measure, such as `commitIndex` in `fact commitIndex`. A fact is a labelled value that a
+   * node shows on its card.
+   */
   readonly fact?: string
-  /** The nodes to measure (default all): `latency of alice` covers Alice's requests, `messages of n1` what n1 sent. */
+  /**
+   * The nodes to measure (default all). For example, `latency of alice` covers Alice's requests, and `messages of n1`
+   * covers what n1 sent.
+   */
   readonly of?: NodeSet
-  /** For `cost of traffic`, the id `traffic` from the lab file's `prices` list. By default, all costs are added up. */
+  /**
+   * The id of the entry in the lab file's `prices` list whose cost is measured, such as `traffic` in `cost of traffic`.
+   * If omitted, the costs of all entries are added up.
+   */
   readonly price?: string
   /** Overrides the measure's default statistic. */
   readonly statistic?: Statistic
@@ -97,7 +106,7 @@ export const scanMeasureSelector = (scanner: Scanner): MeasureSelector => {
   }
 }
 
-/** Prints a measure expression in the form that `parseMeasure` parses. */
+/** Formats a selector as a lab file writes it, such as `latency of alice p99` or `cost of traffic`. */
 export const printMeasureSelector = ({ name, fact, of, price, statistic }: MeasureSelector): string =>
   [
     name,
@@ -109,7 +118,10 @@ export const printMeasureSelector = ({ name, fact, of, price, statistic }: Measu
     .filter(part => part !== undefined)
     .join(' ')
 
-/** Parses one measure, such as `latency of alice p99`. Throws ScriptError as `parseCondition` does. */
+/**
+ * Parses a whole text, such as `latency of alice p99`, as a measure. Throws ScriptError for bad syntax or, if `names`
+ * is given, for a name that the lab does not define.
+ */
 export const parseMeasure = (text: string, names: LabNames | null = null): MeasureSelector => {
   const scanner = new Scanner(text, names)
   const selector = scanMeasureSelector(scanner)
@@ -117,5 +129,8 @@ export const parseMeasure = (text: string, names: LabNames | null = null): Measu
   return selector
 }
 
-/** Splits a template such as `so far: {waiting of alice} s` into text (even indexes) and placeholders (odd). */
+/**
+ * Splits a template such as `so far: {waiting of alice} s` into parts. Even indexes hold plain text, and odd indexes
+ * hold placeholders without their braces.
+ */
 export const splitPlaceholders = (text: string): readonly string[] => text.split(/\{([^{}]+)\}/)

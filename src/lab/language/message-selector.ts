@@ -27,7 +27,7 @@ export type MessageSelector =
       readonly purpose?: MessagePurpose
       /** Matches only messages whose `info.op` names one of the selected operations. */
       readonly op?: OperationSelector
-      /** A prefix of the message's label, written `like TEXT` in a script. */
+      /** Matches only messages whose label starts with this text. A script writes it as `like TEXT`. */
       readonly like?: string
       readonly from?: NodeSet
       readonly to?: NodeSet
@@ -79,6 +79,7 @@ export const scanMessageSelector = (scanner: Scanner): MessageSelector => {
   return { which: which ?? 'oldest', ...filters }
 }
 
+/** Formats a selector as a script writes it, such as `reply alice#1` or `n1>n2#5`. */
 export const printMessageSelector = (selector: MessageSelector): string => {
   if ('id' in selector) return selector.id
   const parts = [
@@ -91,7 +92,9 @@ export const printMessageSelector = (selector: MessageSelector): string => {
   return (selector.which === 'oldest' && parts.length > 0 ? parts : [selector.which, ...parts]).join(' ')
 }
 
-/** Whether a message matches the selector. The caller applies `selector.which`, to pick the oldest or newest match. */
+/**
+ * Whether a message matches the selector. It ignores `selector.which`: the caller must pick the oldest or newest match.
+ */
 export const matchesMessage = (
   selector: MessageSelector,
   message: MessageRecord,

@@ -10,7 +10,8 @@ import type { Scanner } from './scanner.ts'
  * - the name of a node or a group. The parser expands a range such as `n1..n3` into names.
  * - `servers`, `clients` or `all`.
  * - `others`: the remaining servers. In `cut(n1|others)`, that is every server but n1.
- * - a role, such as `leader`: the node in that role with the highest term, or on a tie the first in the lab.
+ * - a role, such as `leader`: the node in that role with the highest term. A tie goes to the node that the lab lists
+ *   first.
  * - a plural role, such as `followers`: all nodes in that role.
  *
  * A role never selects a node that is down.
@@ -28,7 +29,10 @@ export const expandNodeRange = (text: string): readonly string[] | null => {
   return Array.from({ length: count }, (_, k) => `${stem}${Number(from) + k}`)
 }
 
-/** Throws ScriptError at the text offset `start` for an unknown entry. Checks nothing if `scanner.names` is null. */
+/**
+ * Checks that each entry is a known node, group, role or keyword. Otherwise throws ScriptError at the text offset
+ * `start`. Checks nothing if `scanner.names` is null.
+ */
 export const checkNodeSetEntries = (scanner: Scanner, entries: readonly string[], start: number): void => {
   if (scanner.names === null) return
   const { servers, clients, groups } = scanner.names
@@ -39,7 +43,7 @@ export const checkNodeSetEntries = (scanner: Scanner, entries: readonly string[]
     scanner.fail(`there is no node "${unknown}"; ${formatSuggestion(unknown, declared)}`, start)
 }
 
-/** Scans a node set such as `n1,n2`, `n1..n3` or `leader`. `what` names it in the error message if it is missing. */
+/** Scans a node set such as `n1,n2`, `n1..n3` or `leader`. `what` describes the expected set, for the error message. */
 export const scanNodeSet = (scanner: Scanner, what: string): NodeSet => {
   const set: string[] = []
   do {
@@ -78,8 +82,10 @@ export interface NodeSetContext extends NodeNames {
 }
 
 /**
- * Resolves an entry such as `n1` or `servers` without a run. Returns null for a role or an unknown name.
- * `others` selects the servers that are not in `namedNodes`, and gives null if that argument is omitted.
+ * Resolves a node set's entry, such as `n1` or `servers`, without a run. Returns null for a role or an unknown name.
+ *
+ * `namedNodes` are the nodes that the rest of the command names, such as n1 in `cut(n1|others)`. The entry `others`
+ * selects all the remaining servers, and resolves to null if `namedNodes` is omitted.
  */
 const resolveStaticEntry = (
   entry: string,
@@ -96,7 +102,10 @@ const resolveStaticEntry = (
   return entry === 'others' && namedNodes ? names.servers.filter(node => !namedNodes.includes(node)) : null
 }
 
-/** Whether the set is sure to select the same nodes throughout a run: it is omitted, or has no role or `others`. */
+/**
+ * Whether the set is sure to select the same nodes throughout a run. That is so if the set is undefined, or contains
+ * neither a role nor `others`.
+ */
 export const isFixedNodeSet = (set: NodeSet | undefined, names: NodeNames): boolean =>
   set === undefined || set.every(entry => resolveStaticEntry(entry, names) !== null)
 
@@ -116,9 +125,11 @@ const resolveEntry = (entry: string, context: NodeSetContext, namedNodes: readon
 }
 
 /**
- * The distinct nodes that the set selects now. If an entry selects none, such as `leader` during an election, returns
- * that entry as `missing` instead. `others` is never missing: it selects the servers outside `namedNodes`, which are
- * the nodes that the rest of the command names.
+ * Resolves a set to the distinct nodes that it selects now. If an entry selects no node, such as `leader` during an
+ * election, that entry is returned as `missing` instead.
+ *
+ * `namedNodes` are the nodes that the rest of the command names. The entry `others` selects all the remaining servers,
+ * and is never reported as missing.
  */
 export const resolveNodeSet = (
   set: NodeSet,
@@ -134,7 +145,7 @@ export const resolveNodeSet = (
   return { nodes: [...nodes] }
 }
 
-/** The nodes that the set selects now, with duplicates. An entry such as `leader` may contribute none. */
+/** The nodes that the set selects now, possibly with duplicates. An entry such as `leader` may select no node. */
 export const matchingNodes = (set: NodeSet, context: NodeSetContext): readonly NodeId[] =>
   set.flatMap(entry => resolveEntry(entry, context, []))
 

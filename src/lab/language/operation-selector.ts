@@ -5,17 +5,23 @@ import { isInNodeSet, type NodeSet, type NodeSetContext, printNodeSet, scanClien
 import { type Scanner, withoutUndefined } from './scanner.ts'
 
 /**
- * Selects client requests: all those of some clients (`alice`), those of one kind (`c1..c3.write`), or the n-th,
- * counted from 1 (`alice.write#2`).
+ * Selects client requests. For example, `alice` selects all of Alice's requests, `c1..c3.write` the writes of three
+ * clients, and `alice.write#2` Alice's second write.
  */
 export interface OperationSelector {
   readonly clients: NodeSet
   readonly kind?: OperationKind
-  /** The position among each client's operations or, with `kind`, among those of that kind. */
+  /**
+   * Selects only the n-th operation of each client, counting from 1. If `kind` is set, only operations of that kind are
+   * counted.
+   */
   readonly nth?: number
 }
 
-/** Parses a selector such as `alice.write#2` at the cursor. Pass `clients` if that part is already consumed. */
+/**
+ * Parses a selector such as `alice.write#2` at the cursor. Pass `clients` if the clients' names have already been
+ * scanned.
+ */
 export const scanOperationSelector = (scanner: Scanner, clients: NodeSet = scanClients(scanner)): OperationSelector => {
   const start = scanner.at
   const word = scanner.eat('.') ? scanner.word('the kind of operation') : undefined
@@ -34,8 +40,8 @@ export const printOperationSelector = ({ clients, kind, nth }: OperationSelector
   `${printNodeSet(clients)}${kind === undefined ? '' : `.${kind}`}${nth === undefined ? '' : `#${nth}`}`
 
 /**
- * Given an operation's id, such as `alice#3`, returns its kind and its position from 1 among its client's operations of
- * that kind. A selector such as `alice.write#1` needs both, and the id tells neither.
+ * Looks up an operation by its id, such as `alice#3`. For Alice's first write, it returns the kind `write` and an
+ * `nthOfKind` of 1. A selector such as `alice.write#1` needs both, and neither can be read from the id.
  */
 export type OperationKindLookup = (
   id: string,

@@ -1,13 +1,16 @@
 /** Assigning to this property replaces an object's prototype, so no plain object can have an entry of that name. */
 const PROTO = '__proto__'
 
-/** The error message for a name that plain JavaScript objects already use, such as `constructor` or `__proto__`. */
+/**
+ * The error message for a name that plain JavaScript objects already use, such as `constructor`. Callers that look only
+ * for `__proto__` (see `pathToProto`) omit `name`.
+ */
 export const reservedNameMessage = (name: string = PROTO): string =>
   `"${name}" is a reserved name in JavaScript; choose another one.`
 
 /**
- * The path to the first key or string `__proto__` in a JSON value, or null. Strings count because they may later be
- * used as keys, and assigning to that key replaces an object's prototype.
+ * Searches a JSON value for a key or string `__proto__`, and returns the path to the first one, or null. Strings count
+ * because they may later be used as keys, and assigning to `__proto__` replaces an object's prototype.
  */
 export const pathToProto = (value: unknown): readonly string[] | null => {
   if (typeof value !== 'object' || value === null) return value === PROTO ? [] : null

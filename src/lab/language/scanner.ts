@@ -3,7 +3,9 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from './lab-names.ts'
 import { pathToProto, reservedNameMessage } from './reserved-name.ts'
 
-/** A parse error in a command, condition or measure, at offset `at` of `text`. The message includes the remedy. */
+/**
+ * A parse error in a command, condition or measure, at offset `at` of `text`. The message says how to correct the text.
+ */
 export class ScriptError extends Error {
   readonly text: string
   readonly at: number
@@ -33,14 +35,13 @@ export const withoutUndefined = <T extends object>(
   }
 
 /**
- * A cursor over a text of words, numbers, quoted strings and symbols, with optional white space between them. If it has
- * a lab's `names`, the parsers reject words that the lab does not define, at their position. Without them, any word is
- * accepted.
+ * A cursor over a text of words, numbers, quoted strings and symbols, with optional white space between them. If the
+ * scanner is given a lab's `names`, the parsers reject any name that the lab does not define. If `names` is null, they
+ * accept every name.
  */
 export class Scanner {
   readonly text: string
   readonly names: LabNames | null
-  // The current offset in `text`.
   at = 0
 
   constructor(text: string, names: LabNames | null = null) {
@@ -79,7 +80,7 @@ export class Scanner {
     return true
   }
 
-  /** Consumes `symbol` or fails. `after` names what precedes it, for the error message. */
+  /** Consumes `symbol` or fails. `after` describes what precedes the symbol, for the error message. */
   expect(symbol: string, after: string): void {
     if (!this.eat(symbol)) this.fail(`"${symbol}" is missing after ${after}.`)
   }
@@ -106,7 +107,7 @@ export class Scanner {
     return this.eatWord(keyword) ? parseRest() : undefined
   }
 
-  /** Consumes and returns the next word. `what` names it in the error message if it is missing. */
+  /** Consumes and returns the next word, or fails. `what` describes the expected word, for the error message. */
   word(what: string): string {
     const found = this.peekWord()
     if (found === undefined) this.fail(`${what} is missing.`)
@@ -115,7 +116,10 @@ export class Scanner {
     return found
   }
 
-  /** Consumes and returns the next word, or fails. `category` is for the error message: `"x" is not a <category>`. */
+  /**
+   * Consumes and returns the next word, or fails if it is not one of `words`. `category` is for the error message: `"x"
+   * is not a <category>`.
+   */
   expectOneOf<Word extends string>(category: string, words: readonly Word[]): Word {
     const word = this.peekWord()
     const found = words.find(candidate => candidate === word)
@@ -189,7 +193,7 @@ export class Scanner {
 
 const BARE_WORD = /^[A-Za-z0-9_-]+$/
 
-/** Prints a value in the form that `Scanner.value` parses. */
+/** Formats a value in the syntax that `Scanner.value` parses. */
 export const printValue = (value: Json): string => {
   if (typeof value !== 'string') return canonicalJson(value)
   const bare = BARE_WORD.test(value) && !Object.hasOwn(LITERALS, value) && !/^-?[0-9]/.test(value)

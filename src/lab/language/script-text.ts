@@ -108,9 +108,10 @@ const printTiming = (when: CommandTiming): string => {
   }
 }
 
+/** Formats a command and its timing as a script writes them, such as `crash(leader)@1000`. */
 export const printScheduledCommand = (command: ScheduledCommand): string =>
   `${printCommand(command.do)}${printTiming(command.when)}`
 
-/** Prints commands so that `parseScript` returns the same ones. */
+/** Formats commands as a script, which `parseScript` turns back into the same commands. */
 export const printScript = (commands: readonly ScheduledCommand[]): string =>
   commands.map(printScheduledCommand).join(' ')

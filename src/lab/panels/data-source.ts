@@ -7,9 +7,15 @@ import type { Picture } from './picture.ts'
 
 /** What a panel needs to know about the lesson page on which it is shown. */
 export interface PanelPageContext {
-  /** The simulated time at which the learner starts to watch. The page plays the run up to here unseen, as set-up. */
+  /**
+   * The simulated time at which the learner starts to watch. To set the scene, the page plays the run up to this time
+   * without showing it.
+   */
   readonly setupEndUs: number
-  /** The lab file's colour for a value or name. Failing that, `highlight` if the page's prose highlights the text. */
+  /**
+   * Looks up the colour in which to draw a value or a name, such as `n1`. A colour assigned in the lab file comes
+   * first. Otherwise, the colour is `highlight` if the page's prose highlights `text`.
+   */
   colourOf(text: string): LabelColour | undefined
 }
 

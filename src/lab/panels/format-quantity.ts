@@ -2,7 +2,8 @@ import { formatWithCommas } from '../../kernel/format-number.ts'
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../kernel/time.ts'
 
 /**
- * The units in which a panel can show a number. `share` is the lab files' word for a fraction, shown as a percentage.
+ * The units in which a panel can show a number. In a lab file, `share` means a fraction, which is shown as a
+ * percentage.
  */
 export const QUANTITY_UNITS = ['ms', 'count', 'perSecond', 'bytes', 'share', 'usd'] as const
 

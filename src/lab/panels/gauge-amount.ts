@@ -8,21 +8,32 @@ import { parseMeasure } from '../language/measure-selector.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 
-/** Computes one of a gauge's numbers, or null while there is nothing to measure. For `totals`, see `increments`. */
+/**
+ * Computes one of a gauge's numbers, such as its amount or its limit. Returns null while there is nothing to measure.
+ * `totals` holds the current values of the panel's running totals, such as the bytes delivered so far.
+ */
 export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
-/** A function that gives what an event adds to a running total, such as the size of the message that it delivered. */
+/**
+ * Returns the amount that an event adds to a running total, such as the size of the message that the event delivered.
+ */
 export type EventIncrement = (event: TraceEvent, run: RunView) => number
 
-/** The inputs and the output list for turning a gauge's expressions in the lab file into functions. */
+/**
+ * What `compileGaugeAmount` needs to turn a gauge's expressions in the lab file into functions. It also collects the
+ * running totals that those expressions use.
+ */
 export interface GaugeCompileContext {
   readonly names: LabNames
-  /** The node that `*` stands for, as in `calls of *`, in a gauge that is repeated per node. Otherwise `*` itself. */
+  /**
+   * The text that replaces `*` in an expression such as `calls of *`. If the gauge is repeated for several nodes, this
+   * is one node's name. Otherwise it is `*`.
+   */
   readonly wildcardValue: string
   /**
-   * An output list. An expression such as `{ bytes: CONDITION }` is a running total over the run's events, and
-   * compiling it appends a function here. The panel must sum `increments[i]` over all events, and pass that sum to the
-   * `AmountEvaluator` as `totals[i]`.
+   * One function for each running total, which `compileGaugeAmount` appends to this array. For example, `{ bytes:
+   * CONDITION }` totals the bytes delivered by the events at which the condition holds. The panel must sum
+   * `increments[i]` over all events, and pass that sum to the `AmountEvaluator` as `totals[i]`.
    */
   readonly increments: EventIncrement[]
 }
@@ -64,10 +75,12 @@ const compileOperand = (
 
 /**
  * Compiles the lab file's expression for one of a gauge's numbers into a function of the run. The expression is one of:
- * - an operand: a constant, a measure such as `calls of n1`, or a running total (see `context.increments`).
+ * - a constant, or a measure such as `calls of n1`.
+ * - a running total. `{ events: CONDITION }` counts the events at which the condition holds, and `{ bytes: CONDITION }`
+ *   adds up the bytes that they deliver. Compiling either appends a function to `context.increments`.
  * - a map `{ of, per, minus, when }`, meaning `max(0, of / per - minus)`. It has no value while `per` is 0 or the
  *   condition `when` is false.
- * - a list of alternatives, of which the first with a value is used.
+ * - a list of alternatives. The first that has a value is used.
  *
  * Throws LabError.
  */

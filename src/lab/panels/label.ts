@@ -14,7 +14,10 @@ export interface Label {
   readonly tint?: LabelColour | undefined
 }
 
-/** Translates a lab file's `tint` into a `LabelColour`. The two vocabularies differ only in `old` and `lit`. */
+/**
+ * Translates a lab file's `tint` into a `LabelColour`. Only two names differ: `old` becomes `dim`, and `lit` becomes
+ * `highlight`.
+ */
 export const colourOfTint = (
   tint: Exclude<LabelColour, 'dim' | 'highlight'> | 'old' | 'lit' | undefined,
 ): LabelColour | undefined => (tint === 'old' ? 'dim' : tint === 'lit' ? 'highlight' : tint)

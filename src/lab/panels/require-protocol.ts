@@ -1,7 +1,10 @@
 import type { Lab } from '../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 
-/** Throws LabError unless some role runs the protocol `name`, under at least one setting of the knobs. */
+/**
+ * Throws LabError unless at least one of the lab's roles can run the protocol `name`, either by default or through a
+ * knob.
+ */
 export const requireProtocolInLab = (
   name: string,
   { roles, knobs }: Pick<Lab, 'roles' | 'knobs'>,

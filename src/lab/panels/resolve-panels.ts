@@ -41,7 +41,7 @@ const DATA_SOURCE_FACTORIES: {
   still: createStaticTextDataSource,
 }
 
-/** By protocol, the panel for a lab that declares none. `chain` is the blockchain. */
+/** The panel that each protocol gets if the lab declares no panels. `chain` is the blockchain protocol. */
 const DEFAULT_PANELS: { readonly [protocol: string]: PanelDefinition } = {
   chain: { kind: 'chain' },
   quorum: { kind: 'quorum' },
@@ -56,11 +56,11 @@ const defaultPanels = ({ roles }: Lab['definition']): { readonly [name: string]:
       .map(panel => [panel.kind, panel]),
   )
 
-/** The panels that a lab file declares, by name, or the default panels of its protocols if it declares none. */
+/** The panels that a lab file declares, by name. A lab that declares none gets the default panels of its protocols. */
 export const panelDefinitionsOf = (definition: Lab['definition']): { readonly [name: string]: PanelDefinition } =>
   definition.panels ?? defaultPanels(definition)
 
-/** Keyed by a lab's `panels`, which copies of the lab share. */
+/** The cache is keyed by `Lab.panels` rather than by the lab, because copies of a lab share that map. */
 const dataSourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDataSource>>()
 
 /** The data source of each of a lab's panels, by name. Throws LabError if a panel does not fit the lab. */

@@ -9,13 +9,15 @@ export interface StateChange {
   readonly to: string | undefined
 }
 
-/** Records a transition to `state`. Returns `latest` itself if the state has not changed. */
+/**
+ * Returns the transition from the current state (`latest.to`) to `state`, or `latest` itself if the state has not
+ * changed.
+ */
 export const trackStateChange = (
   latest: StateChange | undefined,
   state: string | undefined,
 ): StateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })
 
-/** Sets `isLatest` on the arrow of a state diagram that matches `latest`. */
 export const markLatestTransition = (
   transitions: readonly Omit<StateArrow, 'isLatest'>[],
   latest: StateChange | undefined,

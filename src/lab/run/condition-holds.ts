@@ -20,7 +20,7 @@ export interface ConditionContext extends RunContext, Pick<NodeSetContext, 'grou
   /** The event against which `sent`, `delivered` and `lost` conditions are tested. With null, they are false. */
   readonly event: TraceEvent | null
   readonly settings: KnobSettings
-  /** When a command with each verb, such as `crash`, last took effect. Unused verbs have no entry. */
+  /** For each verb, such as `crash`, the time at which such a command last took effect. Unused verbs have no entry. */
   readonly lastExecutedUs: { readonly [verb: string]: number }
   isCut(from: NodeId, to: NodeId): boolean
   findingsOf(name: FindingName): readonly Finding[]
@@ -76,7 +76,10 @@ const hasStatus = (operation: Operation, status: OperationStatus, ended: boolean
   }
 }
 
-/** The operations that match a condition, by client and then by invocation. `alice ok` matches Alice's successes. */
+/**
+ * The operations that match a condition, sorted by client and then by invocation time. For example, `alice ok` matches
+ * Alice's successful operations.
+ */
 export const matchingOperations = (c: OperationCondition, context: ConditionContext): readonly Operation[] =>
   context.clients
     .filter(client => isInNodeSet(client, c.selector.clients, context))
@@ -91,8 +94,9 @@ const matchingOperationsOfClient = (
   const fromUs = c.after === undefined ? 0 : (context.lastExecutedUs[c.after] ?? Number.POSITIVE_INFINITY)
   const found: Operation[] = []
   let count = 0
-  // `count` is the operation's position among the client's operations of that kind, for `nth`. It is counted in this
-  // loop rather than looked up for each operation, because this runs after every event and the history can be long.
+  // `count` is the operation's position among the client's operations of the selected kind, and is compared with `nth`.
+  // Looking it up for each operation would be too slow: conditions are checked after every event, and the history can
+  // be long.
   for (const operation of context.history) {
     if (operation.client !== client || (kind !== undefined && operation.kind !== kind)) continue
     count++

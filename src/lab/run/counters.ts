@@ -1,15 +1,18 @@
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 
-/** Counts by node name, unless the field of `RunCounters` says otherwise. */
+/** Counts keyed by node name. Some fields of `RunCounters` document a different key. */
 export type CountsByName = { [node: string]: number }
 
-/** Running totals, so that a run need not keep its trace. A measure such as `calls` reads the field of that name. */
+/**
+ * Running totals of what has happened at each node, so that a run need not keep its trace. A measure such as `calls`
+ * reads the field of the same name.
+ */
 export interface RunCounters {
   /** Messages sent, by sender. */
   readonly messages: CountsByName
   /** Bytes sent, by sender. */
   readonly bytes: CountsByName
-  /** Messages with the purpose `election`, by sender. */
+  /** Messages sent as part of an election, such as requests for votes, by sender. */
   readonly elections: CountsByName
   /** Messages that did not arrive, by sender. */
   readonly lost: CountsByName
@@ -21,6 +24,7 @@ export interface RunCounters {
   readonly pendingAttempts: CountsByName
   /** A histogram of attempts: the key `alice 3` counts Alice's completed operations that took three attempts. */
   readonly attempts: CountsByName
+  /** Messages sent, keyed by what they are for, such as `heartbeat` or `replicate`. */
   readonly messagesByPurpose: CountsByName
   /** Bytes sent, by sender and receiver. */
   readonly linkBytes: { [from: string]: CountsByName }

@@ -18,9 +18,9 @@ const probabilityTooFewUp = (unavailabilities: readonly number[], needed: number
 }
 
 /**
- * The fraction of the time for which `to` does not reply to `from`: their link is down, or `to` is a load balancer with
- * too few backends up. By convention, a link that loses 1 % of its messages stands for one that is down 1 % of the
- * time.
+ * The expected fraction of time, in the long run, during which `to` does not reply to `from`. Either their link is
+ * down, or `to` is a load balancer with too few backends up. This calculation treats a link's loss rate as downtime: a
+ * link that loses 1 % of its messages is taken to be down 1 % of the time.
  */
 const unavailability = (spec: SimSpec, from: NodeId, to: NodeId): number => {
   const { loss } = linkSpecOf(spec, from, to)
@@ -33,12 +33,12 @@ const unavailability = (spec: SimSpec, from: NodeId, to: NodeId): number => {
 }
 
 /**
- * A client's expected downtime per year, in ms: the time for which the first of its `servers` does not reply, or the
- * whole year if it has none. It is calculated from the spec, not measured in a run. Each link's loss rate is taken as
- * the fraction of the time for which the link is down.
+ * A client's expected downtime per year, in ms. This is the time during which the first of the client's `servers` does
+ * not reply, or the whole year if it has no server. It is calculated from the spec, not measured in a run. Each link's
+ * loss rate is taken as the fraction of the time for which the link is down.
  *
- * If that server is a load balancer, the link to it and its backends are in series: both must be up. Needing k of n
- * backends gives a binomial tail (Trivedi, "Probability and Statistics with Reliability, Queuing, and Computer Science
+ * If that server is a load balancer, both the link to it and enough of its backends must be up. Needing k of n backends
+ * gives a binomial tail (Trivedi, "Probability and Statistics with Reliability, Queuing, and Computer Science
  * Applications", 2nd ed., section 1.10). This assumes independent failures and instant failover.
  *
  * The calculation uses unavailability rather than availability, because 1 minus a tiny number loses precision.

@@ -27,9 +27,11 @@ const supportsHistory = (model: ObjectModel, history: History): boolean =>
 
 /**
  * Checks a whole history at once against a consistency model. `budget` limits the steps of the linearizability and
- * sequential checkers. With `evidence` false, the linearizability checker skips the search for the operations that show
- * a violation, which is faster. If the history has kinds of operation that the lab's object model (such as a register)
- * lacks, the model is inferred from the history.
+ * sequential checkers. If `evidence` is false, the linearizability checker saves time by not searching for the
+ * operations that prove a violation.
+ *
+ * The history is checked against the lab's object model, such as a register. If that model does not support all of the
+ * operations, another one is inferred from the history.
  */
 export const checkRunHistory = (
   consistency: ConsistencyModel,

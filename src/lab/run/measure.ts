@@ -10,7 +10,10 @@ import type { CountsByName, RunCounters } from './counters.ts'
 
 /** What is needed to compute a measure (a metric from `MEASURES`), besides the history and the `RunCounters`. */
 export interface MeasureContext extends NodeSetContext {
-  /** How long per year the client can expect no replies, if a link with 1 % loss is down for 1 % of the time. */
+  /**
+   * How long the client can expect to get no replies in a year. It is calculated from the links' configured loss rates,
+   * not measured in the run. For example, a link that loses 1 % of its messages counts as down for 1 % of the year.
+   */
   downtimeMs(client: NodeId): number
   readonly nowUs: number
   /** The lab file's unit prices for traffic and machines, for the measure `cost`. */
@@ -45,8 +48,9 @@ export const successfulLatenciesMs = (history: History): readonly number[] =>
   history.flatMap(op => (op.outcome === 'ok' && op.returnedUs !== null ? [(op.returnedUs - op.invokedUs) / 1000] : []))
 
 /**
- * How stale a read was, in microseconds: the time from the return of the first write that replaced its value to the
- * read's invocation. It is 0 if no such write had returned by then. `writes` are the writes to the same key.
+ * How stale a read was, in microseconds. The interval starts when the first write that replaced the read's value
+ * returned, and ends when the read was invoked. The result is 0 if no such write had returned by then. `writes` are the
+ * writes to the same key.
  */
 const stalenessUs = (read: Operation, writes: History): number => {
   const source = writes.find(write => isSameJson(intendedValueOf(write), read.output))
@@ -99,7 +103,10 @@ const factsOf = (label: string | undefined, context: MeasureContext, isIncluded:
     .flatMap(node => context.view(node).facts.filter(fact => fact.label === label))
     .flatMap(fact => fact.amount ?? [])
 
-/** The measures whose values can be cached until the history of operations changes. */
+/**
+ * The measures that depend only on the history of operations, so that their values can be cached until it changes.
+ * `MEASURES` describes each of them.
+ */
 export const HISTORY_ONLY_MEASURES: readonly MeasureSelector['name'][] = [
   'operations',
   'ok',
@@ -115,8 +122,8 @@ const onePerOperation = (history: History): readonly number[] => history.map(() 
 
 /**
  * The samples of a measure in the run so far, before a statistic reduces them to one number. For example, `latency` has
- * one for each successful operation, `messages` a count for each sender, and `ok` a 1 for each operation that it
- * counts.
+ * a duration for each successful operation, and `messages` has a count for each sender. A measure that counts
+ * operations, such as `ok`, has a 1 for each of them.
  */
 export const measuredValues = (
   selector: MeasureSelector,
@@ -169,7 +176,10 @@ export const measuredValues = (
 export const statisticOf = (selector: MeasureSelector): Statistic =>
   selector.statistic ?? MEASURES[selector.name].defaultStatistic
 
-/** Computes a measure, such as `latency of alice p99`, for the run so far. Null if the statistic lacks samples. */
+/**
+ * Computes a measure, such as `latency of alice p99`, for the run so far. Returns null if there are no samples, unless
+ * the statistic is `count` or `sum`.
+ */
 export const evaluateMeasure = (
   selector: MeasureSelector,
   history: History,

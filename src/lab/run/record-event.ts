@@ -20,8 +20,8 @@ const changesHistory = ({ cause, effects }: TraceEvent): boolean =>
   cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
 
 /**
- * Adds to `run.goals` each goal whose condition now holds under the knob settings that it requires. Does nothing if
- * `setup.incrementalChecks` is off.
+ * Adds the newly reached goals to `run.goals`. A goal is reached when its condition holds while the knobs have the
+ * settings that the goal requires. Does nothing if `setup.incrementalChecks` is off.
  */
 export const recordReachedGoals = (run: RunState, view: RunView): void => {
   const { lab, incrementalChecks } = run.setup
@@ -35,8 +35,9 @@ export const recordReachedGoals = (run: RunState, view: RunView): void => {
 }
 
 /**
- * Passes an event to the detectors, which look for findings. `canSkip` is set for the many events that only send
- * messages and set timers. To save time, a detector gets those only from its wake time on.
+ * Passes an event to the detectors, which look for findings. `canSkip` is true for the many events that only send
+ * messages and set timers. To save time, such an event is withheld from a detector until its wake time, which is the
+ * time from which the detector has asked to see every event (`needsAllEventsFromUs`).
  */
 const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: boolean): void => {
   const { setup, detectorStates, detectorWakeTimesUs } = run
@@ -44,8 +45,9 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: 
     if (canSkip && event.atUs < (detectorWakeTimesUs[i] as number)) continue
     const detector = setup.detectors[i] as DetectorWithSkipHint
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // A node that is down counts as a fault only after time 0, because it may not have started before. No event marks
-    // that change, so no detector may skip events until it has seen one after time 0.
+    // Wake times stay at 0 until an event happens after time 0. Nodes are down until they start, so being down counts
+    // as a fault only after time 0. A fault can thus begin merely because the clock leaves 0, and a detector that
+    // skipped the next event could miss it.
     if (event.atUs > 0) detectorWakeTimesUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
   }
 }

@@ -15,9 +15,9 @@ import { type NodeSet, resolveNodeSet } from '../language/node-set.ts'
 import type { RunView } from './run-view.ts'
 
 /**
- * The simulator actions for a command, or why it has none. A `missing` target (a leader, a message) may still appear,
- * whereas waiting cannot help a `refused` command. `settings` and `generatedValueCount`, if present, replace the
- * `RunState` fields of the same names.
+ * The simulator actions for a command, or the reason why there are none. `missing` means that the command's target,
+ * such as a leader or a message, does not exist but may still appear. `refused` means that waiting cannot help.
+ * `settings` and `generatedValueCount`, if present, replace the `RunState` fields of the same names.
  */
 type Resolution =
   | { readonly acts: readonly SimAction[]; readonly settings?: KnobSettings; readonly generatedValueCount?: number }
@@ -33,8 +33,8 @@ const nodesOf = (set: NodeSet, run: RunView, namedNodes: readonly NodeId[] = [])
 }
 
 /**
- * Resolves the sides of a partition to nodes. A single side gets `others`, the remaining servers, as its opposite. A
- * client joins the side of the server that it is attached to, unless a side names it.
+ * Resolves the sides of a partition to nodes. If only one side is given, the remaining servers form the other. A client
+ * that no side names joins the side of the server to which it is attached.
  */
 const sidesOf = (nodeSets: readonly NodeSet[], run: RunView): Found<readonly (readonly NodeId[])[]> => {
   const sides: (readonly NodeId[])[] = []
@@ -133,8 +133,9 @@ const inputOf = (kind: OperationKind, value: Json | undefined, k: number, style:
 }
 
 /**
- * Builds the simulator action for one client's request. A write without a value gets the next of 1, 2, 3, … or A, B, C,
- * …, as `style` says. `generatedValueCount` is how many such values the run has used, and is returned updated.
+ * Builds the simulator action for one client's request. A write without a value gets a generated one: the next number
+ * or the next letter, depending on `style`. `generatedValueCount` is how many values the run has generated so far, and
+ * the result includes the new count.
  */
 export const createRequestAction = (
   client: NodeId,
@@ -215,8 +216,10 @@ const resolveKnobKey = (letter: string, run: RunView): Resolution => {
 
 /**
  * Resolves a command to simulator actions in the current state of the run, without applying them. For example,
- * `crash(leader)` becomes a crash of n3. A key press selects the next value of the knob that is bound to the key. The
- * caller must expand all other key presses into their commands first.
+ * `crash(leader)` becomes a crash of n3.
+ *
+ * A `key` command must name a key that is bound to a knob, and selects that knob's next value. If a key is bound to
+ * commands instead, the caller must expand it first (`expandKeyPress`).
  */
 export const resolveCommand = (command: Command, run: RunView): Resolution => {
   switch (command.verb) {

@@ -37,8 +37,9 @@ export const addCommand = (run: RunState, command: ScheduledCommand): void => {
 }
 
 /**
- * Marks a command as done in the command log, records its event, if any, and adds a line to the story. An id such as
- * `2.0` belongs to a delayed command of the key press `2`, which is then marked as done too.
+ * Marks the log entry `id` as done, records the command's event, if any, and adds a line to the story. If a key press
+ * scheduled the command, the entry of that key press (the parent) is marked as done too. For example, the parent of
+ * entry `2.0` is entry `2`.
  */
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const [parentId] = id.split('.')
@@ -46,8 +47,9 @@ const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const parentEntry = run.commandLog.find(entry => entry.id === parentId)
   if (run.setup.collectsDisplayData && parentEntry && parentEntry.state !== 'done')
     run.story = narrateCommand(run, parentEntry.command.do, event)
-  // A key press gets one story line, when its first command takes effect. The exception is a delayed `heal` of the
-  // whole network, which gets a line of its own, so that the learner is told of the repair.
+  // A key press normally gets only one story line, when the first of its commands takes effect. If the key later heals
+  // the whole network, that `heal` gets a second line. Otherwise the story would not tell the learner that the network
+  // was repaired.
   else if (run.setup.collectsDisplayData && id !== parentId && (parentEntry?.atUs ?? nowUs) < nowUs) {
     const delayedEntry = run.commandLog.find(entry => entry.id === id)
     if (delayedEntry && printCommand(delayedEntry.command.do) === 'heal' && delayedEntry.state !== 'done')
@@ -71,19 +73,24 @@ const logSkipped = (run: RunState, id: string, reason: string): void => {
 const isImmediate = ({ when }: ScheduledCommand): boolean =>
   when.type === 'soon' || (when.type === 'at' && when.atUs === 0)
 
-/** Makes the timing of a command that is bound to a keyboard key absolute. The lab file counts from the key press. */
+/**
+ * Converts the timing of one of a lab key's commands into absolute time. In the lab file, such a timing counts from the
+ * moment of the key press.
+ */
 const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming => {
   if (when.type === 'at') return { ...when, atUs: when.atUs + pressedUs }
   return when.type === 'when' ? { ...when, from: { atUs: when.from.atUs + pressedUs, after: 0 } } : when
 }
 
 /**
- * Moves a waiting command on when the scheduler selects it. Nothing is applied to the simulator yet.
+ * Handles a waiting command whose time has come. The command is only queued in `run.commandSteps`, because `advanceRun`
+ * applies commands one action at a time.
  *
- * A command such as `@500&when(…)` is selected twice. At 500 ms, the run starts to check its condition. Once the
- * condition has held, the command is queued in `run.commandSteps`, like any other.
+ * A command such as `@500&when(…)` becomes due twice. The first time, at 500 ms, the run only starts to check its
+ * condition. The second time, once the condition has held, the command is queued.
  *
- * A key press is expanded into the key's commands. Those with a delay or condition wait, and the rest are queued.
+ * A key press is expanded into the commands that are bound to the key. Those with a delay or a condition start to wait,
+ * and the rest are queued.
  */
 export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void => {
   const { id, command } = waiting
@@ -92,8 +99,8 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   }
   if (command.when.type === 'when' && !waiting.isAwaitingCondition) {
     replace([{ ...waiting, isAwaitingCondition: true }])
-    // The condition may already hold, so it is checked now. The check must not see the latest event, whose messages
-    // date from before the command began to wait.
+    // The condition may already hold, so it is checked now. Conditions such as `sent` and `delivered` test the latest
+    // event. That event is hidden during this check, because it happened before the command began to wait.
     const { event } = run
     run.event = null
     markDueCommands(run)
@@ -114,8 +121,11 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
 }
 
 /**
- * False while a command should wait for its target, as `crash(leader)` does during an election. An invalid command does
- * not wait. A key press waits only if it has undelayed commands, and every one of them lacks its target.
+ * Whether a command need not wait for its target to appear, as `crash(leader)` must during an election. An invalid
+ * command does not wait.
+ *
+ * For a key press, only the commands that the key runs immediately are considered. The press can start as soon as one
+ * of them can, or if there are none.
  */
 const canStartNow = (command: Command, view: RunView): boolean => {
   const parts = expandKeyPress(view.lab, command).filter(isImmediate)
@@ -130,7 +140,8 @@ export const markDueCommands = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
   const view = new RunView(run)
   const { nowUs, nextIndex } = run.world
-  // The first events of a run start its nodes, one event for each.
+  // A `soon` command must wait until all nodes have started. The first events of a run start the nodes, one event for
+  // each.
   const hasStarted = nextIndex >= run.setup.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
     const { command, isAwaitingCondition, dueUs } = waiting
@@ -163,8 +174,8 @@ const queueActions = (run: RunState, id: string, command: Command): void => {
 }
 
 /**
- * Performs `step`, which must be the first of `run.commandSteps`: resolves a command to actions, or applies one action.
- * Returns its event, or null if it produces none.
+ * Performs `step`, which must be the first of `run.commandSteps`. A step either resolves a command to actions, or
+ * applies one action. Returns the resulting event, or null if there is none.
  */
 export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | null => {
   run.commandSteps = run.commandSteps.slice(1)
@@ -184,8 +195,10 @@ export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | n
 }
 
 /**
- * Whether the caller that issued `command` can stop advancing the run: the command was executed or skipped, or now
- * depends on its condition. Never true midway through any command, such as between the crashes of `crash(n1,n2)`.
+ * Whether the caller that issued `command` can stop advancing the run. That is so once the command has been executed or
+ * skipped. It is also so once the command is waiting for its `when(…)` condition, which may hold much later or never.
+ *
+ * The result is false while any command is partly executed, such as between the two crashes of `crash(n1,n2)`.
  */
 export const isCommandHandled = (run: RunState, command: ScheduledCommand): boolean =>
   run.commandSteps.length === 0 &&

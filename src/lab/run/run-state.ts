@@ -21,7 +21,6 @@ import type { WorkloadState } from './workloads.ts'
 export interface RunInputs {
   readonly seed?: number
   readonly settings?: KnobSettings
-  /** Commands scheduled from the start, in addition to the lab's own script. */
   readonly commands?: readonly ScheduledCommand[]
   /**
    * When the run ends, in microseconds. If it is null or omitted, `runLab` uses the lab's end time, whereas a run from
@@ -30,7 +29,10 @@ export interface RunInputs {
   readonly untilUs?: number | null
 }
 
-/** Which analyses to perform during a run. Those that are turned off cost no time. */
+/**
+ * Which analyses to perform during a run, such as detecting anomalies or checking goals. Those that are turned off cost
+ * no time.
+ */
 export interface AnalysisOptions {
   /** The kinds of anomaly, such as `stale-read`, to detect (default all). */
   readonly findings?: readonly FindingName[]
@@ -52,7 +54,10 @@ export interface RunSetup {
   readonly untilUs: number | null
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
-  /** One detector for each kind of finding that the run looks for. */
+  /**
+   * One detector for each kind of finding that the run looks for. A detector may tell the run which events it does not
+   * need to see.
+   */
   readonly detectors: readonly DetectorWithSkipHint[]
   readonly incrementalChecks: boolean
   readonly collectsDisplayData: boolean
@@ -60,12 +65,17 @@ export interface RunSetup {
 
 /** An entry of `RunState.commandLog`: a command that was given to the run, and what became of it. */
 export interface CommandLogEntry {
-  /** The index in the order issued, such as `2`. The delayed commands of key press `2` get `2.0`, `2.1` and so on. */
+  /**
+   * The command's position in the order of issue, such as `2`. If command `2` is a key press, the commands that it
+   * schedules for later get the ids `2.0`, `2.1` and so on.
+   */
   readonly id: string
-  /** Whether this is a delayed command of one of the lab's keyboard keys. */
+  /**
+   * Whether a key press scheduled this command for later, with a delay or a condition. The commands that a key runs
+   * immediately have no entries of their own.
+   */
   readonly isScheduledByKeyPress: boolean
   readonly command: ScheduledCommand
-  /** The command as it would be written in a script. */
   readonly text: string
   readonly state: 'waiting' | 'done' | 'skipped'
   /** The reason, if the command was skipped. */
@@ -102,15 +112,18 @@ export type CommandStep = { readonly id: string } & (
 /** The state that each panel has accumulated from a run's events, by panel name. */
 export type PanelStates = ReadonlyMap<string, unknown>
 
-export interface GoalReached {
+/** The moment at which a goal was first reached. `atIndex` is the index of the latest event at that moment. */
+export interface GoalCompletion {
   readonly atUs: number
   readonly atIndex: number
 }
 
 /**
  * The mutable state of a run, with everything derived from it so far. `advanceRun` (scheduler.ts) updates it in place.
- * The contents of `world`, `counters`, `views`, `detectorStates` and `detectorWakeTimesUs` are modified, so `copyRun`
- * copies those. The other fields get a new value when the run changes, so copies can share them.
+ *
+ * The contents of `world`, `counters`, `views`, `detectorStates` and `detectorWakeTimesUs` are mutated, so `copyRun`
+ * copies those fields. The other fields are replaced rather than mutated when the run changes, so copies can share
+ * their values.
  */
 export interface RunState {
   readonly setup: RunSetup
@@ -119,18 +132,25 @@ export interface RunState {
   event: TraceEvent | null
   ended: boolean
   settings: KnobSettings
-  /** Every command in the order issued. A key press is a command too, and its delayed commands directly follow it. */
+  /**
+   * Every command in the order issued. A key press counts as one command. If it schedules further commands for later,
+   * their entries directly follow its own.
+   */
   commandLog: readonly CommandLogEntry[]
-  /** In the order of `commandLog`. Commands that are due at the same moment are executed in this order. */
+  /**
+   * The commands that have not started yet, in the order of `commandLog`. Those that are due at the same moment are
+   * executed in this order.
+   */
   waitingCommands: readonly WaitingCommand[]
-  // What remains of the commands being executed, next first, such as the second crash of `crash(n1,n2)`. These steps go
-  // before anything else that is due.
+  // The remaining steps of the commands being executed, in order, such as the second crash of `crash(n1,n2)`. These
+  // steps go before anything else that is due.
   commandSteps: readonly CommandStep[]
   // How far each client has got with the requests that the lab's workloads make it send.
   workloadStates: readonly WorkloadState[]
   /**
-   * The time of the latest event, and how many events have happened at exactly that time, for `RunPosition.after`.
-   * Events caused by commands are not counted, so that adding a command does not shift the others.
+   * The time of the latest event, and how many events have happened at exactly that time. A timing such as `@500+2`,
+   * meaning after two events at 500 ms, refers to this count. Events caused by commands are not counted, so that adding
+   * a command does not change when other commands run.
    */
   latestInstant: { readonly us: number; readonly events: number }
   /** How many values have been generated for writes that did not specify one. */
@@ -140,22 +160,27 @@ export interface RunState {
   /** One state for each of `setup.detectors`. */
   readonly detectorStates: unknown[]
   /**
-   * For each detector, its latest result of `detectorWakeTimesUs`, such as the end of a grace period. Until then, the
-   * detector is spared the events that only send messages and set timers.
+   * For each detector, the time from which it needs to see every event, such as the end of a grace period. The detector
+   * reports this time through `needsAllEventsFromUs`. Until then, `recordEvent` does not pass it events that only send
+   * messages and set timers.
    */
   readonly detectorWakeTimesUs: number[]
-  /** Caches `hasActiveFault`. Cleared by the events that can change it: a simulator action, or a node coming up. */
+  /**
+   * Caches `hasActiveFault`. The cache is cleared by the events that can change the answer: a simulator action, or a
+   * node coming up.
+   */
   cachedHasActiveFault: boolean | undefined
   // The incremental linearizability check. Null if `incrementalChecks` is off or the check cannot handle the history.
   linearizabilityCheck: LinearizabilityCheckState
   /** Caches the verdicts on the current history, each with the limit on search steps that its checker was given. */
   verdicts: Map<ConsistencyModel, { readonly budget: number; readonly verdict: Verdict }>
   /**
-   * Caches the value of each measure, and how many operations match each condition, because goals read them after every
-   * event. Valid until `history`, `lastExecutedUs` or `ended` changes.
+   * Caches two kinds of number that goals read after every event. A `MeasureSelector` maps to the value of that metric,
+   * such as the median latency. A `Condition` maps to the number of operations that match it. The cache is valid until
+   * the history, `lastExecutedUs` or `ended` changes.
    */
   measureCache: WeakMap<MeasureSelector | Condition, number | null>
-  goals: { readonly [goal: string]: GoalReached }
+  goals: { readonly [goal: string]: GoalCompletion }
   /** When a command with each verb last took effect, for conditions such as `did crash`. */
   lastExecutedUs: { readonly [verb: string]: number }
   readonly counters: RunCounters

@@ -27,7 +27,7 @@ import type { RunCounters } from './counters.ts'
 import { yearlyDowntimeMs } from './downtime.ts'
 import { checkRunHistory, incrementalVerdictOf } from './history-check.ts'
 import { evaluateMeasure, HISTORY_ONLY_MEASURES } from './measure.ts'
-import type { CommandLogEntry, GoalReached, RunState } from './run-state.ts'
+import type { CommandLogEntry, GoalCompletion, RunState } from './run-state.ts'
 
 /** The default limit on a consistency checker's search steps. */
 const DEFAULT_STEP_BUDGET = 20_000
@@ -36,8 +36,8 @@ const DEFAULT_STEP_BUDGET = 20_000
 export class RunView implements ConditionContext {
   protected readonly run: RunState
   /**
-   * The events that were kept, oldest first. `runLab` keeps all of them with its `trace` option and otherwise none. A
-   * `Session` keeps only the latest ones.
+   * The events that were kept, oldest first. `runLab` keeps every event if its `trace` option is set, and none
+   * otherwise. A `Session` keeps only the latest events.
    */
   readonly trace: readonly TraceEvent[]
   #cache: {
@@ -67,7 +67,7 @@ export class RunView implements ConditionContext {
   get nowUs(): number {
     return this.run.world.nowUs
   }
-  /** The number of events so far, which is also the index of the next one. */
+  /** The index that the next event will have, which equals the number of events so far. */
   get index(): number {
     return this.run.world.nextIndex
   }
@@ -98,11 +98,12 @@ export class RunView implements ConditionContext {
   get counters(): RunCounters {
     return this.run.counters
   }
-  // The data for the lab's rate charts: how many events occurred in each time interval.
+  // The data for the lab's rate charts. For each series, such as lost messages, it holds a count per time interval.
   get rateCounts(): RunState['story']['rateCounts'] {
     return this.run.story.rateCounts
   }
-  // How long the cluster gets to repair itself without faults, before detectors report lost writes or divergence.
+  // How long the cluster gets to repair itself once no fault is active. Only after this time do detectors report lost
+  // writes or divergence.
   get settlingUs(): number {
     return this.lab.settlingUs
   }
@@ -148,7 +149,10 @@ export class RunView implements ConditionContext {
       compiledNode.protocol.boot(node, compiledNode.spec.peers, durable && copyJson(durable), config),
     )
   }
-  /** The node's belief that it is a leader or holds a lock. Equals `view(node).authority`, but can be cheaper. */
+  /**
+   * The node's belief that it is a leader or holds a lock. The result equals `view(node).authority`, but can be cheaper
+   * to compute.
+   */
   authority(node: NodeId): NodeView['authority'] {
     const state = this.world.nodes[node]?.state
     const protocol = compileSpec(this.spec).nodes.get(node)?.protocol
@@ -170,7 +174,8 @@ export class RunView implements ConditionContext {
   }
   // Whether any injected fault is active now.
   get faulty(): boolean {
-    // Not cached at time 0: a node that is down only counts as a fault later, and no event marks that change.
+    // Nodes are down until they start, so being down counts as a fault only after time 0. The answer can thus change
+    // when the clock leaves 0, without an event that would clear the cache. So it is not cached at time 0.
     if (this.nowUs === 0) return hasActiveFault(this.spec, this.world)
     this.run.cachedHasActiveFault ??= hasActiveFault(this.spec, this.world)
     return this.run.cachedHasActiveFault
@@ -180,7 +185,8 @@ export class RunView implements ConditionContext {
     this.#cache.messagesInFlight ??= messagesInFlight(this.run.world)
     return this.#cache.messagesInFlight
   }
-  // How many messages that could still change a replica are in flight: those between servers, except heartbeats.
+  // The number of messages in flight that could still change a replica. These are all messages between servers, except
+  // heartbeats.
   get serverMessagesInFlight(): number {
     this.#cache.serverMessagesInFlight ??= countMessages(this.run.world, ({ from, to, info }) => {
       return info.purpose !== 'heartbeat' && this.servers.includes(from) && this.servers.includes(to)
@@ -191,7 +197,10 @@ export class RunView implements ConditionContext {
   get history(): History {
     return this.run.world.history
   }
-  /** Given an operation's id, finds both its kind and its position among its client's operations of that kind. */
+  /**
+   * A function that looks up an operation by id, for matching a selector such as `alice.write#2`. It tells, for
+   * example, that `alice#5` is a write, and that it is Alice's second write.
+   */
   get operationKinds(): OperationKindLookup {
     return createOperationKindLookup(this.history)
   }
@@ -211,12 +220,12 @@ export class RunView implements ConditionContext {
   get operationTally(): OperationTally {
     return tallyOperations(this.history, this.findings)
   }
-  /** The story of the run, including the checkers' findings. */
+  /** The run told in sentences, including the findings so far. */
   get story(): readonly StoryLine[] {
     this.#cache.story ??= storyLinesOfRun(this.run, this.findings)
     return this.#cache.story
   }
-  get goals(): { readonly [goal: string]: GoalReached } {
+  get goals(): { readonly [goal: string]: GoalCompletion } {
     return this.run.goals
   }
   /** A verdict for each consistency model that the lab lists. `budget` limits each checker's steps. */

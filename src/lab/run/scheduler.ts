@@ -9,10 +9,11 @@ import { RunView } from './run-view.ts'
 import { nextWorkloadRequest, workloadAfterRequest } from './workloads.ts'
 
 /**
- * Breaks ties within one microsecond, lowest first: a workload's `request`, then a simulator `event`, then a `command`.
+ * The order of things that are due in the same microsecond, lowest number first.
  *
- * An urgent command goes before them all. It is either overdue, or must not let another event pass. For example,
- * `@500+2` is urgent once two events have happened at 500 ms, and `@when(…)` as soon as its condition holds.
+ * A command normally goes last. It is urgent, and goes first, if it was scheduled for a time that has already passed,
+ * or if it must not let another event pass. For example, `@500+2` means after two events at 500 ms, so it is urgent
+ * once those two have happened. `@when(…)` is urgent as soon as its condition holds.
  */
 const TIE_ORDER = { urgentCommand: 0, request: 1, event: 2, command: 3 } as const
 
@@ -74,13 +75,17 @@ const nextDue = (run: RunState): DueItem | undefined => {
     : next
 }
 
-/** Whether any command, request or simulator event is due by this time. A partly executed command always is. */
+/**
+ * Whether any command, request or simulator event is due by this time. Always true while a command has steps left, such
+ * as the second crash of `crash(n1,n2)`.
+ */
 export const isAnythingDue = (run: RunState, us: number): boolean =>
   run.commandSteps.length > 0 || (nextDue(run)?.us ?? Number.POSITIVE_INFINITY) <= us
 
 /**
- * The point that the run has reached, so that a replay can execute a command between the same two events. If this
- * microsecond still has something due, the position includes how many of its events have happened.
+ * The point that the run has reached, so that a replay can execute a command between the same two events. If something
+ * is still due in the current microsecond, the position also counts the events that have already happened in that
+ * microsecond.
  */
 export const currentRunPosition = (run: RunState): RunPosition => {
   const { nowUs } = run.world
@@ -107,8 +112,9 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
 }
 
 /**
- * Does the next thing that is due by `limitUs`: part of a command, a workload's request or a simulator event. Returns
- * the resulting event, null if there was none (a command started or was skipped), or undefined if nothing more is due.
+ * Does the next thing that is due by `limitUs`: a step of a command, a workload's request or a simulator event. Returns
+ * the resulting event. Returns null if the step produced no event, as when a command is skipped. Returns undefined if
+ * nothing more is due.
  */
 export const advanceRun = (run: RunState, limitUs: number): TraceEvent | null | undefined => {
   const commandStep = run.commandSteps[0]
@@ -130,9 +136,9 @@ export const advanceRun = (run: RunState, limitUs: number): TraceEvent | null | 
 }
 
 /**
- * Advances the clock without any event. The caller must first have performed everything that is due by `toUs`. If that
- * is the run's end time, this also marks the run as ended, checks the goals once more and skips the commands still
- * waiting.
+ * Advances the clock without any event. The caller must first have performed everything that is due by `toUs`. If
+ * `toUs` is the run's end time, the run is marked as ended, the goals are checked once more, and any waiting commands
+ * are skipped.
  */
 export const advanceRunClock = (run: RunState, toUs: number): void => {
   idleUntil(run.world, toUs)

@@ -84,8 +84,8 @@ export const nextWorkloadRequest = (
 
 /**
  * The state of a workload after its client has sent a request. `op` is the id of the resulting operation, or null if
- * the simulator refused the request. A closed loop waits for `op`, if there is one. Otherwise the next request is
- * scheduled.
+ * the simulator refused the request. In a closed loop, the client now waits for `op` to complete. In an open loop, or
+ * after a refusal, the next request is scheduled at once.
  */
 export const workloadAfterRequest = (state: WorkloadState, op: string | null, seed: number): WorkloadState => {
   const next = { ...state, sentRequestCount: state.sentRequestCount + 1 }
@@ -94,7 +94,10 @@ export const workloadAfterRequest = (state: WorkloadState, op: string | null, se
   return { ...next, nextUs: dueIfWithinLimits(next, sentUs + Math.max(1, sampleDelayUs(seed, next))) }
 }
 
-/** Schedules the next request of each closed-loop client whose operation this event completed or gave up on. */
+/**
+ * Returns the workloads' states after an event. If the event ends the operation that a closed-loop client is waiting
+ * for, whether by a reply or by giving up, that client's next request is scheduled.
+ */
 export const workloadsAfterEvent = (
   states: readonly WorkloadState[],
   event: TraceEvent,

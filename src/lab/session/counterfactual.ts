@@ -22,7 +22,7 @@ export interface Counterfactual {
 
 /**
  * Serialises an event so that the runs with and without a command can be compared. Event indexes are left out, because
- * the command's own events shift them. That includes `sentAt`, the index of the event that sent a message.
+ * the command's own events shift them. A message's `sentAt` is also an event index, so it is set to 0.
  */
 const comparisonKey = (event: TraceEvent | undefined): string | undefined =>
   event &&

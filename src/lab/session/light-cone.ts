@@ -31,14 +31,19 @@ class MissingMessageTracker {
   readonly #cutEventByLink = new Map<string, number>()
   /** For each node that is down or paused, the index of the event that stopped it. */
   readonly #stopEventByNode = new Map<NodeId, number>()
-  /** For each node, the indexes of the events that lost a message to it since its last timer fired. */
+  /**
+   * For each node, the indexes of the events in which a message to that node was lost. The node's next timer to fire
+   * may be a timeout caused by those losses, so it is linked to them, and the list is cleared.
+   */
   readonly #lossEventsByRecipient = new Map<NodeId, number[]>()
 
   /**
-   * Records an event, and returns the event indexes of its possible causes among earlier losses and faults. The trace
-   * does not say what a timer was waiting for. So any timer may be due to the messages that were lost on their way to
-   * its node, or to any node that is down or paused. A loss is due to the sending, and to the fault that stopped the
-   * message.
+   * Records an event, and returns the indexes of the earlier events that may have caused it by keeping a message away.
+   *
+   * The trace does not say what a timer was waiting for. So the firing of any timer may be due to a message that was
+   * lost on the way to its node. It may also be due to the crash or pause of any node that is still stopped.
+   *
+   * The causes of a loss are the sending of the message and the fault that stopped it.
    */
   causesOf({ index, cause, effects }: TraceEvent): readonly number[] {
     const causes: number[] = []
@@ -62,8 +67,9 @@ class MissingMessageTracker {
 }
 
 /**
- * The direct causes of each event, by index: the previous event of the same process, the sending of a delivered
- * message, and whatever `MissingMessageTracker` blames for a timer or a loss.
+ * The direct causes of each event, by index. These are the previous event of the same process, and the sending of a
+ * delivered message. A timeout or a loss may also be caused by a missing message or a fault (see
+ * `MissingMessageTracker`).
  */
 const predecessors = (events: readonly TraceEvent[]): ReadonlyMap<number, readonly number[]> => {
   const lastEventOf = new Map<NodeId, number>()
@@ -96,10 +102,14 @@ const reachableFrom = (from: number, edges: ReadonlyMap<number, readonly number[
 }
 
 /**
- * The causal past and future of the event whose `TraceEvent.index` is `index`, among `events`, which may be only a part
- * of the trace. It follows the happened-before relation: process order, and each send before its receipt. Lamport,
- * "Time, clocks, and the ordering of events in a distributed system", CACM 21(7), 1978. In addition, a node's timer is
- * preceded by the loss of any message to that node, and by any crash or pause that is still in effect.
+ * The causal past and future of the event whose `TraceEvent.index` is `index`. Only `events` are searched, which may be
+ * just a part of the trace.
+ *
+ * The search follows the happened-before relation: process order, and each send before its receipt. Lamport, "Time,
+ * clocks, and the ordering of events in a distributed system", CACM 21(7), 1978.
+ *
+ * The relation is extended, because a timeout is a reaction to a message that did not arrive. A timer's causes
+ * therefore include the loss of any message to its node, and any crash or pause that is still in effect.
  */
 export const lightCone = (events: readonly TraceEvent[], index: number): LightCone => {
   const before = predecessors(events)

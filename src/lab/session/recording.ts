@@ -11,8 +11,8 @@ interface Snapshot {
 }
 
 /**
- * A run that can be rewound. The inherited `run` and `lastIssued` are its state at the playback position. Immutable:
- * `seekRecording` returns a new recording, and copies the run state once per seek rather than once per event.
+ * A run that can be rewound. The inherited `run` and `lastIssued` are its state at the playback position. A recording
+ * is immutable, so `seekRecording` returns a new one. The run state is copied once per seek rather than once per event.
  */
 export interface RunRecording extends Snapshot {
   /** The events just before the playback position, oldest first; at most `MAX_EVENTS` of them. */
@@ -60,8 +60,8 @@ const thinSnapshots = (snapshots: readonly Snapshot[], playbackIndex: number): r
 }
 
 /**
- * Whether a snapshot is still valid for these commands: it includes exactly those that were issued before it was taken.
- * An undo or a new command can invalidate later snapshots.
+ * Whether a snapshot agrees with the learner's current `commands`. It must include exactly the commands that were
+ * issued before the point at which it was taken. An undo or a new command can invalidate later snapshots.
  */
 const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
   if (lastIssued !== null && commands[lastIssued.number - 1] !== lastIssued) return false
@@ -70,8 +70,11 @@ const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }
 }
 
 /**
- * Returns the recording moved to where a seek starts to replay: the latest valid snapshot before the target, which may
- * be the playback position. If fewer than `MIN_EVENTS` recent events would remain, it goes further back.
+ * Returns the recording moved to the state from which a seek starts to replay. That is the latest state before the
+ * seek's target that still agrees with `commands`: either a snapshot or the recording's current state.
+ *
+ * `Session.trace` needs a recent past to show. So if a rewind would keep fewer than `MIN_EVENTS` events, the replay
+ * starts from an earlier snapshot and produces those events again.
  */
 const moveToReplayStart = (
   recording: RunRecording,
@@ -80,7 +83,7 @@ const moveToReplayStart = (
 ): RunRecording => {
   const snapshots = recording.snapshots.filter(snapshot => isSnapshotValid(commands, snapshot))
   const candidates = isSnapshotValid(commands, recording) ? [...snapshots, recording] : snapshots
-  // The first snapshot is the start of the run, which no target precedes.
+  // The first snapshot is the start of the run. It always qualifies, so that there is always a state to replay from.
   const start = latest(candidates.filter((snapshot, i) => i === 0 || isBeforeTarget(snapshot)))
   if (start === recording) return { ...recording, snapshots }
   const index = eventCountOf(start)
@@ -92,18 +95,22 @@ const moveToReplayStart = (
   return { ...latest(earlier), events: [], snapshots }
 }
 
-/** Where a seek stops: at whichever limit comes first. */
+/**
+ * The point to which `seekRecording` moves the playback position. The seek stops at whichever of these limits comes
+ * first.
+ */
 export interface SeekTarget {
   /** The simulated time, in microseconds. With `Infinity`, the seek stops when no events are left. */
   readonly us: number
-  /** The index of the first event not to play. */
+  /** The seek stops just before the trace event with this index. */
   readonly index?: number
   shouldStop?(run: RunState): boolean
 }
 
 /**
- * Moves the playback position forwards or backwards to the target, by simulating from a snapshot. `commands` are all
- * that the learner has issued and not undone. Each is added to the run at the event index where it was issued.
+ * Moves the playback position forwards or backwards to the target, by simulating from a snapshot. `commands` holds
+ * every command that the learner has issued and not undone. Each is added to the run at the event index where it was
+ * issued.
  */
 export const seekRecording = (
   recording: RunRecording,

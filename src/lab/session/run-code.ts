@@ -26,14 +26,19 @@ export interface RunCode {
   readonly commands: readonly ScheduledCommand[]
   /** When the run ends, in microseconds; null for the lab's default. */
   readonly endUs: number | null
-  /** The playback position when the run code was copied from the screen; null if it came from elsewhere. */
+  /**
+   * The playback position at which the run code was copied from the screen. Null if the code was not made on the
+   * screen.
+   */
   readonly atUs: number | null
   /** The hash of the lab when the run code was created. */
   readonly hash: string
 }
 
 const FORMAT_VERSION = 1
-/** The characters that need no escaping. `|<>&!^` do, because single quotes do not protect them in cmd.exe. */
+/**
+ * The characters that need no escaping. `|<>&!^` are left out, because single quotes do not protect them in cmd.exe.
+ */
 const SAFE_CHARACTER = /^[A-Za-z0-9_.@=+,()#*/[\]-]$/
 
 const escapeByte = (byte: string): string => `%${byte.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`
@@ -53,7 +58,8 @@ const escapeField = (text: string): string =>
 const unescapeField = (text: string): string => decodeURIComponent(text.replaceAll('~', ' '))
 
 /**
- * An escaped lab id gets the prefix `?`, because older run codes hold unescaped paths, which may contain `%` or `~`.
+ * Escapes a lab id if necessary, and marks an escaped id with the prefix `?`. An id without the prefix is read
+ * literally, because older run codes hold unescaped paths, which may contain `%` or `~`.
  */
 const escapeLabId = (id: string): string => (escapeField(id) === id ? id : `?${escapeField(id)}`)
 
@@ -65,7 +71,7 @@ const unescapeLabId = (field: string): string => {
   }
 }
 
-/** Four base-36 digits (hence the modulus 36^4) that reveal a run code that was truncated or mistyped. */
+/** A checksum of four base-36 digits (hence the modulus 36^4), which detects a truncated or mistyped run code. */
 const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toString(36).padStart(4, '0')
 
 /**
@@ -103,8 +109,8 @@ const hasValidChecksum = (code: string): boolean => code.slice(-5) === `-${check
 const splitFields = (text: string): readonly [string, string, string, string, string, string] => {
   // A pasted run code may come with the quotes and punctuation around it.
   const unquoted = text.trim().replace(/^['"`\u2018\u201c]|['"`\u2019\u201d.,;]{1,2}$/g, '')
-  // Copying a wrapped run code adds line breaks, so whitespace is removed, unless the checksum is already valid. Older
-  // run codes contain the lab's path unescaped, including spaces and colons.
+  // Copying a wrapped run code adds line breaks, so whitespace is removed. A code whose checksum is already valid is
+  // left alone, because an older code may hold a lab's path with unescaped spaces and colons.
   const code = hasValidChecksum(unquoted) ? unquoted : unquoted.replace(/\s+/g, '')
   const format = /^netsplit([0-9]+):/.exec(code)?.[1]
   if (format === undefined) throw new RunCodeError('this is not a run code; run codes begin with "netsplit1:".')

@@ -74,7 +74,10 @@ export class Session extends RunView {
     return !this.history.some(isOpen) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
   }
 
-  /** The current content of the named panel, as data for drawing; undefined if the lab has no such panel. */
+  /**
+   * The data that the named panel currently shows: a title and shapes, which the screen then draws. Undefined if the
+   * lab has no such panel.
+   */
   picture(panel: string, pageContext: PanelPageContext): Picture | undefined {
     return panelSourcesOf(this.lab).get(panel)?.picture(this, pageContext, this.run.panelStates.get(panel))
   }
@@ -139,8 +142,8 @@ export class Session extends RunView {
   }
 
   /**
-   * Restarts the lab without the commands that the learner issued. `settings` override individual knobs, `seed`
-   * replaces the seed, and `commands` replaces those that were scheduled when the session was created.
+   * Restarts the lab without the commands that the learner issued. `settings` overrides individual knobs, and `seed`
+   * replaces the seed. `commands` replaces the commands that the session was created with.
    */
   reset({
     settings,
@@ -152,16 +155,17 @@ export class Session extends RunView {
   }
 
   /**
-   * The commands that the session was created with, then all that the learner issued and has not undone, even beyond
-   * the playback position. The commands in the lab file's `script` are not included.
+   * The commands that the session was created with, followed by those that the learner issued and has not undone. After
+   * a rewind, the list still has the commands issued beyond the playback position. The commands in the lab file's
+   * `script` are not included.
    */
   get commands(): readonly ScheduledCommand[] {
     return [...this.run.setup.commands, ...commandsUpTo(this.#undoStack.last).map(({ command }) => command)]
   }
 
   /**
-   * The run code for this session, including the playback position. The run that it describes ends at the lab's end
-   * time or at the playback position, whichever is later.
+   * The run code that reproduces this run and its playback position. The reproduced run ends at the lab's end time or
+   * at the playback position, whichever is later.
    */
   runCode(): string {
     const { lab, seed, initialSettings: settings, commands, nowUs } = this
@@ -170,8 +174,9 @@ export class Session extends RunView {
 }
 
 /**
- * Ties a command's timing to the point between two events at which it is issued, so that a replay executes it there
- * too. A conditional command awaits its condition from that point on. A command for a future time is unchanged.
+ * Ties a command's timing to the position at which the command is issued, so that a replay executes it between the same
+ * two events. A conditional command awaits its condition from that position on. A command for a future time is
+ * unchanged.
  */
 const scheduleFrom = (timing: CommandTiming, position: RunPosition): CommandTiming => {
   switch (timing.type) {

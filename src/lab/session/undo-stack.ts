@@ -1,6 +1,8 @@
 import type { ScheduledCommand } from '../language/command.ts'
 
-/** A command that the learner issued during a run, at time `atUs` and before the event `atIndex`. */
+/**
+ * A command that the learner issued during a run, at time `atUs` and just before the event with the index `atIndex`.
+ */
 export interface IssuedCommand {
   readonly command: ScheduledCommand
   readonly atUs: number
@@ -30,7 +32,7 @@ export const commandsUpTo = (last: IssuedCommand | null): readonly IssuedCommand
   return commands.reverse()
 }
 
-/** Returns the undo stack with `issued` on top of the linked list `issued.previous`, and with nothing to redo. */
+/** Returns an undo stack that has `issued` on top of `issued.previous`, and nothing to redo. */
 export const pushIssuedCommand = (issued: Omit<IssuedCommand, 'number'>): UndoStack => ({
   last: { ...issued, number: (issued.previous?.number ?? 0) + 1 },
   undone: [],

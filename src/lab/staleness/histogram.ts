@@ -8,8 +8,8 @@ import { sum } from '../../kernel/sum.ts'
 export type LatencyHistogram = Uint32Array
 
 /**
- * A duration's bin is its 32-bit float without these low bits. The exponent and 11 bits of the mantissa remain, which
- * gives three significant decimal digits.
+ * How many low bits are dropped from a duration's 32-bit float to get its bin. The exponent and 11 bits of the mantissa
+ * remain, which gives three significant decimal digits.
  */
 const DROPPED_BITS = 12
 const bits = new Int32Array(1)
@@ -27,7 +27,7 @@ const msOf = (bin: number): number => {
 
 /** The bin of one microsecond (0.001 ms). Durations in this bin or below count as zero. */
 const FIRST_BIN = binOf(0.001)
-/** Durations above about twelve days go into the last bin. */
+/** Enough bins for durations of up to about twelve days. Longer ones go into the last bin. */
 const BIN_COUNT = binOf(1e9) - FIRST_BIN + 1
 
 export const createLatencyHistogram = (): LatencyHistogram => new Uint32Array(BIN_COUNT)
@@ -44,7 +44,10 @@ export const mergeHistograms = (a: LatencyHistogram, b: LatencyHistogram): Laten
   return merged
 }
 
-/** The percentile for a fraction from 0 to 1, by the nearest-rank method, in ms and to three significant digits. */
+/**
+ * The duration at a percentile, in ms and to three significant digits, by the nearest-rank method. `fraction` is from 0
+ * to 1, so 0.5 gives the median.
+ */
 export const histogramPercentileMs = (histogram: LatencyHistogram, fraction: number): number => {
   const total = sum(histogram)
   let remaining = Math.max(1, Math.ceil(total * fraction))

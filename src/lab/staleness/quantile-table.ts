@@ -4,7 +4,10 @@ import type { Distribution } from '../../sim/spec.ts'
 /** A `QuantileTable` divides the probabilities from 0 to 1 into 2^INTERVAL_BITS equal intervals. */
 const INTERVAL_BITS = 10
 const INTERVAL_COUNT = 1 << INTERVAL_BITS
-/** A random 32-bit word stands for a probability: its high bits pick an interval, its low bits the offset in it. */
+/**
+ * How many low bits of a random 32-bit word give the offset within a probability interval. The high bits pick the
+ * interval.
+ */
 const OFFSET_BITS = 32 - INTERVAL_BITS
 const INTERVAL_WIDTH = 1 << OFFSET_BITS
 
@@ -14,15 +17,21 @@ const INTERVAL_WIDTH = 1 << OFFSET_BITS
  */
 const MAX_INTERPOLATION_ERROR = 1e-4
 
-/** A piecewise linear inverse CDF, precomputed for sampling a distribution millions of times. */
+/**
+ * A piecewise linear inverse CDF, precomputed for sampling a distribution millions of times. The probabilities from 0
+ * to 1 are divided into equal intervals, and each array has one entry per interval.
+ */
 export interface QuantileTable {
   readonly distribution: Distribution
   /**
-   * The quantile at the start of each probability interval; NaN if the distribution curves or jumps too much there for
+   * The quantile at the start of each interval. NaN if the distribution curves or jumps too much in that interval for
    * linear interpolation.
    */
   readonly startValues: Float64Array
-  /** How much the quantile increases from the start of each probability interval to its end. */
+  /**
+   * For each interval of the table, the quantile at its end minus the quantile at its start. Sampling interpolates with
+   * this difference.
+   */
   readonly deltas: Float64Array
 }
 

@@ -30,9 +30,9 @@ const medianMs = (spec: SimSpec, from: NodeId, to: NodeId): number =>
   distributionQuantileMs(linkSpecOf(spec, from, to).latencyMs, 0.5)
 
 /**
- * Estimates the latency and staleness when `writer` writes a value and `reader` then reads it, each through the server
- * that it is attached to. Returns null if those servers do not run the quorum protocol, or if R or W exceeds the number
- * of replicas.
+ * Estimates the latency and staleness when the client `writer` writes a value and the client `reader` then reads it.
+ * Each client uses the server that it is attached to. Returns null if those servers do not run the quorum protocol, or
+ * if R or W exceeds the number of replicas.
  */
 const estimateWriteThenRead = (
   { lab, spec }: { readonly lab: Lab; readonly spec: SimSpec },
@@ -89,7 +89,10 @@ const pointsOf = (lab: Lab, tradeoff: StalenessExperiment, settings: KnobSetting
     }
   })
 
-/** Caches each lab's chart, which is drawn many times a second. The inner key is the settings of the other knobs. */
+/**
+ * Caches the points of each lab's chart, which is drawn many times a second. The inner map is keyed by the settings of
+ * all knobs except the one that the chart varies.
+ */
 const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffPoint[]>>()
 
 /**

@@ -2,7 +2,7 @@ import { wilsonInterval } from '../run/wilson-interval.ts'
 import { histogramPercentileMs, type LatencyHistogram, mergeHistograms } from './histogram.ts'
 
 /**
- * How long after a write returns a read may start, in ms. For each of these delays, the report gives the probability
+ * The delays between a write's return and the start of a read, in ms, for which `StalenessReport` gives the probability
  * that the read sees the write.
  */
 export const READ_DELAYS_MS = [0, 1, 2, 5, 10, 20, 50, 100, 500, 1000] as const
@@ -26,7 +26,10 @@ export const mergeStalenessTrials = (a: StalenessTrials, b: StalenessTrials): St
   writeMs: mergeHistograms(a.writeMs, b.writeMs),
 })
 
-/** The output of `netsplit sweep staleness`: t-visibility as in Bailis et al. The format is stable. */
+/**
+ * The output of `netsplit sweep staleness`: how soon reads see a write (t-visibility in Bailis et al.). The format must
+ * stay stable.
+ */
 export interface StalenessReport {
   readonly trials: number
   /**
@@ -39,7 +42,7 @@ export interface StalenessReport {
     readonly lo: number
     readonly hi: number
   }[]
-  /** How long after the write 99.9 % of the reads are fresh. */
+  /** How long after a write returns 99.9 % of reads see it. */
   readonly t999Ms: number
   /** The 99.9th percentile of read latency. */
   readonly read999Ms: number

@@ -72,7 +72,10 @@ const rankOf = (values: Float64Array, index: number): number => {
 /** Maps a random 32-bit word to a replica's index. */
 const chooseReplica = (word: number, count: number): number => Math.floor((word / 0x100000000) * count)
 
-/** Runs `count` trials. A trial depends only on the seed and its number, so batches of any size can be merged. */
+/**
+ * Runs `count` Monte Carlo trials, each of one write and one read. A trial depends only on the seed and the trial's
+ * number, so batches of any size can be merged.
+ */
 export const runStalenessTrials = (
   model: WarsModel,
   seed: number,
@@ -87,7 +90,8 @@ export const runStalenessTrials = (
   const readMs = createLatencyHistogram()
   const writeMs = createLatencyHistogram()
   const words = new Uint32Array(4)
-  // Each trial has its own sequence of random numbers (substream), identified by the trial's number in two words.
+  // Each trial has its own sequence of random numbers (a substream). The sequence is identified by the trial's number,
+  // split into two 32-bit words.
   const substream = { hi: 0, lo: 0 }
   const writeArrivalMs = new Float64Array(n)
   const ackArrivalMs = new Float64Array(n)
@@ -99,8 +103,8 @@ export const runStalenessTrials = (
     let replicaLocalToWriter = -1
     let replicaLocalToReader = -1
     if (remoteMs > 0) {
-      // Each coordinator shares a data centre with one random replica. The trial's random samples 0 to n - 1 give the
-      // replicas' latencies, so this choice takes sample n.
+      // Each coordinator shares a data centre with one random replica. The choice uses position n of the trial's random
+      // sequence, because the loop below uses positions 0 to n - 1 for the latencies.
       sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, n, words)
       replicaLocalToWriter = chooseReplica(words[0] as number, n)
       replicaLocalToReader = chooseReplica(words[1] as number, n)
@@ -119,7 +123,8 @@ export const runStalenessTrials = (
     }
     let writeReturnedMs = 0
     for (let i = 0; i < n; i++) if (rankOf(ackArrivalMs, i) === w - 1) writeReturnedMs = ackArrivalMs[i] as number
-    // Finds the shortest delay after the write at which the read is fresh. Below 0, even an immediate read is fresh.
+    // Find the shortest delay between the write's return and the read's start at which the read is fresh. A negative
+    // delay means that even an immediate read is fresh.
     let afterMs = Number.POSITIVE_INFINITY
     for (let i = 0; i < n; i++) {
       const rank = rankOf(responseArrivalMs, i)

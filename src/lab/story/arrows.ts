@@ -1,7 +1,10 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 
-/** A message that a story line refers to. The timeline draws it as an arrow in that line's row. */
+/**
+ * A message that a story line refers to. The timeline view, which has a lane for each node beside the story, draws the
+ * message as an arrow in that line's row.
+ */
 export interface StoryArrow {
   readonly from: NodeId
   readonly to: NodeId
@@ -21,8 +24,9 @@ export const isAmongArrows = (candidate: StoryArrow, arrows: readonly StoryArrow
   arrows.some(({ message }) => message.id === candidate.message.id)
 
 /**
- * The arrows beside an event's story line: the message that the event delivered, or else the first that it sent.
- * Messages with the same label as the first are included, so that a broadcast is drawn whole.
+ * The arrows beside an event's story line. If the event delivered a message, the arrow shows that message. Otherwise
+ * the arrows show the first message that the event sent and all others with the same label, so that a broadcast is
+ * drawn whole.
  */
 export const arrowsOfEvent = ({ cause, effects }: TraceEvent): readonly StoryArrow[] => {
   if (cause.type === 'deliver') return [createStoryArrow(cause.message)]
@@ -30,18 +34,24 @@ export const arrowsOfEvent = ({ cause, effects }: TraceEvent): readonly StoryArr
   return sent.filter(({ info }) => info.label === sent[0]?.info.label).map(message => createStoryArrow(message))
 }
 
-/** A reply that a server received from a service that it called, and the reply that it then sent to its own caller. */
+/**
+ * A reply that a server passes on. `incoming` came from a service that the server had called, and `outgoing` goes to
+ * the server's own caller.
+ */
 export interface RelayedReply {
   readonly incoming: StoryArrow
   readonly outgoing: MessageRecord
 }
 
-/** Bounds the story's size. Once a relayed reply is forgotten, its story line lacks the arrow for the earlier hop. */
+/**
+ * How many relayed replies a story remembers, which bounds its size. Once a reply is forgotten, its story line lacks
+ * the arrow for the earlier hop.
+ */
 const MAX_RELAYED_REPLIES = 24
 
 /**
- * Returns `relayed` with the replies that a server passes on in this event, so that `withPreviousHops` can draw both
- * hops later. Returns the same array if there are none.
+ * Appends to `relayed` the replies that a server passes on in this event, so that `withPreviousHops` can draw both hops
+ * later. Returns the same array if the event relays no reply.
  */
 export const trackRelayedReplies = (
   relayed: readonly RelayedReply[],

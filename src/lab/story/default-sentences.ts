@@ -2,9 +2,12 @@ import type { FindingName } from '../../check/finding.ts'
 import type { Operation } from '../../kernel/operation.ts'
 
 /**
- * The story's sentence templates for when the lab defines none (see `formatSentence` for the syntax). An empty template
- * means that the event is not narrated. An operation uses the template for its kind (`asks write`), or else the general
- * one (`asks`). `{at}` is a server: the one that the lab file's `at` attaches the client to.
+ * The story's default sentence templates, which a lab can override (see `formatSentence` for the syntax). An empty
+ * template means that the event is not narrated. An operation uses the template for its kind (`asks write`), or else
+ * the general one (`asks`).
+ *
+ * `{at}` is the server to which the client sends the request. If no message was sent, it is the server that the client
+ * is attached to.
  */
 export const DEFAULT_SENTENCES: { readonly [key: string]: string } = {
   'asks read': '{client} asks {at} for {key}',

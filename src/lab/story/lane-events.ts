@@ -2,7 +2,10 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageRecord, Trace, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { isBackgroundTraffic } from './background-traffic.ts'
 
-/** The text beside an event in the space-time diagram: a name, and a timestamp such as a vector clock, or ''. */
+/**
+ * The text beside an event in the space-time diagram. `stamp` is a timestamp, such as a vector clock. Either field may
+ * be empty.
+ */
 interface EventLabel {
   readonly name: string
   readonly stamp: string
@@ -26,8 +29,8 @@ const laneEventsOf = ({ index, cause, effects }: TraceEvent, showBackgroundTraff
   const all: LaneEvent[] = []
   if (cause.type === 'deliver') all.push({ ...NO_LABEL, kind: 'received', node: cause.node, message: cause.message })
   for (const effect of effects) {
-    // A message that is lost at the moment of sending has no `sent` effect, so its sending is added here. (`sentAt` is
-    // the index of the sending event.)
+    // A message that is lost at the moment of sending has no `sent` effect, so its `sent` lane event is added here.
+    // (`sentAt` is the index of the trace event that sent the message.)
     if (effect.type === 'lost' && effect.message.sentAt === index)
       all.push({ ...NO_LABEL, kind: 'sent', node: effect.message.from, message: effect.message })
     if (effect.type === 'sent' || effect.type === 'lost')
@@ -39,9 +42,9 @@ const laneEventsOf = ({ index, cause, effects }: TraceEvent, showBackgroundTraff
     ({ message }) => showBackgroundTraffic || message === undefined || !isBackgroundTraffic(message.info),
   )
   if (cause.type === 'act') return shown
-  // A protocol names an event and gives its timestamp by calling `out.note` with `{ mark, stamp }`. Such a label does
-  // not identify a message, so the labels are paired in order with the receipt and the sends of this trace event. A
-  // label that is left over becomes a local event.
+  // A protocol labels an event by calling `out.note` with `{ mark, stamp }`, where `mark` is the event's name. A label
+  // does not say which message it belongs to, so the first label goes to the first event in `shown`, the second to the
+  // second, and so on. A label that is left over becomes a local event.
   const labelled = effects
     .flatMap(eventLabelsOf)
     .map((label, i): LaneEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))

@@ -55,9 +55,9 @@ const describeKnobChange = ({ lab }: RunSetup, settings: KnobSettings, command: 
 }
 
 /**
- * Returns the run's story with a line about a command appended. A lab file can word that line with a key's `storyText`,
- * or suppress it with an empty text. A client's request gets no line here, because `narrateEvent` reports it. `event`
- * is the first event that the command produced, if any.
+ * Returns the run's story with a line about a command appended. For a key press, the key's `storyText` in the lab file
+ * replaces that line, and an empty `storyText` suppresses it. A client's request gets no line here, because
+ * `narrateEvent` reports it. `event` is the first event that the command produced, if any.
  */
 export const narrateCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
@@ -76,8 +76,11 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
 }
 
 /**
- * Narrates a fault or recovery that has no story line yet: a delayed command of a key press, or a pause that ends by
- * itself. The lab file's `story` must have a template for it, under a name such as `after crash`.
+ * Narrates a fault or recovery that happens some time after the command that caused it. Examples are a crash that a key
+ * press scheduled for later, and a pause that ends by itself.
+ *
+ * The template for such a delayed crash is called `after crash` in the lab file's `story`, and likewise for other
+ * faults. Without a template, the story stays unchanged.
  */
 const narrateDelayedFault = (
   { story, commandLog, setup: { lab } }: RunState,
@@ -92,8 +95,8 @@ const narrateDelayedFault = (
 }
 
 /**
- * Returns the run's `Story` after one more event: its lines, the network's state over time and the counts for rate
- * charts. `history` holds the clients' operations up to and including this event.
+ * Returns the run's `Story` after one more event. It updates the sentences, the record of cut links and node statuses,
+ * and the counts for rate charts. `history` holds the clients' operations up to and including this event.
  */
 export const storyAfterEvent = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story => {
   const story = recordNetworkChange(
@@ -135,9 +138,10 @@ export const storyLinesOfRun = (
 const isDefined = <T>(value: T | undefined): value is T => value !== undefined
 
 /**
- * Previews a run without running it, with a line for each command that has a fixed time. The lines are not sorted: the
- * lab's script comes before `commands`. The script's commands up to `lab.openAtMs` are left out, because the learner
- * does not see that part of the run. The lines belong to no event, so their `index` is a placeholder.
+ * Story lines that preview a run without simulating it, one for each command that has a fixed time. The lines for the
+ * lab's script come first and those for `commands` follow, whatever their times. The script's commands up to
+ * `lab.openAtMs` are left out, because the learner does not see that part of the run. The lines belong to no event, so
+ * their `index` is a placeholder.
  */
 export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]

@@ -20,9 +20,11 @@ const completedWith =
     effects.flatMap(effect => (effect.type === 'completed' && outcomes.includes(effect.outcome) ? effect.node : []))
 
 /**
- * The measures that can be charted as a rate. Each maps an event to the nodes for which it counts, with one entry per
- * occurrence. A request to a paused or busy client is traced twice: when it is made, and again with `waited` when the
- * client resumes. Only the first counts.
+ * The measures that can be charted as a rate. Each function returns the nodes at which an event counts, with one entry
+ * per occurrence.
+ *
+ * A request to a paused or busy client appears in the trace twice: when it is made, and again with `waited` when the
+ * client resumes. Only the first appearance counts.
  */
 export const RATE_COUNTERS: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),

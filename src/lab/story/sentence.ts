@@ -44,10 +44,9 @@ export const formatRepeatedSentence = (template: string, values: TemplateValues,
   const [, repeatedForm] = template.split(REPEATED_FORM_SEPARATOR)
   if (repeatedForm !== undefined) return formatSentence(repeatedForm, { ...values, times: [`${times}`] })
   const countText = times === 2 ? 'twice' : `${times} times`
-  // The count goes in parentheses here, because "An order fails, 3 times" would suggest a single order.
+  // Some sentences get the count in parentheses, because "An order fails, 3 times" would suggest a single order.
   return /^(An?|One|Somebody) |[.?!]$/.test(text) ? `${text} (${countText})` : `${text}, ${countText}`
 }
 
-/** The names of a template's placeholders. */
 export const placeholdersIn = (template: string): readonly string[] =>
   [...template.matchAll(/\{#?([^{}|]*)\}/g)].map(match => match[1] ?? '')

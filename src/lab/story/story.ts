@@ -52,13 +52,16 @@ export const NO_CUT_LINKS: CutLinks = new Set()
 interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
   readonly template: string
   readonly values: TemplateValues
-  /** How many times in a row it happened. */
+  /** How many times in a row this sentence occurred. Identical consecutive entries are merged into one. */
   readonly times: number
 }
 
 /**
- * The story of a run so far. Its sentences stay templates, so that a later event can be merged into one.
- * `storyLinesWithFindings` turns them into text. Immutable.
+ * Everything that a run records about its past for display: the sentences of its story, and the data for the timeline
+ * view and the rate charts. Immutable.
+ *
+ * The sentences stay templates, so that a later event can be merged into an earlier sentence. `storyLinesWithFindings`
+ * turns them into text.
  */
 export interface Story {
   readonly entries: readonly StoryEntry[]
@@ -70,9 +73,9 @@ export interface Story {
   readonly rateCounts: RateCounts
 }
 
+/** The `Story` of a run before its first event. */
 export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], rateCounts: new Map() }
 
-/** What the narration needs to know about the run. */
 export interface StoryContext {
   readonly history: History
   /**
@@ -89,7 +92,10 @@ export interface StoryContext {
 
 /** A story drops its oldest entries beyond this number, which bounds its size in a long run. */
 export const MAX_STORY_ENTRIES = 600
-/** How many recent story entries are searched for duplicates of a lost message or an arrow. A heuristic. */
+/**
+ * How many recent story entries are searched to see whether a loss has already been narrated, or whether a message
+ * already has an arrow beside some line. The number is a heuristic.
+ */
 const LOOKBACK_ENTRIES = 24
 
 /** Converts JSON to a placeholder's values, one per array element. Null and `[]` become the word `nothing`. */
@@ -158,7 +164,10 @@ const completionEntries = (
   return [{ kind: 'ends', template, values: { ...valuesOf(op, context), reason }, arrows: arrowsOfEvent(event) }]
 }
 
-/** The story entry for a lost message of a pending operation, or for any client's message lost to a `drop` command. */
+/**
+ * The story entry for a lost message. A loss is narrated if the message belongs to a pending operation, or if a client
+ * sent the message and a `drop` command removed it.
+ */
 const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: StoryContext): readonly NewEntry[] => {
   const { message, reason } = effect
   const op = operationOf(context, message.info.op)
@@ -166,7 +175,7 @@ const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: St
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = context.templateFor(key, null)
   if (!template) return []
-  // Omit `value` unless the sentence shows it, so that `isRepeatedLoss` recognises losses that read the same.
+  // Omit `value` unless the sentence shows it, so that `isRepeatedLoss` recognises losses with identical sentences.
   const valueField = placeholdersIn(template).includes('value') ? { value: formatStoryValue(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
   return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
@@ -188,12 +197,13 @@ const noteEntries = (
     ([name, value]) => [name, value.map(word => context.nameOf(word as NodeId))] as const,
   )
   const noteValues = { ...Object.fromEntries(displayValues), ...(op ? valuesOf(op, context) : {}) }
-  // `{node}` is the node that logged the text, so a `node` in the logged data (say, a suspected peer) is `{whom}`.
+  // The placeholder `{node}` always means the node that wrote the note. If the note's data has its own field `node`,
+  // such as a suspected peer, templates refer to that field as `{whom}`.
   const values = { ...noteValues, whom: noteValues.node ?? [], node: [context.nameOf(node)] }
   return [{ kind: 'machine', template, values, arrows: arrowsOfEvent(event) }]
 }
 
-/** Narrates a server that forwards a request to another one before it replies. */
+/** Narrates that a server passes a request on to another server. */
 const forwardingEntries = ({ cause, effects }: TraceEvent, context: StoryContext): readonly NewEntry[] => {
   if (cause.type !== 'deliver' || cause.message.info.purpose !== 'request') return []
   const template = context.templateFor('passes on', null)
@@ -224,13 +234,16 @@ const differingPlaceholders = (a: StoryEntry, b: NewEntry): readonly string[] =>
   placeholdersIn(b.template).filter(name => !sameValues(lookup(a.values, name), lookup(b.values, name)))
 
 const MAX_ARROWS_PER_LINE = 8
-/** Only events within this time of a line's first event are merged into its list (`n3, n4 and n5`). */
+/**
+ * Entries that differ in one placeholder can merge into one sentence, such as `n1 cannot reach n3, n4 and n5`. They
+ * must all occur within this time of the first entry.
+ */
 const MAX_LIST_SPAN_US = 50_000
 
 /**
- * Merges an entry into the previous one with the same template, or returns null if it cannot. Identical entries become
- * a repetition. Entries about lost messages or about what nodes do can also form a list, if they differ in one
- * placeholder: `n1 cannot reach n3, n4 and n5`.
+ * Merges `entry` into the preceding entry `last`, or returns null if that is not possible. Both must have the same
+ * template. Identical entries become a repetition. Entries of the kind `lost` or `machine` may also differ in one
+ * placeholder, whose values are then listed: `n1 cannot reach n3, n4 and n5`.
  */
 const mergeEntries = (last: StoryEntry, entry: NewEntry, event: TraceEvent): StoryEntry | null => {
   if (last.template !== entry.template || last.kind === 'action' || last.kind === 'finding') return null
@@ -266,14 +279,20 @@ export const narrateAction = (story: Story, text: string, at: Pick<StoryLine, 'a
   ],
 })
 
-/** Drops the arrows that an earlier entry already draws, so that each message appears once on the timeline. */
+/**
+ * Drops from `entry` the message arrows that an earlier entry already has, so that each message is drawn only once
+ * beside the story.
+ */
 const withoutRepeatedArrows = (entries: readonly StoryEntry[], entry: NewEntry): NewEntry => {
   const isDrawn = (candidate: StoryArrow): boolean =>
     entries.slice(-LOOKBACK_ENTRIES).some(({ arrows }) => isAmongArrows(candidate, arrows))
   return { ...entry, arrows: entry.arrows.filter(candidate => !isDrawn(candidate)) }
 }
 
-/** Removes from earlier entries the arrows of messages now lost, which the timeline would show arriving. */
+/**
+ * Removes a message's arrow from earlier entries when a new entry reports the message as lost. The earlier arrow would
+ * otherwise show the message arriving.
+ */
 const withoutLostArrows = (entries: readonly StoryEntry[], { arrows }: NewEntry): readonly StoryEntry[] => {
   const lost = arrows.filter(candidate => candidate.lost)
   const isLost = (candidate: StoryArrow): boolean => isAmongArrows(candidate, lost)
@@ -308,7 +327,10 @@ export const narrateEvent = (story: Story, event: TraceEvent, context: StoryCont
     : { ...story, entries, relayedReplies: relayed }
 }
 
-/** Caches formatted lines, because playback requests the whole story for every frame and only its end is new. */
+/**
+ * Caches formatted lines, because playback requests the whole story for every frame, and only the last few lines are
+ * new.
+ */
 const lineCache = new WeakMap<StoryEntry, StoryLine>()
 
 const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
@@ -349,7 +371,7 @@ const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEn
   return { ...last, values: { ...last.values, [name]: both } }
 }
 
-/** The lines of a story, with the checkers' findings inserted in event order. */
+/** The lines of a story, with a line for each finding inserted in event order. */
 export const storyLinesWithFindings = (
   story: Story,
   findings: readonly Finding[],

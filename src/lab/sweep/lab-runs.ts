@@ -49,13 +49,17 @@ const mergeOccurrences = <Name extends string>(
 export interface LabRunResults {
   readonly count: number
   readonly findings: Readonly<OccurrencesByName<FindingName>>
-  /** How many runs got each answer from the linearizability checker. Empty if the lab's `verdicts` omit that check. */
+  /**
+   * How many runs got each answer from the linearizability checker. Empty if the lab file does not ask for that check.
+   */
   readonly verdicts: Readonly<OccurrencesByName<Verdict['answer']>>
-  /** By the text of each command that could not be carried out: in how many runs, and the reason in one of them. */
+  /**
+   * The commands that could not be carried out, keyed by their text. Each entry counts the runs in which this happened,
+   * and gives an example reason.
+   */
   readonly skipped: { readonly [command: string]: { readonly runs: number; readonly why: string } }
-  /** The latencies of successful reads. */
   readonly readMs: LatencyHistogram
-  /** The latencies of successful operations of every kind but `read` and `get`, so including compare-and-set. */
+  /** The latencies of all successful operations other than reads. Compare-and-set counts as a write. */
   readonly writeMs: LatencyHistogram
 }
 
@@ -138,7 +142,10 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): RunP
 /** The proportion of a sweep's runs in which `finding` occurred. */
 export interface FindingProportion extends RunProportion {
   readonly finding: FindingName
-  /** Whether a strongly consistent database promises that this finding never occurs. The name is in the JSON output. */
+  /**
+   * Whether this finding violates strong consistency (linearizability). Do not rename this property: it is a documented
+   * key in the JSON output of `netsplit sweep`.
+   */
   readonly breaksPromise: boolean
 }
 
@@ -152,11 +159,14 @@ export const findingProportions = ({ count, findings }: LabRunResults): readonly
 
 /** The proportion of a sweep's runs (one per seed) that are not linearizable. */
 export interface NonLinearizableProportion extends RunProportion {
-  /** Runs that the checker could not decide. They do not count as violations. */
+  /** The number of runs that the checker could not decide. They count towards the total, but not as violations. */
   readonly undecided: number
 }
 
-/** Null if no run was checked, as when the `verdicts` list in the lab file omits `linearizable`. */
+/**
+ * The proportion of a sweep's runs that are not linearizable. Null if no run was checked, as when the lab file does not
+ * ask for that check.
+ */
 export const nonLinearizableProportion = ({ count, verdicts }: LabRunResults): NonLinearizableProportion | null =>
   Object.keys(verdicts).length === 0
     ? null

@@ -15,12 +15,13 @@ export type SweepTask =
   | { readonly kind: 'runs'; readonly lab: LabDefinition; readonly inputs: RunInputs & { readonly seed: number } }
 
 /**
- * Runs a batch of a sweep: `count` trials or runs, from index `first`. The sweep's merged result does not depend on how
- * it is split into batches.
+ * Runs one batch of a sweep: `count` repetitions, starting at number `first`. A repetition is either a full run of a
+ * lab, or a Monte Carlo trial that only samples the latencies of one write and one read. The sweep's merged result does
+ * not depend on how it is split into batches.
  */
 export type SweepBatchRunner = (first: number, count: number) => StalenessTrials | LabRunResults
 
-/** Prepares a sweep of staleness trials or lab runs for running in batches. A lab is resolved only once. */
+/** Returns a function that runs batches of this sweep. A lab is resolved only once, for all batches. */
 export const createBatchRunner = (task: SweepTask): SweepBatchRunner => {
   if (task.kind === 'trials') return (first, count) => runStalenessTrials(task.model, task.seed, first, count)
   const lab = resolveLab(task.lab, protocolsByName)

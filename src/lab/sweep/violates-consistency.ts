@@ -10,7 +10,7 @@ export const VIOLATES_CONSISTENCY: { readonly [name in FindingName]: boolean } =
   'split-brain': true,
   'duplicate-applied': true,
   disagreement: true,
-  // A write that timed out may still take effect.
+  // Linearizability allows a write that timed out to take effect.
   'unacked-but-kept': false,
   // Linearizability covers single operations, so another client may write between a read and the write based on it.
   'lost-update': false,

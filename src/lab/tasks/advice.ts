@@ -7,25 +7,27 @@ import { whyGoalIsUnreachable } from './unreachable-goal.ts'
 
 /** What the learner should do next to reach a goal from the current state of the run. */
 export type GoalAdvice =
-  /** Press a knob's `key` repeatedly (`times` presses), to cycle the knob to its value in the goal's solution. */
+  /** Press a knob's `key` this many `times`, so that the knob has the value that the goal's solution uses. */
   | { readonly do: 'set-knob'; readonly key: string; readonly times: number }
-  /** Press a key. `afterLine` is the story sentence to wait for; `later` means that no sentence marks the moment. */
+  /**
+   * Press a key. `afterLine` is the text of a story sentence that the learner should wait for first. `later` means that
+   * the learner should let the run play for a moment, because no sentence marks the right time.
+   */
   | { readonly do: 'press'; readonly key: string; readonly when: 'now' | 'later' | { readonly afterLine: string } }
   /** No key presses remain; the run only has to play on. */
   | { readonly do: 'wait' }
   /** Start the run again: the goal has become unreachable, or the solution's key presses do not reach it from here. */
   | { readonly do: 'restart' }
 
-/** One key press in a goal's solution. */
 interface SolutionPress {
   readonly key: string
-  /** The time since the previous press. */
+  /** The time since the solution's previous key press; 0 for the first. */
   readonly waitUs: number
 }
 
 /**
- * The solution's key presses, in order. Null if one has no fixed time, or if the solution also needs a command that is
- * not a key press and that the session lacks.
+ * The key presses of the goal's solution, in order. Null if the learner could not reproduce the solution by pressing
+ * keys at fixed times. The solution may contain other commands only if they are already in `session.commands`.
  */
 const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []
@@ -41,7 +43,7 @@ const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly 
 }
 
 /**
- * The keys that the learner pressed in this run. Skipped presses, and those that another key triggered, are omitted.
+ * The keys that the learner pressed in this run. Presses that were skipped, or that another key triggered, are omitted.
  */
 const pressedKeys = ({ commandLog }: Session): readonly { readonly key: string; readonly atUs: number }[] =>
   commandLog.flatMap(({ command, isScheduledByKeyPress, state, atUs }) =>
@@ -65,7 +67,10 @@ const pressesBetween = ({ values }: Knob, from: string | undefined, to: string |
   return (indexOf(to) - indexOf(from) + values.length) % values.length
 }
 
-/** Whether these presses reach the goal. They start `waitUs` from now, and keep the solution's delays between them. */
+/**
+ * Whether these key presses would reach the goal. The first is made `waitUs` from now, and the others follow with the
+ * solution's delays.
+ */
 const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPress[], waitUs: number): boolean => {
   const { lab, seed, initialSettings: settings, commandLog, nowUs } = session
   let atUs = nowUs
@@ -73,8 +78,9 @@ const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPre
     atUs += Math.max(1, index === 0 ? waitUs : solutionWaitUs)
     return { do: { verb: 'key', key }, when: { type: 'at', atUs } }
   })
-  // After a rewind, `session.commands` still has commands from beyond the playback position, which the command log
-  // lacks. A key press would discard those, so they are left out here.
+  // Keep only the commands that the run has got to, which are those in its command log. After a rewind,
+  // `session.commands` also has commands from beyond the playback position, but the session drops these as soon as the
+  // learner presses a key.
   const issued = session.commands.filter(command => commandLog.some(entry => entry.command === command))
   const commands = [...issued, ...next]
   const { solution } = goal
@@ -87,8 +93,8 @@ const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPre
 
 /**
  * Tells the learner what to do next to reach a goal, or returns null if the goal's solution gives no usable advice.
- * `offeredKeys` are the keyboard keys that the page offers. Knobs that differ from the solution are corrected before
- * anything else. A key press or a wait is advised only if simulating the rest of the solution reaches the goal.
+ * `offeredKeys` are the keyboard keys that the page offers. If a knob differs from the solution, the advice is to set
+ * that knob first. A key press or a wait is advised only if simulating the rest of the solution reaches the goal.
  */
 export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonly string[]): GoalAdvice | null => {
   const presses = solutionPressesOf(goal, session)
@@ -119,8 +125,9 @@ export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonl
 }
 
 /**
- * Advises when to make the first of `presses`, or just to wait if the list is empty. Returns null if simulating that
- * advice does not reach the goal. `lastUs` is the time of the learner's latest key press.
+ * Advises when to make the next key press. `presses` are the solution's presses that the learner still has to make; if
+ * there are none, the advice is to wait. Returns null if simulating the advice does not reach the goal. `lastUs` is the
+ * time of the learner's latest key press.
  */
 const adviceForNextPress = (
   presses: readonly SolutionPress[],

@@ -45,8 +45,8 @@ const runOfAttempt = (
 })
 
 /**
- * Why this attempt fails; null if it solves the puzzle. In a `hold` puzzle the learner only sets knobs, and the goal
- * must hold in each test scenario (`day` is the lab file's word for a scenario).
+ * Why this attempt fails; null if it solves the puzzle. In a puzzle of the kind `hold`, the learner only sets knobs,
+ * and the goal must be reached in every scenario. Messages to authors call a scenario a day.
  */
 const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt): string | null => {
   if (puzzle.kind === 'hold') {
@@ -57,11 +57,17 @@ const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt
   return result.isReached ? null : failureReason(puzzle, result)
 }
 
-/** A learner cannot time key presses exactly, so a solution must survive scaling its delays by these factors. */
+/**
+ * A learner cannot time key presses exactly, so a solution must still work when its delays are scaled by these two
+ * factors.
+ */
 const SHORTER_DELAY_FACTOR = 0.75
 const LONGER_DELAY_FACTOR = 1.25
 
-/** Four retimings of an attempt's key presses: all delays shorter, all longer, and the two ways of alternating. */
+/**
+ * Four variants of an attempt, with different delays between its key presses. In one all delays are shorter, and in one
+ * all are longer. In the other two, shorter and longer delays alternate.
+ */
 const timingVariants = (lab: Lab, { settings, presses }: PuzzleAttempt): readonly PuzzleAttempt[] =>
   [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].flatMap(odd =>
     [SHORTER_DELAY_FACTOR, LONGER_DELAY_FACTOR].map(even => {
@@ -100,7 +106,10 @@ const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
     : null
 }
 
-/** Checks that the solution's run meets the condition at which playback pauses to show the explanation (`why`). */
+/**
+ * Checks the puzzle's explanation, `why`. It may name a decisive moment, a condition at which playback pauses to show
+ * the explanation. That condition must hold at some point in the run of the author's solution.
+ */
 const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): readonly LabError[] => {
   if (!why?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
@@ -141,8 +150,8 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // Changing every knob once must not solve the puzzle. A puzzle without an explanation (`why`) is exempt, so that
-    // older lab files, which have none, remain valid.
+    // Pressing each knob's key once must not solve the puzzle. Older lab files are exempt from this check, so that they
+    // remain valid. They are recognised by having no explanation (`why`).
     const once = puzzle.why === null ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
       ...common,
@@ -163,8 +172,8 @@ const naiveAttempts = (
 
 /**
  * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`. The solution must work without luck
- * or tight timing. The wrong attempts listed in the lab file must fail, and so must naive ones such as doing nothing.
- * Returns the errors, if any.
+ * or tight timing. The wrong attempts listed in the lab file must fail, and so must naive attempts such as doing
+ * nothing. Returns the errors, if any.
  */
 export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly LabError[] => {
   const { puzzle } = lab

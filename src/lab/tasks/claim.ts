@@ -1,7 +1,7 @@
 import type { FindingName } from '../../check/finding.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { Claim, Lab, RunRecipe } from '../definition/lab.ts'
-import { countRequestOrders } from '../explore/explore.ts'
+import { countLabInterleavings } from '../explore/explore.ts'
 import { requestsToInterleave, searchStartUs } from '../explore/requests.ts'
 import { printMeasureSelector } from '../language/measure-selector.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
@@ -15,7 +15,7 @@ import { wilsonInterval } from '../run/wilson-interval.ts'
  * combination that the claim covers is called a variant.
  */
 export interface ClaimVariantResult {
-  /** The knob settings that distinguish this variant, such as `policy=CP`; empty if the claim has no other variants. */
+  /** The knob settings that distinguish this variant, such as `policy=CP`. Empty if the claim has only one variant. */
   readonly label: string
   readonly holds: boolean
   /** One run per seed or, in an exhaustive check, one per possible order of the clients' requests. */
@@ -27,20 +27,24 @@ export interface ClaimVariantResult {
   /** The 95 % Wilson (1927) interval of `proportion`. It has zero width if the check was exhaustive, not sampled. */
   readonly confidenceInterval: readonly [number, number]
   /**
-   * The measured metric over this variant's runs; null if nothing was measured. A sum or count is averaged per run. Any
-   * other statistic, such as median latency, is taken over the pooled samples.
+   * The value of the claim's measure over this variant's runs; null if nothing was measured. For a sum or a count, it
+   * is the mean of the runs' totals. Any other statistic, such as median latency, is computed over the samples of all
+   * runs together.
    */
   readonly value: number | null
   /** What the runs showed, in words: `it held in 19 of 20 runs, not for seed 7: …`. */
   readonly description: string
 }
 
-/** The result of verifying a lesson's statement by simulation, with each combination of settings (`variants`). */
+/**
+ * The result of checking a claim by simulation. `variants` has one result for each combination of knob settings that
+ * the claim covers.
+ */
 export interface ClaimResult {
   readonly id: string
   readonly holds: boolean
   readonly variants: readonly ClaimVariantResult[]
-  /** One sentence: what the lesson claims, and what the simulation found. */
+  /** A one-sentence report of the check: whether the claim holds, what was expected, and what the simulation found. */
   readonly sentence: string
 }
 
@@ -51,7 +55,10 @@ interface SeedResults {
   firstMatchingSeed: number | null
   /** The first run that did not meet the expected condition, and why. */
   firstMismatch: { readonly seed: number; readonly why: string } | null
-  /** The measurements: one total per run for a sum or count, and otherwise every sample of every run. */
+  /**
+   * The measured values. For a sum or a count, there is one total per run. For other statistics, these are all samples
+   * of all runs.
+   */
   readonly values: number[]
 }
 
@@ -112,7 +119,7 @@ const checkOverAllOrders = (lab: Lab, claim: Claim, run: RunRecipe, finding: Fin
   const requests = requestsToInterleave(lab, run.commands)
   const orderCounts =
     requests &&
-    countRequestOrders({ lab, inputs: { ...run, commands: [] }, atUs: searchStartUs(lab), finding, requests })
+    countLabInterleavings({ lab, inputs: { ...run, commands: [] }, atUs: searchStartUs(lab), finding, requests })
   const { orders: orderCount, showing: matchingRunCount } = orderCounts ?? { orders: 1, showing: 0 }
   const proportion = matchingRunCount / orderCount
   const holds = orderCounts !== null && hasExpectedFrequency(claim, matchingRunCount, orderCount)
@@ -160,7 +167,10 @@ const describeExpectation = ({ expect, expectedFrequency, atLeast, atMost }: Cla
   ].join(', ')
 }
 
-/** Verifies by simulation a lesson's statement about its lab, with every combination of settings that it covers. */
+/**
+ * Checks a claim (a lesson's statement about its lab) by simulation, with every combination of knob settings that the
+ * claim covers.
+ */
 export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
   const variants = claim.variants.map(run => checkVariant(lab, claim, run))
   const reported = variants.find(variant => !variant.holds) ?? variants[0]
@@ -176,9 +186,9 @@ export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
 }
 
 /**
- * The numbers that a lesson's text can quote from the simulation that verified one of its statements (claims):
+ * The numbers that a lesson's text can quote from the runs that checked a claim:
  *
- * - `value`: the metric that the claim measures.
+ * - `value`: the value of the claim's measure, such as a median latency.
  * - `seeds`: the number of runs, normally one per seed.
  * - `hits` and `percent`: the number and the percentage of runs in which the claim's `expect` condition held.
  * - `low` and `high`: the 95 % confidence interval of `percent`.
@@ -188,8 +198,10 @@ export const CLAIM_STATISTICS = ['value', 'hits', 'seeds', 'percent', 'low', 'hi
 type ClaimStatistic = (typeof CLAIM_STATISTICS)[number]
 
 /**
- * Reads one statistic from a verified claim, for a lesson to quote. `label` selects the knob settings, as in
- * `policy=CP` (default: the first variant). Null if the label is unknown or the statistic was not measured.
+ * One number from a checked claim for a lesson to quote, such as the percentage of runs that met the claim's condition.
+ *
+ * A claim has one variant for each combination of knob settings. `label` names the variant, as in `policy=CP`, and
+ * defaults to the first. Returns null if no variant has that label, or if the statistic was not measured.
  */
 export const claimStatistic = (result: ClaimResult, statistic: ClaimStatistic, label?: string): number | null => {
   const variant =

@@ -15,7 +15,10 @@ export interface GoalStepState {
 const formatValue = (value: number): string =>
   String(Math.abs(value) < 10 ? Number(value.toFixed(2)) : Math.round(value))
 
-/** Replaces the placeholders that name metrics with their current values. Null while any metric has no value. */
+/**
+ * Replaces each placeholder that names a measure with the measure's current value. Returns null if any of the measures
+ * has no value yet.
+ */
 const interpolateMeasures = (text: string, context: ConditionContext): string | null => {
   const parts = splitPlaceholders(text).map((part, index) => {
     if (index % 2 === 0) return part
@@ -33,9 +36,8 @@ export const goalStepStates = (goal: Goal, context: ConditionContext): readonly 
   }))
 
 /**
- * Whether a goal was reached earlier, or holds now with the knob settings that it requires. The run checks its goals
- * only after events, so the second check is needed for a goal that time alone can complete, such as one that requires a
- * long wait.
+ * Whether the run has reached a goal: either it recorded the goal earlier, or the goal's condition and knob settings
+ * hold now. A run checks its goals only after events, so it would miss a goal that is completed by time passing alone.
  */
 export const isGoalReached = ({ id, settings, when }: Goal, run: RunView): boolean =>
   run.goals[id] !== undefined ||

@@ -4,7 +4,7 @@ import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { runToGoal } from '../run/run-lab.ts'
 import { attemptGoal, whyGoalIsUnreachable } from './unreachable-goal.ts'
 
-/** Performs the run, and explains why it does not reach the goal; null if it does. */
+/** Simulates the run, and explains why it does not reach the goal. Returns null if it does reach the goal. */
 export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: RunRecipe): string | null => {
   const result = runToGoal(lab, goal, run)
   if (result.goals[goal.id] !== undefined) return null
@@ -15,10 +15,10 @@ export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: RunRecipe): stri
 }
 
 /**
- * Checks the author's solution against `goal.deadEnds`, the conditions that end an attempt as a failure. Returns a
- * complaint if the run is declared lost before it reaches the goal, and otherwise null.
+ * Runs the author's solution, and returns an error text if the attempt is stopped as hopeless before it reaches the
+ * goal. Otherwise returns null. `goal.deadEnds` lists the conditions that stop an attempt.
  */
-const deadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
+const explainDeadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
   if (goal.deadEnds.length === 0) return null
   const { isReached, run } = attemptGoal(lab, goal, goal.solution)
   return isReached ? null : `on the way it counts as lost ("${whyGoalIsUnreachable(goal, run)}")`
@@ -28,7 +28,7 @@ const deadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
 export const goalErrors = (lab: Lab, goal: Goal): readonly LabError[] => {
   const { id, solution, wrongAttempts } = goal
   const path = ['goals', lab.goals.indexOf(goal)]
-  const failure = explainUnreachedGoal(lab, goal, solution) ?? deadEndOfSolution(lab, goal)
+  const failure = explainUnreachedGoal(lab, goal, solution) ?? explainDeadEndOfSolution(lab, goal)
   const message = `the solution "${solution.text}" does not reach the goal ${id}: ${failure}. Correct the solution, or what the goal asks for.`
   return [
     ...(failure === null ? [] : [new LabError([...path, 'solution'], message)]),

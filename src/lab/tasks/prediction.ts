@@ -13,7 +13,10 @@ const runOf = (lab: Lab, { run, options }: Prediction): RunView => {
 const holdsIn = (run: RunView, { rightWhen }: Prediction['options'][number]): boolean =>
   rightWhen !== null && conditionHolds(rightWhen, run)
 
-/** The index of the option that comes true in the run, or -1. The lab file never states the right answer. */
+/**
+ * Simulates a prediction's run, and returns the index of the option that comes true, or -1 if none does. The lab file
+ * never states the right answer.
+ */
 export const trueOptionIndex = (lab: Lab, prediction: Prediction): number => {
   const run = runOf(lab, prediction)
   return prediction.options.findIndex(option => holdsIn(run, option))

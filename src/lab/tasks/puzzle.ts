@@ -13,24 +13,33 @@ export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly Ke
     command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : [],
   )
 
-/** Converts key presses to commands. The n-th is delayed by n µs, as a learner's presses never share an instant. */
+/**
+ * Converts key presses to commands. The n-th press is delayed by n µs, because two presses by a learner never happen at
+ * the same instant.
+ */
 export const commandsOfPresses = (presses: readonly KeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
 
 /** A learner's moves in a puzzle: the knobs that they set and the commands that they issue. */
 export type PuzzleMoves = Pick<RunRecipe, 'settings' | 'commands'>
 
-/** Counts each command and each knob that is not at its initial value as one move. Letting time pass is free. */
+/**
+ * The number of moves in an attempt at a puzzle. Each command is one move, and so is each knob that is not at its
+ * initial value. Letting time pass is free.
+ */
 export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleMoves): number =>
   commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
 
 /**
- * The time limit for a puzzle in which the learner presses keys to make the system fail; null for no limit. Only a lab
- * with workloads (clients that keep making requests) has one.
+ * The time limit for a puzzle in which the learner presses keys to make the system fail. Null, for no limit, unless the
+ * lab has workloads (clients that keep making requests).
  */
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
-/** The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings win. */
+/**
+ * The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings override the
+ * learner's.
+ */
 export const runOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): RunRecipe => ({
   ...run,
   settings: { ...settings, ...run.settings },
@@ -49,13 +58,19 @@ export const firstFailingScenario = (
   return null
 }
 
-/** Key presses at most this far apart count as simultaneous: presses in a paused run are microseconds apart. */
+/**
+ * Key presses at most this far apart count as simultaneous. Presses made while playback is paused are a few
+ * microseconds apart.
+ */
 const SIMULTANEOUS_US = 100
 
 /**
- * The author's explanation of the learner's mistake, if `moves` match exactly one of the puzzle's listed wrong
- * attempts; otherwise null. Moves match on the knob settings and the sequence of keys. If that matches several attempts
- * (or the solution too), the tie is broken by which key presses followed a pause.
+ * The author's explanation of the learner's mistake, if `moves` can be identified as one of the puzzle's listed wrong
+ * attempts. Otherwise null.
+ *
+ * Moves are compared with the wrong attempts and the solution by their knob settings and their sequence of keys. If
+ * several match, they must also agree on which key presses came after some time had passed. If several still match, the
+ * result is null.
  */
 export const explainKnownMistake = (
   lab: Lab,

@@ -13,7 +13,7 @@ import { goalStepStates } from './goal-steps.ts'
 
 /** Findings about the fate of a write, which later events can overturn. */
 const PROVISIONAL_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
-/** Metrics that count events, so their total (`sum`) can only grow during a run. */
+/** Measures that count events, so their `sum` can only grow during a run. */
 const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
   'operations',
   'ok',
@@ -27,14 +27,14 @@ const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
   'elections',
   'stale-reads',
 ]
-/** Metrics that collect one sample after another, so their `max` can only grow during a run. */
-const DISTRIBUTION_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attempts', 'staleness']
+/** Measures that collect one sample after another, so their `max` can only grow during a run. */
+const SAMPLED_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attempts', 'staleness']
 
 /** Whether the measure's value can only grow as the run goes on. */
 const isMonotonic = (selector: MeasureSelector): boolean =>
   statisticOf(selector) === 'sum'
     ? COUNT_MEASURES.includes(selector.name)
-    : statisticOf(selector) === 'max' && DISTRIBUTION_MEASURES.includes(selector.name)
+    : statisticOf(selector) === 'max' && SAMPLED_MEASURES.includes(selector.name)
 
 /** Whether the condition is certain to keep the value `truth` from now on. Conservative: false when unsure. */
 const isPermanently = (truth: boolean, c: Condition, context: ConditionContext): boolean => {
@@ -57,8 +57,9 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
         conditionHolds(c, context)
       )
     case 'operation': {
-      // An operation that is pending (`open`) or of unknown outcome may yet change status. `c.after` names a command,
-      // and only operations since its last use count, so repeating that command resets the count.
+      // A condition about operations can become false again in two ways. An operation that is pending (`open`) or of
+      // unknown outcome may still change its status. And with `after: 'heal'`, for example, only operations since the
+      // latest heal count, so another heal starts the count again.
       const isFinal = c.is !== 'open' && c.is !== 'unknown' && c.after === undefined
       return (
         truth &&
@@ -79,13 +80,16 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
   }
 }
 
-/** Conservative: false when unsure. */
+/**
+ * Whether the condition is false now and is certain to stay false for the rest of the run. Returns false when unsure.
+ */
 export const canNeverHoldAgain = (condition: Condition, context: ConditionContext): boolean =>
   isPermanently(false, condition, context)
 
 /**
- * Explains to the learner why this run can no longer reach the goal; null unless that is certain. Either a failure
- * condition that the author listed (`deadEnds`) holds, or the goal's own condition can never hold again.
+ * Explains to the learner why this run can no longer reach the goal, or returns null if it still might. A goal is
+ * unreachable if one of the author's failure conditions (`deadEnds`) holds, or if the goal's own condition can never
+ * hold again.
  */
 export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): string | null => {
   const deadEnd = goal.deadEnds.find(({ when }) => conditionHolds(when, context))
@@ -95,7 +99,9 @@ export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): str
   return `This run can no longer meet "${(step ?? goal).description}"${step?.progressText ? ` (${step.progressText})` : ''}.`
 }
 
-/** A run that was stopped when a goal was reached or became unreachable, or else at its end. */
+/**
+ * The outcome of running a lab towards a goal. The run was stopped early if the goal was reached or became unreachable.
+ */
 export interface GoalAttempt {
   readonly isReached: boolean
   readonly run: RunView

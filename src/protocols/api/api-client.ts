@@ -1,6 +1,6 @@
 /**
- * A client of an API (`api.ts`) that loads web pages, each made of many data items. It fetches the items in a loop, and
- * each technique that makes a loop of remote calls bearable is an option:
+ * A client of an API (`api.ts`) that loads web pages, each made of many data items. It fetches the items in a loop.
+ * Each option below is a technique that makes a loop of remote calls bearable:
  *
  * - `itemsPerCall`: batching (Fowler, "Patterns of Enterprise Application Architecture", 2002: Remote Facade).
  * - `callsInFlight`: pipelining.
@@ -76,7 +76,10 @@ type ApiClientConfig = ConfigOf<typeof apiClientOptions>
 /** Opening a connection takes two round trips: the TCP handshake and the TLS 1.3 handshake. */
 const HANDSHAKE_ROUND_TRIPS = 2
 
-/** The CPU time to process one data item that the client already has in memory, and so need not fetch. */
+/**
+ * The CPU time to process one data item that need not be fetched, either because of a cache hit or because the option
+ * `atHand` keeps all data local.
+ */
 const IN_MEMORY_ITEM_NS = 100
 
 /** An operation in progress: a read, which fetches all the data items of a web page, or a write. */
@@ -85,10 +88,10 @@ type PendingOperation = {
   readonly key: string
   readonly input: Json
   /**
-   * How many of the web page's data items to request: 0 if they are in memory, and 1 for a write, which is one call.
+   * How many data items (the records that make up one web page) to request from the API. It is 0 for a read that is
+   * served locally. A write counts as one item, so that it makes exactly one call.
    */
   readonly itemsToFetch: number
-  // 'connecting' to the server, 'fetching' items, or 'processing' them on the CPU once all replies are in.
   phase: 'connecting' | 'fetching' | 'processing'
   nextItemIndex: number
   itemsReceived: number
@@ -96,7 +99,10 @@ type PendingOperation = {
   inFlight: number
   value: Json
   version: number
-  /** The resource's version after this client's latest write during the fetch, or 0. Nothing older is cached. */
+  /**
+   * The oldest version of the resource that this operation may put into the cache. It starts at 0. If this client
+   * writes the resource while the operation is in progress, it rises to the version that was written.
+   */
   minVersion: number
   servedBy: NodeId | null
 }
@@ -110,7 +116,7 @@ type ApiClientMemory = {
   calls: number
   // How many reads were served from the cache without a request.
   cacheHits: number
-  /** In nanoseconds of the node's clock. */
+  /** When the CPU will have finished its queued work, in nanoseconds of the node's clock. */
   cpuBusyUntilNs: number
 }
 /** Fires when the client's CPU has read (parsed) the last reply of the operation whose id follows the colon. */
@@ -127,13 +133,19 @@ const spendCpu = (memory: ApiClientMemory, ns: number, now: number): void => {
   memory.cpuBusyUntilNs = (memory.config.many ? now * 1000 : Math.max(memory.cpuBusyUntilNs, now * 1000)) + ns
 }
 
-/** Queues an operation's final `ns` nanoseconds of CPU work, and sets the timer that then completes the operation. */
+/**
+ * Queues `ns` nanoseconds of CPU work to parse an operation's last reply or process its local data. The operation
+ * completes when the CPU has read all that data, which the `read:` timer signals.
+ */
 const scheduleFinish = (memory: ApiClientMemory, op: string, ns: number, now: number, out: Out): void => {
   spendCpu(memory, ns, now)
   out.setTimer(`read:${op}`, afterUs(Math.max(0, Math.ceil(memory.cpuBusyUntilNs / 1000) - now)))
 }
 
-/** After its own write, the client must not reuse an older version of the resource (RFC 9111, section 4.4). */
+/**
+ * Drops the cached page after this client has written it, and stops operations in progress from caching an older
+ * version (RFC 9111, section 4.4).
+ */
 const invalidate = ({ cache, open }: ApiClientMemory, key: string, version: number): void => {
   delete cache[key]
   for (const pending of Object.values(open))
@@ -147,7 +159,8 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
   const { kind, key, value, version, servedBy } = pending
   const usesCache = memory.config.cacheMs > 0 || memory.config.conditional || memory.config.delta
   if (kind === 'write') invalidate(memory, key, version)
-  // A cache hit, which makes no calls, must not renew the entry. Nor is a version older than our own write stored.
+  // A cache hit, which makes no calls, must not renew the entry. A version older than this client's own write must not
+  // be cached either.
   else if (usesCache && pending.calls > 0 && version >= pending.minVersion)
     memory.cache[key] = { value, version, atUs: now }
   const output = kind === 'read' ? value : null
@@ -155,10 +168,11 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
 }
 
 /**
- * Starts the CPU work that remains once all replies are in: parsing the last reply, which takes `parseNs`.
+ * Starts the CPU work that remains once all replies are in. Parsing the last reply takes `parseNs`.
  *
- * A knob may have changed the options in mid-fetch, raising `items` or putting all data in local memory (`atHand`).
- * Each data item that then counts as local adds `IN_MEMORY_ITEM_NS`.
+ * Items that are not fetched count as local, and cost `IN_MEMORY_ITEM_NS` each. There are such items here only if the
+ * options changed during the fetch. If `items` was raised, the extra items were never requested. If `atHand` was turned
+ * on, all items count as local.
  */
 const startFinalProcessing = (
   memory: ApiClientMemory,

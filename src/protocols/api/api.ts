@@ -31,7 +31,9 @@ import { contentKinds, type EncodedPayload, encodePayload, type PayloadPart } fr
 const fieldPattern = new RegExp(`^\\S+ (${contentKinds.join('|')}) \\d+$`)
 
 /**
- * The options of `apiServer`. In `fields`, the content `sealed` stands for incompressible bytes, such as ciphertext.
+ * The options of `apiServer`. Each entry of `fields` gives a field's name, its kind of content, and its size in bytes
+ * when encoded as JSON, as in `photo sealed 24000`. The kind `sealed` means encrypted, and stands for any
+ * incompressible content.
  */
 export const apiOptions = defineOptions({
   fields: {
@@ -58,8 +60,8 @@ type ApiConfig = ConfigOf<typeof apiOptions>
 /** What the server stores under a key. `version` counts the writes, and `op` is the id of the latest write. */
 type Resource = { value: Json; version: number; op: RequestId | null }
 /**
- * A request that is queued or being processed. A read's `reply` is built when work starts, and takes `bufferBytes` of
- * memory until it is sent. A write's is built only when work ends, so `reply` stays null.
+ * A request that is queued or being processed. For a read, `reply` is built when work starts, and takes `bufferBytes`
+ * of memory until it is sent. For a write, `reply` stays null, because the reply is built only when work ends.
  */
 type Job = {
   readonly from: NodeId
@@ -78,7 +80,9 @@ type ApiMemory = {
   waiting: Job[]
   working: { [core: string]: Job }
   sending: { [id: string]: OutgoingReply }
-  /** The cache of encoded replies, by the resource's key and version and the request's parameters. */
+  /**
+   * The cache of encoded replies. A cache key combines the resource's key, its version and the request's parameters.
+   */
   encoded: { [cacheKey: string]: EncodedPayload }
   /** The most memory that the replies being built have taken at any one time. */
   peakBytes: number

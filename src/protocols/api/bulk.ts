@@ -41,7 +41,10 @@ export const bulkTransferOptions = defineOptions({
 
 type BulkConfig = ConfigOf<typeof bulkTransferOptions>
 
-/** Also the capacity of the rate limiter's token bucket, so an idle sender can send one chunk without waiting. */
+/**
+ * The size of a full chunk. It is also the capacity of the rate limiter's token bucket, so an idle sender can send one
+ * chunk without waiting.
+ */
 const CHUNK_BYTES = 64_000
 const RETRANSMIT_MS = 2000
 
@@ -49,7 +52,11 @@ type Chunk = { readonly t: 'piece'; readonly op: RequestId; readonly n: number; 
 type Ack = { readonly t: 'ack'; readonly op: RequestId; readonly n: number }
 type BulkMessage = Chunk | Ack
 
-/** `total`, `sent` and `acked` are bytes. `inFlight` maps the number of each unacknowledged chunk to its bytes. */
+/**
+ * A transfer in progress. `total`, `sent` and `acked` are in bytes. Each chunk is sent as a numbered `piece` message,
+ * and `lastPieceNumber` is the number of the latest chunk. `inFlight` maps the number of each unacknowledged chunk to
+ * its size.
+ */
 type Transfer = {
   readonly total: number
   sent: number
@@ -67,13 +74,17 @@ type BulkMemory = {
   /** The bytes received so far, including duplicates from retransmissions. */
   received: number
 }
-/** `more:<op>` fires when the rate limit lets a transfer go on, and `again:<op>/<n>` retransmits its chunk n. */
+/**
+ * `more:<op>` fires when the rate limit lets the transfer `op` go on. `again:<op>/<n>` fires when chunk `n` of that
+ * transfer must be retransmitted.
+ */
 type BulkTimer = `more:${string}` | `again:${string}`
 type BulkState = ProtocolState<null, BulkMemory>
 type Out = Outbox<BulkMessage, BulkTimer>
 
 /**
- * Takes `bytes` tokens from the bucket and returns 0, or returns how many microseconds to wait until there are enough.
+ * Takes `bytes` tokens from the bucket and returns 0. If there are too few tokens, it takes none and returns how many
+ * microseconds to wait for them.
  */
 const takeTokens = (memory: BulkMemory, bytes: number, now: number): number => {
   const { rateBytesPerS } = memory.config

@@ -4,8 +4,11 @@
  * expired, the edge revalidates the resource with the API (RFC 9111, section 4.3).
  *
  * Requests for something that is already being fetched wait for that one reply (request collapsing, as in Go's
- * singleflight). With `invalidate`, a successful write via this edge makes it revalidate that resource on the next read
- * (RFC 9111, section 4.4). The edge does not hear of writes that take another way to the API.
+ * singleflight).
+ *
+ * With `invalidate`, the edge marks a resource as out of date once it has forwarded a successful write of that
+ * resource. The next read then revalidates it (RFC 9111, section 4.4). The edge does not hear of writes that take
+ * another way to the API.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -28,12 +31,15 @@ export const edgeOptions = defineOptions({
 
 type EdgeConfig = ConfigOf<typeof edgeOptions>
 
-/** `isInvalid` is set by a write, and forces revalidation. The entry is kept because the origin may still reply 304. */
+/**
+ * A cached reply. A write sets `isInvalid`, which forces revalidation. An invalid entry is kept, because the origin may
+ * still reply 304.
+ */
 type CacheEntry = { readonly reply: ApiReply; readonly atUs: number; isInvalid: boolean }
 type Waiter = { readonly from: NodeId; readonly request: ApiRequest }
 /**
- * A request to the origin. `isOvertaken` means that a write to the resource completed while it was in flight. The reply
- * may then be stale, so it is not cached, and no more clients join `waiting`.
+ * A request to the origin. `isOvertaken` means that a write to the resource completed while this request was in flight.
+ * The reply may then be stale, so it is not cached, and no more clients join `waiting`.
  */
 type Fetch = { readonly cacheKey: string; readonly waiting: Waiter[]; isOvertaken: boolean }
 
@@ -78,8 +84,10 @@ const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, o
   const id = `edge/${memory.originRequests}`
   fetching[id] = { cacheKey, waiting: [waiter], isOvertaken: false }
   const old = cacheKey === '' ? undefined : cache[cacheKey]
-  // No slow start (`cold`), because the connection to the origin stays open, and no delta, because the edge caches only
-  // complete replies. `have` makes the request conditional on the cached version.
+  // The edge's request differs from the client's in three ways:
+  // - `cold` is off, because the connection to the origin stays open and needs no slow start.
+  // - `delta` is off, because the edge caches only complete replies and not differences.
+  // - `have` is the edge's own cached version, so that the origin can reply 304.
   const overrides = { id, cold: false, delta: false, have: old === undefined ? null : old.reply.version }
   out.send(
     config.origin,

@@ -20,10 +20,12 @@ export interface HandshakeWelcome {
   readonly n: number
 }
 
-/** An HTTP request to read a range of the data items that make up the resource `key`, or to write the resource. */
+/**
+ * An HTTP request to read or write the resource `key`. A resource is a list of records, called data items, such as the
+ * entries of a web page. A read asks for a range of them.
+ */
 export interface ApiRequest {
   readonly t: 'ask'
-  /** The id of the call, which the reply repeats. */
   readonly id: string
   readonly op: RequestId
   readonly kind: 'read' | 'write'
@@ -45,7 +47,7 @@ export interface ApiRequest {
   readonly delta: boolean
   /** Whether the connection is new, so that the server must send its reply with slow start. */
   readonly cold: boolean
-  /** The size of the message. Only its headers are counted, even for a write. */
+  /** The size of the message. The model counts only the request's headers, and ignores the body of a write. */
   readonly bytes: number
 }
 
@@ -68,7 +70,9 @@ export interface ApiReply {
   readonly count: number
   /** The size on the wire: the headers plus the body, after any compression. */
   readonly bytes: number
-  /** The client's CPU time to decompress and parse the body, in nanoseconds. */
+  /**
+   * The CPU time that the client needs to decode this reply, that is, to decompress and parse its body. In nanoseconds.
+   */
   readonly readNs: number
 }
 

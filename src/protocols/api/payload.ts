@@ -1,16 +1,18 @@
 /**
- * A model of a response's size and of the CPU time to encode and decode it. The constants come from a single
- * measurement.
+ * A model of a response's size and of the CPU time to encode and decode it.
  *
- * `bench/payload.ts` measures them: Node's zlib (level 6), JSON.stringify and JSON.parse on one core of a 2024 machine,
- * over generated records with ids, names, dates and tags. Machines differ by a factor of two or three either way, but
- * the shape of the curves holds. Each gzip call has a fixed cost, so short messages are expensive: gzip finds little
- * redundancy in them, and adds 18 bytes of framing (RFC 1952) and its code tables (RFC 1951). It cannot shrink data
- * that looks random, such as a compressed image or an encrypted message.
+ * The constants come from a single run of `bench/payload.ts`. It measured Node's zlib (level 6), JSON.stringify and
+ * JSON.parse on one core of a 2024 machine, over generated records with ids, names, dates and tags. Machines differ by
+ * a factor of two or three either way, but the shape of the curves holds.
  *
- * The binary format stands for Protocol Buffers and the like: no field names, numbers as numbers, bytes without base64.
- * We assume, without having measured it, that it takes half the bytes of JSON records and a quarter of the CPU time. We
- * also assume that gzip, which removes repetition, compresses both formats to the same size.
+ * Short messages are expensive to compress. Each gzip call has a fixed cost, finds little redundancy in a short
+ * message, and adds 18 bytes of framing (RFC 1952) and its code tables (RFC 1951). Gzip cannot shrink data that looks
+ * random, such as a compressed image or an encrypted message.
+ *
+ * The binary format stands for Protocol Buffers and the like. It omits field names, and stores numbers and bytes
+ * directly instead of as text. We assume, without having measured it, that it takes half the bytes of JSON records and
+ * a quarter of the CPU time. We also assume that gzip, which removes repetition, compresses both formats to the same
+ * size.
  */
 
 /**
@@ -62,7 +64,10 @@ const GZIP_SIZES: { readonly [content in ContentKind]: readonly (readonly [befor
   ],
 }
 
-/** The size of the binary format as a fraction of the JSON size. */
+/**
+ * The size of each kind of content in a binary format like Protocol Buffers, as a fraction of its size as JSON.
+ * `sealed` content is ciphertext or other incompressible data.
+ */
 const BINARY_SIZE_RATIO: { readonly [content in ContentKind]: number } = { json: 0.5, text: 1, base64: 0.75, sealed: 1 }
 
 const ENCODE_NS_PER_BYTE: { readonly [content in ContentKind]: number } = {
@@ -93,12 +98,15 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
 }
 
 /**
- * The gzipped size of content that takes `formattedBytes` in the chosen format and `jsonBytes` as JSON. The binary
- * format is assumed to save only repetition that gzip removes anyway, so the JSON size decides. The result never
- * exceeds that for `formattedBytes` of incompressible data (the content kind `sealed`, as in encrypted).
+ * The gzipped size of content that takes `formattedBytes` in the chosen format and `jsonBytes` as JSON.
+ *
+ * The binary format is assumed to save only repetition that gzip removes anyway, so the result is normally computed
+ * from `jsonBytes`. It is capped at the worst case, in which gzip cannot shrink the `formattedBytes` at all. An image
+ * in the binary format is always that worst case.
  */
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number =>
-  // In the binary format an image is raw bytes instead of base64 text, and so as incompressible as ciphertext.
+  // Only the binary format makes base64 content smaller than it is as JSON, by storing the image as raw bytes. Those
+  // bytes are incompressible, so use the sizes measured for ciphertext (`sealed`).
   content === 'base64' && formattedBytes < jsonBytes
     ? interpolateGzipSize('sealed', formattedBytes)
     : Math.min(interpolateGzipSize(content, jsonBytes), interpolateGzipSize('sealed', formattedBytes))

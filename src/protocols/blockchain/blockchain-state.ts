@@ -44,10 +44,11 @@ export type DoubleSpendAttack = {
   secretBlocks: ChainBlock[]
 }
 /**
- * `mined` counts the blocks that this node has mined, and supplies their nonces. `deepestReorg` is the most blocks that
- * one change of tip has undone here.
+ * What a blockchain node keeps on disk. `mined` counts the blocks that this node has mined, and supplies their nonces.
+ * `deepestReorg` is the largest number of blocks that this node has undone in one switch to a longer chain.
  */
 export type BlockchainDisk = { chain: Blockchain; mined: number; deepestReorg: number }
+/** What a miner or a merchant keeps in memory, and so loses in a crash. */
 export type BlockchainMemory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
@@ -56,12 +57,12 @@ export type BlockchainMemory = {
   mempool: Payment[]
   /** Blocks whose parents are not known yet. */
   orphans: ChainBlock[]
-  /** The operation ids of the payments for which this merchant has delivered the goods. */
+  /** The payments for which this merchant has handed over the goods, by operation id. */
   delivered: string[]
   attack: DoubleSpendAttack | null
   /**
-   * When the `draw` timer was set, by this node's clock. That timer fires after a random delay, and measuring the delay
-   * is how a miner draws a random number: protocols have no other source of randomness.
+   * When the `draw` timer was set, by this node's clock. Protocols have no random number generator, so a miner draws a
+   * random number by measuring that timer's random delay.
    */
   drawTimerSetAtUs: number
 }

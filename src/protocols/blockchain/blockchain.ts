@@ -5,8 +5,8 @@
  * merchant does not mine, and waits for several confirmations before it delivers the goods.
  *
  * Nothing is ever final. When a node learns of a longer chain, it replaces its last blocks and undoes their payments.
- * Section 11 gives the probability that an attacker with a share q of the power catches up from z blocks behind: it
- * falls with z but never reaches 0.
+ * Section 11 gives the probability that an attacker with a share q of the power catches up from z blocks behind. That
+ * probability falls as z grows, but never reaches 0.
  *
  * The attacker is that of section 11, as Rosenfeld describes it ("Analysis of hashrate-based double spending", arXiv
  * 1402.2009, without Nakamoto's approximation). It secretly mines one block in which it pays its coin to itself, then
@@ -14,7 +14,8 @@
  * and the public payment has enough confirmations for the merchant to deliver.
  *
  * Mining is simulated by a timer with an exponentially distributed duration. A protocol's only source of randomness is
- * a timer with a uniformly random delay, so a miner first times one of those and computes the duration from the result.
+ * a timer with a uniformly random delay. So a miner first sets such a timer, measures its delay, and computes the
+ * mining time from that delay.
  *
  * A block's id is its digest, so nobody can alter another miner's block. All blocks have the same difficulty, so the
  * longest chain is the heaviest. Payments are not signed. A coin can be spent only once on each chain.
@@ -60,7 +61,8 @@ type BlockchainMessage =
   | { readonly t: 'ask'; readonly id: string }
 
 /**
- * - `draw` fires after a random delay, which the miner measures and uses as a random number.
+ * - `draw` fires after a random delay. Protocols have no random number generator, so the miner measures the delay and
+ *   uses it as a random number.
  * - `mine` fires when the miner finds a block.
  * - `publish` makes a double-spending attacker reveal its secret fork.
  */
@@ -68,8 +70,9 @@ type Timer = 'draw' | 'mine' | 'publish'
 type Out = Outbox<BlockchainMessage, Timer>
 
 /**
- * Protocols have no random number generator, so a miner draws a number by measuring a timer with a random delay. The
- * delay is between 1 µs and this limit.
+ * The longest delay of the `draw` timer, for which the simulator picks a random delay between 1 µs and this limit.
+ * Protocols have no random number generator, so a miner uses the elapsed time as a random number. The limit is
+ * therefore also the number of possible values.
  */
 const MAX_RANDOM_DELAY_US = 10_000
 const MAX_MEMPOOL_PAYMENTS = 64
@@ -142,8 +145,9 @@ const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
 }
 
 /**
- * Sets the timer for finding the next block. The `draw` timer has just fired after a uniformly random delay, and
- * inverse transform sampling turns that delay into an exponentially distributed mining time.
+ * Sets the timer for finding the next block. Protocols have no random number generator, so the random number comes from
+ * the `draw` timer, which has just fired after a uniformly random delay. Inverse transform sampling turns that delay
+ * into an exponentially distributed mining time.
  */
 const scheduleNextBlock = ({ config, drawTimerSetAtUs }: BlockchainMemory, now: number, out: Out): void => {
   const uniform = Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)

@@ -3,21 +3,23 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { digestOf } from '../shared/digest.ts'
 
-/** A payment of one coin. A client pays by writing the recipient as the coin's value, as in a key-value store. */
+/**
+ * A payment of one whole coin. It is modelled as a write to a key-value store: `key` is the coin's name, and `value` is
+ * the recipient.
+ */
 export type Payment = {
   readonly op: RequestId
-  /** The name of the coin. */
   readonly key: string
-  /** The recipient. */
+  /** The recipient, which the client writes as the coin's value. A payment has no amount. */
   readonly value: Json
   /**
-   * Where the merchant sends its reply: the client that paid, and the attempt number of that client's call. Null for an
-   * attacker's payment to itself.
+   * Where the merchant sends its reply. `client` is the client that paid. `attempt` numbers that client's tries at
+   * sending the payment, and the reply must quote it. Null for an attacker's payment to itself, which needs no reply.
    */
   readonly payer: { readonly client: NodeId; readonly attempt: number } | null
 }
 
-/** `id` is the digest of all other fields, so any change to a block can be detected. */
+/** A block of payments. `id` is the digest of all other fields, so any change to a block can be detected. */
 export type ChainBlock = {
   readonly id: string
   readonly parent: string

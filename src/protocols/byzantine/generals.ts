@@ -63,23 +63,30 @@ type Order = Config['order']
 type OralReport = { readonly path: readonly NodeId[]; readonly order: Order }
 /**
  * What a general signs. The commander signs its order, and a lieutenant countersigns the signed order that it received
- * (v:0 and v:0:j1:...:jk in Lamport et al.). `battle` numbers the instance of the algorithm.
+ * (v:0 and v:0:j1:...:jk in Lamport et al.). The generals run the algorithm once for each battle, and `battle` says
+ * which battle the order is for.
  */
 type OrderToSign = { readonly battle: number; readonly order: Order } | { readonly of: Signed<OrderToSign> }
-/** A message of OM(m) in the instance numbered `battle`. `said` has the sender's reports for one round. */
+/**
+ * A message of the oral algorithm, OM(m). The generals run the algorithm once for each battle, and `battle` says which
+ * battle the message is about. `said` has the sender's reports for one round.
+ */
 type OralMessage = { readonly t: 'oral'; readonly battle: number; readonly said: readonly OralReport[] }
 type SignedMessage = { readonly t: 'written'; readonly battle: number; readonly letter: Signed<OrderToSign> }
 type GeneralsMessage = OralMessage | SignedMessage
 
-/** A general's state in one instance of the algorithm (a battle, on screen), which decides to attack or retreat. */
-type InstanceState = {
-  /** Instances are numbered from 1. This is 0 before the first. */
+/**
+ * A general's state in one battle. Each battle is a separate execution of the algorithm, which ends in a decision to
+ * attack or retreat.
+ */
+type BattleState = {
+  /** The battle's number, counted from 1. It is 0 before the first battle. */
   readonly number: number
   /** The current round. The commander sends its order in round 0. */
   round: number
-  /** With oral messages: the orders received, keyed by the generals who passed them on, such as `n1 n3`. */
+  /** The oral orders received so far, keyed by the generals who passed them on, such as `n1 n3`. */
   received: { [path: string]: Order }
-  /** With signed messages: the distinct, properly signed orders received so far (the set V in Lamport et al.). */
+  /** The distinct, properly signed orders received so far (the set V in Lamport et al.). */
   signedOrders: Order[]
   decision: Order | null
 }
@@ -88,15 +95,16 @@ type Memory = {
   /** All generals, sorted by name. The first is the commander. */
   readonly generals: readonly NodeId[]
   config: Config
-  instance: InstanceState
-  /** Messages for the next instance of the algorithm, which has not yet started by this general's clock. */
+  // The state of the current battle, which is one execution of the algorithm.
+  instance: BattleState
+  /** Messages for the next battle, which has not yet started by this general's clock. */
   earlyMessages: { readonly from: NodeId; readonly message: GeneralsMessage }[]
 }
-/** The `dawn` of a battle starts the next instance of the algorithm, and `round` ends the current round. */
+/** `dawn` starts the next battle, which is one execution of the algorithm. `round` ends the current round. */
 type Timer = 'dawn' | 'round'
 type Out = Outbox<GeneralsMessage, Timer>
 
-/** How many messages a general buffers for an instance that it has not started yet. Any more are dropped. */
+/** How many messages a general buffers for a battle that has not yet started by its clock. Any more are dropped. */
 const MAX_EARLY_MESSAGES = 64
 
 const commanderOf = ({ generals }: Memory): NodeId => generals[0] as NodeId
@@ -107,9 +115,10 @@ const generalsExcept = ({ generals }: Memory, path: readonly NodeId[]): readonly
 const isOrder = (order: unknown): order is Order => order === 'attack' || order === 'retreat'
 
 /**
- * Sets `dawn`, the timer that starts the next instance of the algorithm. Instances whose start has passed are skipped.
+ * Sets the `dawn` timer to the start of the next battle, which is one execution of the algorithm. Battles whose start
+ * has passed are skipped.
  */
-const scheduleNextInstance = ({ config, instance }: Memory, now: number, out: Out): void => {
+const scheduleNextBattle = ({ config, instance }: Memory, now: number, out: Out): void => {
   const [firstUs, everyUs] = [msToUs(config.atMs), msToUs(config.everyMs)]
   const number = everyUs === 0 ? 1 : Math.max(instance.number + 1, Math.ceil((now - firstUs) / everyUs) + 1)
   const startUs = firstUs + (number - 1) * everyUs
@@ -122,13 +131,15 @@ const decide = ({ instance }: Memory, order: Order, out: Out): void => {
   out.note(NOTES.decided, { about: `battle ${instance.number}`, value: order })
 }
 
-/** Starts the next instance of the algorithm. The commander sends its order, obeys it, and has nothing more to do. */
-const startInstance = (memory: Memory, now: number, out: Out): void => {
+/**
+ * Starts the algorithm afresh for the next battle. The commander sends its order, obeys it, and has nothing more to do.
+ */
+const startBattle = (memory: Memory, now: number, out: Out): void => {
   const { config, self } = memory
   const everyUs = msToUs(config.everyMs)
   const number = everyUs === 0 ? 1 : Math.round((now - msToUs(config.atMs)) / everyUs) + 1
   memory.instance = { number, round: 0, received: {}, signedOrders: [], decision: null }
-  scheduleNextInstance(memory, now, out)
+  scheduleNextBattle(memory, now, out)
   if (self === commanderOf(memory)) {
     sendOrder(memory, out)
     decide(memory, config.order, out)
@@ -178,8 +189,8 @@ const pathsOfLength = (memory: Memory, length: number): readonly (readonly NodeI
       )
 
 /**
- * Step (2) of the oral algorithm, OM(m): relays each of this round's orders to the generals whom it has not yet passed
- * through.
+ * Step (2) of the oral algorithm, OM(m): relays each of this round's orders to the generals who are not yet on that
+ * order's path.
  */
 const relayOrders = (memory: Memory, out: Out): void => {
   const { self, instance } = memory
@@ -193,9 +204,9 @@ const relayOrders = (memory: Memory, out: Out): void => {
 }
 
 /**
- * Step (3) of the oral algorithm, OM(m): the majority of the order received along `path` and the orders that OM(m-1)
- * yields for each of the other lieutenants. The recursion ends at a path with m relays, and the `tie` option settles a
- * draw.
+ * Step (3) of the oral algorithm, OM(m). Returns the majority among the order received along `path` and the orders that
+ * OM(m-1) yields for each of the other lieutenants. The recursion ends at a path with m relays, and the `tie` option
+ * settles a draw.
  */
 const majorityOrder = (memory: Memory, path: readonly NodeId[]): Order => {
   const { self, config } = memory
@@ -215,8 +226,8 @@ const isValidPath = (memory: Memory, path: readonly NodeId[]): boolean =>
   path.every(general => general !== memory.self && memory.generals.includes(general))
 
 /**
- * Records the orders that an oral message reports. An order counts only if the sender is the last general on its path,
- * it arrives in time for its round, and it is the first for that path.
+ * Records the orders that an oral message reports. An order counts only if it arrives in time for its round and is the
+ * first to arrive for its path. The sender must be the last general on that path.
  */
 const receiveOral = (memory: Memory, from: NodeId, { said }: OralMessage, out: Out): void => {
   const { instance, config } = memory
@@ -230,8 +241,8 @@ const receiveOral = (memory: Memory, from: NodeId, { said }: OralMessage, out: O
 }
 
 /**
- * Checks every signature on an order. Returns the order, the instance of the algorithm that it is for (`battle`) and
- * its signers (`path`), commander first. Returns undefined if a signature is forged or the content is not an order.
+ * Checks every signature on an order. Returns the order, the number of the battle that it is for, and its signers
+ * (`path`), commander first. Returns undefined if a signature is forged or the content is not an order.
  */
 const verifySignedOrder = (
   signedOrder: Signed<OrderToSign>,
@@ -289,13 +300,13 @@ const on = (
 ): void => {
   switch (event.type) {
     case 'started':
-      scheduleNextInstance(memory, event.now, out)
+      scheduleNextBattle(memory, event.now, out)
       break
     case 'message':
       receive(memory, event.from, event.message, out)
       break
     case 'timer':
-      if (event.timer === 'dawn') startInstance(memory, event.now, out)
+      if (event.timer === 'dawn') startBattle(memory, event.now, out)
       else endRound(memory, out)
       break
     case 'request':
@@ -303,7 +314,7 @@ const on = (
       break
     case 'configured':
       memory.config = byzantineGeneralsOptions.withDefaults(event.config)
-      scheduleNextInstance(memory, event.now, out)
+      scheduleNextBattle(memory, event.now, out)
       break
     case 'synced':
       break
@@ -327,8 +338,9 @@ const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
 }
 
 /**
- * One labelled value for each other general, with the order that it reported: for the first, the label is `report 1`
- * and the value might be `n1 attack`. Only for OM(1), in which each general reports just one order.
+ * One labelled value for each other general, showing the order that the general reported. For example, the first may
+ * have the label `report 1` and the value `n1 attack`. This is only for OM(1), in which each general reports just one
+ * order.
  */
 const reportedOrderFacts = ({ instance, generals, self }: Memory): readonly Fact[] => {
   const orderBySender = new Map(

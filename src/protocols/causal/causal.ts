@@ -5,15 +5,16 @@
  * ACM TOCS 9(3), 1991, section 5.
  *
  * A node serves reads and writes from its own replica at once, so a partition never blocks anybody. It sends each write
- * to all other nodes with its causal dependencies, as a vector clock. A receiver applies the write only after all of
- * those. With `waitForCauses` off it applies writes as they arrive, so a reply can be read before the original post.
+ * to all other nodes with its causal dependencies, as a vector clock. A receiver applies the write only after it has
+ * applied all the dependencies. With `waitForCauses` off it applies writes as they arrive, so a comment can be read
+ * before the post that it answers.
  *
- * In the paper, replicas may differ for ever after concurrent writes to one key. To make them converge, this store
+ * In Ahamad et al., replicas may differ for ever after concurrent writes to one key. To make them converge, this store
  * keeps the write with the larger Lamport timestamp, and breaks ties by the writer's id. A write has a larger timestamp
  * than its dependencies. Lloyd, Freedman, Kaminsky and Andersen call this causal+ consistency ("Don't Settle for
  * Eventual", SOSP 2011, section 3).
  *
- * The paper assumes a reliable network. Here a node resends its own writes until they are acknowledged; it does not
+ * Ahamad et al. assume a reliable network. Here a node resends its own writes until they are acknowledged; it does not
  * forward those of other nodes. A client must stick to one node, because a node does not know what the client has seen
  * elsewhere. Replies do not wait for the disk, so a node that restarts may have lost some of its own writes. It asks
  * the others for all their writes, and takes a new incarnation id so that no sequence number is reused.
@@ -53,9 +54,12 @@ type VectorClock = { readonly [writer: string]: number }
 type Write = {
   /** The writer's incarnation id: its node's name, with a new suffix after each restart. */
   readonly by: string
-  /** The write's sequence number among those with the same `by`, from 1. */
+  /** The write's sequence number, counted from 1. A node starts counting again after each restart. */
   readonly n: number
-  /** The causal dependencies that the write must be applied after: the writer's vector clock just before it. */
+  /**
+   * The write's causal dependencies, which must be applied first. This is the writer's vector clock just before the
+   * write.
+   */
   readonly after: VectorClock
   /** Lamport timestamp. */
   readonly time: number
@@ -64,13 +68,17 @@ type Write = {
   readonly op: RequestId
 }
 
-/** A client's call or its reply, a replicated write or its acknowledgement, or a resync after a restart. */
+/**
+ * A message of the causal store. Apart from a client's call and its reply, there are two exchanges: `write` replicates
+ * a write and `have` acknowledges it; `anew` asks for a resync after a restart and `all` answers.
+ */
 export type CausalMessage =
   | Call
   | CallReply
   | { readonly t: 'write'; readonly write: Write }
   /**
-   * Acknowledges the write `op`: the sender has received, though perhaps not applied, writes 1 to `n` of writer `by`.
+   * A cumulative acknowledgement: the sender has received writes 1 to `n` of the writer `by`, though it may not have
+   * applied them. `op` is the write whose arrival prompted this message, and serves only to label it in the trace.
    */
   | { readonly t: 'have'; readonly by: string; readonly n: number; readonly op: RequestId }
   /** A resync request: a node that has restarted, and may have lost writes, asks a peer to send them all anew. */
@@ -78,6 +86,7 @@ export type CausalMessage =
   /** The reply to a restarted node's resync request: all the writes that the sender has applied. */
   | { readonly t: 'all'; readonly writes: readonly Write[] }
 
+/** What a replica of the causal store keeps on disk. */
 export type CausalDisk = {
   /** This node's incarnation ids, oldest first. Each restart adds one, so that no sequence number is reused. */
   incarnationIds: string[]
@@ -86,11 +95,11 @@ export type CausalDisk = {
   /** Writes that have arrived but are waiting for their causal dependencies. */
   heldBack: Write[]
   /**
-   * How many of this node's writes each peer has acknowledged. Sequence numbers restart with each incarnation, so the
-   * key is `${peer} ${incarnationId}`.
+   * How many of this node's own writes each peer has acknowledged to this node. Sequence numbers start again with each
+   * of this node's incarnations, so the key is `${peer} ${incarnationId}`.
    */
   acknowledged: { [peerAndIncarnation: string]: number }
-  /** The peers that have not yet sent their writes since the last restart. */
+  /** The peers that have not yet answered the resync request that this node sent after its last restart. */
   recoveringFrom: NodeId[]
 }
 export type CausalVolatileState = { readonly self: NodeId; readonly peers: readonly NodeId[]; config: CausalConfig }
@@ -132,8 +141,8 @@ const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
 }
 
 /**
- * Whether a write may be applied (Birman et al., section 5.1): it is the next in sequence (`n`) from its writer (`by`),
- * and all its causal dependencies (`after`) have been applied. Always true with `waitForCauses` off.
+ * Whether a write may be applied (Birman et al., section 5.1). It must be the next in sequence from its writer, and all
+ * its causal dependencies (`after`) must have been applied. Always true with `waitForCauses` off.
  */
 const isDeliverable = ({ disk, memory }: CausalState, { by, n, after }: Write): boolean =>
   !memory.config.waitForCauses ||
@@ -296,7 +305,8 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // Lets the node's card show `held: 5` for a key without a value, while a write of 5 waits for its dependencies.
+  // Each of these facts is labelled with the key of a held-back write. Where the node's card has no value to show for
+  // that key, it shows the fact instead, such as `held: 5`.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',

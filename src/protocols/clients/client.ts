@@ -71,7 +71,6 @@ export const clientOptions = defineOptions({
 
 type ClientConfig = ConfigOf<typeof clientOptions>
 
-/** An operation that has not completed yet. */
 type OpenOperation = {
   readonly request: ClientRequest
   /** The operation's sequence number, the same in all its attempts; null if the `idempotencyKeys` option is off. */
@@ -98,8 +97,8 @@ type ClientMemory = {
   open: { [op: string]: OpenOperation }
   retry: RetryState
   /**
-   * For each key, the latest causal context that the store has sent: its record of which versions this client has seen.
-   * A context is opaque to the client, which sends it back with each call on that key.
+   * For each key, the latest causal context that the store has sent. A context is the store's record of which versions
+   * this client has seen. It is opaque to the client, which sends it back with each call on that key.
    */
   contexts: { [key: string]: Json }
 }
@@ -147,8 +146,8 @@ const sendAttempt = (memory: ClientMemory, operation: OpenOperation, to: NodeId,
 }
 
 /**
- * Makes the next attempt, or completes the operation if there is no server or the circuit breaker is open. The outcome
- * is then `fail` if no attempt was ever made, and otherwise `unknown`.
+ * Makes the next attempt. If there is no server or the circuit breaker is open, it completes the operation instead: as
+ * `fail` if no attempt was ever made, and otherwise as `unknown`.
  */
 const startAttempt = (memory: ClientMemory, operation: OpenOperation, now: number, out: Out): void => {
   const { server } = memory
@@ -179,7 +178,10 @@ const startOperation = ({ disk, memory }: ClientState, request: ClientRequest, n
   startAttempt(memory, operation, now, out)
 }
 
-/** Retries a failed attempt at the next server, at once or after a backoff, or gives up with the outcome `unknown`. */
+/**
+ * Retries a failed attempt at the next server, either at once or after a backoff. If no retry is allowed, it completes
+ * the operation as `unknown`.
+ */
 const retryOrGiveUp = (
   memory: ClientMemory,
   operation: OpenOperation,

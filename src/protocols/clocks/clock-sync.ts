@@ -19,15 +19,24 @@ import { messageInfo } from '../shared/call-message.ts'
  * omit the repeated requests and their replies as background traffic.
  */
 type TimeRequest = { readonly askedUs: number; readonly again: boolean }
-/** Echoes the request, and adds the server's clock reading at the request's arrival. */
+/**
+ * The time server's reply. It echoes the request, and `serverUs` is the server's clock reading when the request
+ * arrived.
+ */
 export type TimeReply = TimeRequest & { readonly t: 'time'; readonly serverUs: number }
 /** A request for the time (`time?`) or its reply. */
 export type TimeMessage = (TimeRequest & { readonly t: 'time?' }) | TimeReply
 
-/** The result of one query to the time server. The local clock plus `correctionUs` estimates the server's time. */
+/**
+ * The result of one query to the time server. Adding `correctionUs` to the local clock gives an estimate of the
+ * server's time.
+ */
 export type ClockSample = { readonly askedUs: number; readonly roundTripUs: number; readonly correctionUs: number }
 
-/** Evaluates a reply that arrives at local time `now`. Assumes that both directions took equally long. */
+/**
+ * Computes the round trip and the clock correction from a reply that arrives at local time `now`. Assumes that the
+ * request and the reply took equally long.
+ */
 export const clockSampleOf = ({ askedUs, serverUs }: TimeReply, now: number): ClockSample => ({
   askedUs,
   roundTripUs: now - askedUs,
@@ -38,8 +47,9 @@ export const clockSampleOf = ({ askedUs, serverUs }: TimeReply, now: number): Cl
 const ROUNDING_ERROR_US = 2
 
 /**
- * The maximum difference between the corrected clock and the server's at local time `now`, provided that the clock
- * drifts by at most `maxDriftPpm` and nobody sets it: half the round trip, plus the possible drift since the request.
+ * The most by which the corrected local clock can differ from the time server's clock at local time `now`. This is half
+ * the round trip, plus the possible drift since the request. The bound holds only if the local clock drifts by at most
+ * `maxDriftPpm` and nobody sets it.
  */
 export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: number, maxDriftPpm: number): number =>
   Math.ceil(roundTripUs / 2 + (Math.abs(now - askedUs) * maxDriftPpm) / (1e6 - maxDriftPpm)) + ROUNDING_ERROR_US

@@ -49,17 +49,23 @@ export const lastWriterWinsStoreOptions = defineOptions({
 
 type Config = ConfigOf<typeof lastWriterWinsStoreOptions>
 type Write = { readonly key: string; readonly value: Json; readonly op: RequestId; readonly stampUs: number }
-/** A write that has been stamped and is in its commit wait. */
+/**
+ * A write that has its timestamp, and is waiting until that timestamp is certainly in the past (Spanner's commit wait).
+ */
 type PendingWrite = { readonly from: NodeId; readonly call: Call; readonly stampUs: number }
 type Message = Call | CallReply | TimeMessage | { readonly t: 'copy'; readonly write: Write }
+/** `ask` sends the next request to the time server. `commit` fires when the commit wait of a pending write ends. */
 type Timer = 'ask' | 'commit'
-/** The winning write of each key. The most recently applied comes last, and the node's card shows its timestamp. */
+/**
+ * The winning write of each key, in the order in which they were applied. The node's card shows the timestamp of the
+ * last one.
+ */
 type Disk = { writes: Write[] }
 type Memory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   config: Config
-  // What the latest reply of the time server showed; null before the first.
+  // The round trip and clock correction measured from the time server's latest reply. Null before the first reply.
   sample: ClockSample | null
   /**
    * How far the clock may be off after the time server's correction, as of the latest event (TrueTime's epsilon).
@@ -68,7 +74,10 @@ type Memory = {
   uncertaintyUs: number
   /** The lower bound on the true time (TrueTime's `earliest`), as of the last event. Only for display. */
   earliestUs: number
-  /** The last two distinct values written through this node and their timestamps, so that a panel can compare them. */
+  /**
+   * The last two distinct values written through this node, each with its timestamp, so that a panel can compare the
+   * timestamps.
+   */
   recentStamps: readonly { readonly valueText: string; readonly stampUs: number }[]
   timeRequests: number
   /** The last value that lost to a write with a higher timestamp, formatted for display. */
@@ -100,7 +109,10 @@ const requestTime = (memory: Memory, now: number, out: Out): void => {
   if (askEveryMs > 0) out.setTimer('ask', afterMs(Math.max(1, askEveryMs)))
 }
 
-/** Adopts the clock correction from the time server's reply. Only the reply to the first query is traced. */
+/**
+ * Adopts the clock correction from the time server's reply. Only the reply to the first query adds notes to the trace;
+ * later replies are marked `again`.
+ */
 const updateClockCorrection = (memory: Memory, reply: TimeReply, now: number, out: Out): void => {
   // The local clock has been set back since the query was sent, so the round trip cannot be measured.
   if (now < reply.askedUs) return
@@ -111,7 +123,10 @@ const updateClockCorrection = (memory: Memory, reply: TimeReply, now: number, ou
   out.note('sets its clock', { time: formatUsAsSeconds(now + correctionUs) })
 }
 
-/** Ties are broken by operation id, so that all replicas choose the same write. */
+/**
+ * Whether `write` has a later timestamp than `rival`. Ties are broken by operation id, so that all replicas choose the
+ * same write.
+ */
 const winsOver = (write: Write, rival: Write): boolean =>
   write.stampUs === rival.stampUs ? write.op > rival.op : write.stampUs > rival.stampUs
 
@@ -129,8 +144,8 @@ const applyIfNewer = ({ disk, memory }: Store, write: Write, out: Out): void => 
 }
 
 /**
- * Commits the pending writes whose timestamp is certainly in the past (all of them without `commitWait`), and sets the
- * timer for the next one.
+ * Commits the pending writes whose timestamps are certainly in the past, and sets the timer for the next pending write.
+ * Without `commitWait`, it commits all of them at once.
  */
 const commitDue = ({ disk, memory }: Store, now: number, out: Out): void => {
   const { earliest } = updateTimeInterval(memory, now)

@@ -45,10 +45,10 @@ type Message = { readonly op: RequestId; readonly stamps: Stamps; readonly versi
 type Memory = {
   readonly self: NodeId
   readonly nodes: readonly NodeId[]
-  // The clock that decides which versions are kept. All four are updated, whichever is selected.
+  // The kind of clock that decides which versions are kept. `stamps` tracks every kind, whichever is selected here.
   clock: ClockKind
   stamps: Stamps
-  // The latest version. With vector clocks there may be several concurrent ones (siblings).
+  // The latest version of the shared value. With vector clocks there may be several concurrent versions (siblings).
   versions: readonly Version[]
   lastWriteStamps: Stamps | null
 }
@@ -78,7 +78,11 @@ const formatKeptVersions = ({ clock, versions }: Memory): readonly string[] =>
     ? versions.map(version => version.value + formatStamp(clock, version.stamps)).sort()
     : valuesOf(versions)
 
-/** Vector clocks leave concurrent versions unordered. The others break ties by node name, then by Lamport time. */
+/**
+ * Whether `version` is no later than `rival` according to `clock`. A vector clock leaves concurrent versions unordered,
+ * so the result is false in both directions. On any other clock, versions with equal timestamps are ordered by their
+ * writers' names or, if the writer is the same, by Lamport time.
+ */
 const isSameOrOlder = (clock: ClockKind, version: Version, rival: Version): boolean => {
   const [a, b] = [version.stamps, rival.stamps]
   if (clock === 'vector') return a.vector.every((count, index) => count <= (b.vector[index] ?? 0))
@@ -146,7 +150,8 @@ export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
         value: formatStamp(memory.clock, memory.stamps),
         ...(memory.clock === 'wall' || memory.clock === 'lamport' ? { amount: memory.stamps[memory.clock] } : {}),
       },
-      // The vector timestamp of this node's latest write, one entry per node: `knew-bob` is Bob's entry.
+      // The vector timestamp of this node's latest write, as one fact per node. For example, `knew-bob` is Bob's entry
+      // in the vector.
       ...memory.nodes.map((node, index) => numberFact(`knew-${node}`, memory.lastWriteStamps?.vector[index] ?? 0)),
       ...(memory.clock === 'vector' && memory.versions.length > 0
         ? [textFact('versions', formatKeptVersions(memory).join(' '))]

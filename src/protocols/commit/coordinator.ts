@@ -127,8 +127,11 @@ const receiveAck = ({ disk }: CoordinatorState, from: NodeId, op: RequestId, out
 }
 
 /**
- * Tells a participant the decision, once there is one. An unknown transaction is presumed to have aborted. Unlike in
- * the paper, that abort is recorded: otherwise the client's retry, which has the same id, could commit it after all.
+ * Answers a participant that asks for the decision on a transaction. There is no reply while votes are still being
+ * collected.
+ *
+ * An unknown transaction is presumed to have aborted. Unlike in the R* paper, that abort is recorded. Otherwise the
+ * client's retry, which has the same id, could commit the transaction after all.
  */
 const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: RequestId, out: Out): void => {
   if (memory.undecided[op] !== undefined) return

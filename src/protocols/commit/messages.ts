@@ -6,17 +6,21 @@ import { describeCallOrReply, formatCall, jsonBytes, messageInfo } from '../shar
 /** The single operation of a transaction, which every participant executes if the transaction commits. */
 export type TransactionOperation = Pick<Call, 'op' | 'kind' | 'key' | 'input'>
 
+/**
+ * The messages of two-phase commit, between a client, the coordinator and the participants. `op` identifies the
+ * transaction.
+ */
 export type TwoPhaseCommitMessage =
   | Call
   | CallReply
-  /** Phase one: asks the participant whether it can commit. */
+  /** Phase one: the coordinator asks a participant whether it can commit the operation `work`. */
   | { readonly t: 'prepare'; readonly work: TransactionOperation }
   | { readonly t: 'vote'; readonly op: RequestId; readonly yes: boolean }
   /** Phase two: the decision to commit or abort. */
   | { readonly t: 'outcome'; readonly op: RequestId; readonly commits: boolean }
   /** A participant's acknowledgement of the decision. */
   | { readonly t: 'done'; readonly op: RequestId }
-  /** A prepared participant asks for a decision that it has not received. */
+  /** A prepared participant asks the coordinator whether the transaction was committed or aborted. */
   | { readonly t: 'ask'; readonly op: RequestId }
 
 /** A transaction on which a participant has voted yes, and the coordinator that decides it. */

@@ -36,9 +36,9 @@ export const commitParticipantOptions = defineOptions({
 type ParticipantConfig = ConfigOf<typeof commitParticipantOptions>
 
 /**
- * The participant's data, and the transactions on which it has voted yes without yet learning the decision. Each of
- * those locks its key. `committed` holds the transactions that it has carried out, so that a duplicate of a prepare
- * cannot make it do one twice.
+ * A participant's data, and its record of transactions. `prepared` holds the transactions on which it has voted yes and
+ * whose decision it has not yet learnt. Each of them locks its key. `committed` holds the transactions that it has
+ * carried out, so that a duplicate `prepare` message cannot make it carry one out twice.
  */
 export type ParticipantDisk = UnreplicatedStore & {
   prepared: { [op: string]: PreparedTransaction }

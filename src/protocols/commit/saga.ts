@@ -22,6 +22,10 @@ import { describeCallOrReply } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 
+/**
+ * The options of a saga's coordinator. Each client write starts a saga, which reserves ("books") the written key at
+ * every server in `steps`, one after another.
+ */
 export const sagaOptions = defineOptions({
   steps: nodeListOption({
     doc: 'The servers on which a write books its key, in this order. They need `deduplicate`.',
@@ -39,10 +43,16 @@ type Saga = {
   from: NodeId
   call: Call
   readonly steps: readonly NodeId[]
-  /** The index of the step being executed or compensated. The saga is over when this runs off either end of `steps`. */
+  /**
+   * The index in `steps` of the step being executed or compensated. The saga is over when the index passes either end
+   * of `steps`.
+   */
   stepIndex: number
   isCompensating: boolean
-  /** Numbers the current step or compensation. With the coordinator's name, it forms the idempotency key. */
+  /**
+   * The sequence number of the current step or compensation. Together with the coordinator's name, it forms the
+   * idempotency key.
+   */
   seq: number
 }
 /** `sagas` includes finished ones, so that a repeated call gets the same reply. */
@@ -54,15 +64,18 @@ type Out = Outbox<Call | CallReply, Timer>
 
 const CANCEL_SUFFIX = '/cancel'
 
-/** The operation id to send: the client's own for every forward step, and a separate one for compensations. */
+/**
+ * The operation id under which the saga's current step is sent. Every forward step uses the id of the client's call,
+ * and every compensation uses that id plus `CANCEL_SUFFIX`.
+ */
 const currentOp = ({ call, isCompensating }: Saga): RequestId =>
   (isCompensating ? call.op + CANCEL_SUFFIX : call.op) as RequestId
 
 const isRunning = ({ steps, stepIndex }: Saga): boolean => steps[stepIndex] !== undefined
 
 /**
- * Sends the current step or compensation, or replies to the client if none is left. It is safe to repeat, because the
- * idempotency key stays the same.
+ * Sends the saga's current step or compensation. If the saga is over, replies to the client instead. Sending a step
+ * again is safe, because its idempotency key stays the same.
  */
 const proceed = ({ memory }: Node, saga: Saga, out: Out): void => {
   const { from, call, isCompensating, seq } = saga
@@ -146,7 +159,10 @@ const describeProgress = (saga: Saga | undefined): string => {
   return saga.isCompensating ? 'cancelled' : 'done'
 }
 
-/** The coordinator of a saga, which makes a reservation at one server after another and undoes them if one fails. */
+/**
+ * The coordinator of a saga. It makes a reservation at one server after another, and cancels the earlier reservations
+ * if a server refuses.
+ */
 export const sagaCoordinator: Protocol<Disk, Memory, Call | CallReply, Timer, Partial<Config>> = {
   name: 'saga',
   revision: 1,

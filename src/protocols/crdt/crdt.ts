@@ -1,7 +1,7 @@
 /**
- * Replicas that accept every write and can always merge their states: Shapiro, Preguiça, Baquero and Zawirski,
- * "Conflict-free Replicated Data Types", SSS 2011. `data-types.ts` defines the types of value: register, counter, set
- * and text.
+ * Replicas that accept writes without coordination and can always merge their states: Shapiro, Preguiça, Baquero and
+ * Zawirski, "Conflict-free Replicated Data Types", SSS 2011. `data-types.ts` defines the types of value: register,
+ * counter, set and text.
  *
  * A replica serves requests locally. Its state is the set of changes that it knows, and merging two states takes their
  * union. The result does not depend on the order of merges or on repeating them (the paper's join of a semilattice). So
@@ -15,13 +15,17 @@
  *
  * Merging preserves every change, but no invariants: if two clients each take the last item, the counter ends at -1.
  *
- * A change's timestamp is the replica's clock, or just after the latest change that the replica holds if the clock is
- * behind, as the technical report requires (RR-7506, section 3.2.1). So a change is ordered after every change that its
- * replica had seen (Kulkarni et al., "Logical Physical Clocks", 2014).
+ * A change's timestamp is normally the replica's clock reading. If that clock is behind the latest change that the
+ * replica holds, the timestamp is just after that change's instead (Shapiro et al., INRIA technical report RR-7506,
+ * section 3.2.1). So a change is ordered after every change that its replica had seen (Kulkarni et al., "Logical
+ * Physical Clocks", 2014).
  *
- * A client that reads at one replica and then writes at another may have to retry, because the second replica does not
- * yet have the changes that the write builds on. Replies do not wait for the disk. Changes are never garbage-collected
- * here; real stores drop them once every replica has them.
+ * One kind of write may have to be retried. Overwriting a counter, set or text is stored as a difference from the value
+ * that the client has read. If the client read at another replica, this one may lack some of the changes behind that
+ * value, and cannot compute the difference yet.
+ *
+ * Replies do not wait for the disk. Changes are never garbage-collected here; real stores drop them once every replica
+ * has them.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -87,11 +91,21 @@ type MergeMessage = { readonly t: 'merge'; readonly key: string; readonly item: 
 export type CrdtMessage = Call | CallReply | MergeMessage | DigestsMessage | AntiEntropyExchange
 
 export type CrdtDisk = {
-  /** The id of this replica's incarnation, under which it numbers its changes. A restart picks a new id. */
+  /**
+   * The id under which this replica numbers its changes. Each restart picks a new id, so that no number is used twice
+   * under the same id.
+   */
   incarnationId: string
-  /** Each key's changes (update operations). They are stored as siblings, so that none overwrites another. */
+  /**
+   * The state of each key, which is the set of changes (CRDT operations) made to it. The set is stored as a
+   * Dynamo-style item with one sibling version per change, because merging such items yields the union of their
+   * changes.
+   */
   items: { [key: string]: VersionedItem }
-  /** The operation applied last to each key. The trace links it to the next, so that checkers can see their order. */
+  /**
+   * The id of the operation that was applied last to each key. The key's next `applied` note in the trace names it as
+   * the predecessor (`over`), so that checkers can see the order of the operations.
+   */
   lastAppliedOps: { [key: string]: RequestId }
 }
 export type CrdtMemory = {
@@ -102,7 +116,8 @@ export type CrdtMemory = {
   gossipRound: number
   /**
    * For each peer, the local time at which anti-entropy last showed that this replica had all of the peer's changes. A
-   * restart clears these times, so with a staleness bound (`boundMs`) reads fail until the replica has caught up.
+   * restart clears these times. So if there is a staleness bound (`boundMs`), reads fail after a restart until the
+   * replica has caught up.
    */
   caughtUpUs: { [peer: string]: number }
 }
@@ -112,13 +127,16 @@ type Out = Outbox<CrdtMessage, 'gossip'>
 const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null =>
   Object.hasOwn(items, key) ? (items[key] ?? null) : null
 
-/** Merges two states of a key. A state is a set of updates, stored as siblings, and the result is their union. */
+/**
+ * Merges two replicas' states of one key. Each state is a set of changes, stored as sibling versions, and the result is
+ * their union.
+ */
 export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null): VersionedItem | null =>
   mergeVersionedItems('siblings', a, b)
 
 /**
- * Merges `incoming` into this replica's state of `key`, and emits an `applied` trace note for each update that was new
- * to the replica. A register reports only its latest update, which hides all others.
+ * Merges `incoming` into this replica's state of `key`, and adds an `applied` note to the trace for each change that is
+ * new to the replica. In a register, the latest change supersedes all others, so only that change can get a note.
  */
 const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: VersionedItem, out: Out): void => {
   const before = itemOf(disk, key)
@@ -138,7 +156,7 @@ const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: Ve
   }
 }
 
-/** The part of an item that a client has seen, according to the causal context `seen` that came with its call. */
+/** The part of `item` that a client has seen. `seen` is the causal context that came with the client's call. */
 const seenPart = (item: VersionedItem | null, seen: CausalContext): VersionedItem => ({
   versions: (item?.versions ?? []).filter(({ dot }) => containsDot(seen, dot)),
   context: seen,
@@ -171,9 +189,11 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
   const name = session === null ? null : `${session.client}#${session.seq}`
   const duplicate = name === null ? undefined : local?.versions.find(({ value }) => (value as CrdtChange).name === name)
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
-  // A write of a whole counter, set or text is stored as its difference from what the client has read, so this replica
-  // needs every change that the client has seen. If it lacks some, a redirect with no target makes the client retry.
-  // The outcome must not be `fail`, because a network duplicate of the call could still succeed later.
+  // Overwriting a counter, set or text is stored as the difference from the value that the client has read. To compute
+  // that difference, this replica needs every change that the client has seen.
+  //
+  // If some are missing, it asks the client to retry, which is what a redirect to `null` means. It must not reply
+  // `fail`, because a network duplicate of the call could still succeed later.
   if (isWholeValueWrite(call) && type !== 'register' && !containsAllSeen(local, seen))
     return { outcome: 'redirect', to: null }
   const effect = crdtDataTypes[type].effectOf(
@@ -313,7 +333,8 @@ export const crdt: Protocol<CrdtDisk, CrdtMemory, CrdtMessage, 'gossip', Partial
       self,
       peers: [...peers],
       config: crdtOptions.withDefaults(config),
-      // The counter indexes `peers`. Start at this node's successor, so that replicas do not all contact the same peer.
+      // Anti-entropy contacts `peers[gossipRound % peers.length]`. Start with the peer whose name follows this node's,
+      // so that the replicas do not all contact the same peer.
       gossipRound: peers.filter(peer => peer < self).length,
       caughtUpUs: {},
     },

@@ -2,25 +2,25 @@ import { canonicalJson, type Json } from '../../kernel/json.ts'
 import type { Call } from '../shared/call.ts'
 import type { VersionedItem } from '../shared/versioned-item.ts'
 
-// The value types of a `crdt` store. Each type defines which value a set of changes yields, whatever their order of
-// arrival, and how a request translates into a change. Section numbers refer to Shapiro, Preguiça, Baquero and
-// Zawirski, "A Comprehensive Study of Convergent and Commutative Replicated Data Types", INRIA RR-7506, 2011.
+// The value types of a `crdt` store. Each type defines how a request translates into a change, and which value a set of
+// changes yields, whatever their order of arrival. Section numbers refer to Shapiro, Preguiça, Baquero and Zawirski, "A
+// Comprehensive Study of Convergent and Commutative Replicated Data Types", INRIA RR-7506, 2011.
 
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
 /**
  * One update operation on a CRDT.
- *
- * `does` is its effect, such as the amount to add to a counter.
- *
- * `name` is its id. That is the request's idempotency key, so that a request accepted by two replicas counts as one
- * change. Without such a key, it is the change's dot (the replica and its sequence number there).
+ * - `name` is the change's unique id. It is the idempotency key of the client's request, so that a request accepted by
+ *   two replicas counts as one change. If the request has no such key, the id is made of the replica's id and a
+ *   sequence number (a dot).
+ * - `does` is the change's effect: a register's new value, the amount to add to a counter, a `SetChange` or a
+ *   `TextChange`.
  */
 export type CrdtChange = { readonly name: string; readonly type: CrdtTypeName; readonly does: Json }
 
 /**
- * The changes of CRDT type `type` that `item` holds, in timestamp order, with a retried request included only once. An
- * item holds changes of another type only if the store's `type` option was switched during the run.
+ * Returns the changes of the given `type` that `item` holds, in timestamp order. A request that was retried appears
+ * only once. An item holds changes of another type only if the store's `type` option was switched during the run.
  */
 export const crdtChangesOf = (item: VersionedItem | null, type: CrdtTypeName): readonly CrdtChange[] => {
   const byName = new Map<string, CrdtChange>()
@@ -39,8 +39,9 @@ interface DataType {
    * Translates a client's request into the effect to replicate, such as the amount to add to a counter. Returns
    * undefined if the type does not support the request.
    *
-   * A write of a whole counter, set or text becomes its difference from the value that the client has seen. So it never
-   * removes anything that the client has not seen.
+   * `seenByClient` holds the changes that the client had seen, according to the causal context in its request. An
+   * overwrite is translated into a difference from those. For example, if the client saw the set {a} and writes {b},
+   * the effect is "remove a, add b". An element that somebody else has added in the meantime survives.
    */
   effectOf(
     request: UpdateRequest,
@@ -54,13 +55,19 @@ interface DataType {
 /** Whether the request gives the full new value, unlike `add` and `append`. */
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
-/** A last-writer-wins register (Shapiro et al., section 3.2.1). `crdtChangesOf` gives changes in timestamp order. */
+/**
+ * A last-writer-wins register (Shapiro et al., section 3.2.1). Each change holds a whole value in `does`. The changes
+ * are in timestamp order, so the last one wins.
+ */
 const register: DataType = {
   valueOf: changes => changes.at(-1)?.does ?? null,
   effectOf: request => (isWholeValueWrite(request) ? request.input : undefined),
 }
 
-/** Like the PN-counter (Shapiro et al., section 3.1.3), but stores every increment instead of two sums per replica. */
+/**
+ * A counter that can go up and down. It is like the PN-counter (Shapiro et al., section 3.1.3), but stores every
+ * increment instead of two sums per replica.
+ */
 const counter: DataType = {
   valueOf: changes => changes.reduce((sum, { does }) => sum + (does as number), 0),
   describe: changes => changes.map(({ does }) => `${(does as number) < 0 ? '' : '+'}${does}`),
@@ -72,10 +79,16 @@ const counter: DataType = {
   },
 }
 
-/** Identifies a set element or a character: the id of the change that added it, and its position in that change. */
+/**
+ * Builds the unique id (tag) of a set element or a character, from the id of the change that added it and its position
+ * in that change.
+ */
 const uniqueTag = (change: CrdtChange, index: number): string => `${change.name}:${index}`
 
-/** `add` holds values, and `remove` the unique tags of the elements to remove. */
+/**
+ * The effect of a change to a set. `add` holds the values to add, and `remove` holds the unique ids (tags) of the
+ * elements to remove.
+ */
 type SetChange = { readonly add: readonly Json[]; readonly remove: readonly string[] }
 
 interface Element {
@@ -123,8 +136,9 @@ const set: DataType = {
 }
 
 /**
- * Inserts text after the character tagged `after` (at the start if `after` is empty), and removes the characters tagged
- * in `remove`.
+ * The effect of a change to a text. Every character has a unique id, its tag. The string `insert` goes after the
+ * character whose tag is `after`, or at the start if `after` is empty. `remove` holds the tags of the characters to
+ * delete.
  */
 type TextChange = { readonly after: string; readonly insert: string; readonly remove: readonly string[] }
 
@@ -198,5 +212,7 @@ const text: DataType = {
   },
 }
 
-/** For each type of CRDT, how to turn a request into an update, and how to compute the value from all updates. */
+/**
+ * The implementation of each type of CRDT, which turns a request into a change and computes the value from all changes.
+ */
 export const crdtDataTypes: { readonly [type in CrdtTypeName]: DataType } = { register, counter, set, text }

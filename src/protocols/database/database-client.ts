@@ -45,8 +45,8 @@ export const databaseClientOptions = defineOptions({
 type Config = ConfigOf<typeof databaseClientOptions>
 
 /**
- * One step of a transaction, whose function `f` is a read (`r`), a write (`w`), or an `add`, which reads a number and
- * writes back the sum.
+ * One step of a transaction. `f` says what the step does: `r` reads, `w` writes, and `add` reads a number and writes
+ * back that number plus `value`.
  */
 type Step =
   | { readonly f: 'r'; readonly key: string }
@@ -58,7 +58,8 @@ type OpenTransaction = {
   readonly server: NodeId
   readonly locks: boolean
   attempt: number
-  // The number of the commit whose snapshot this attempt reads; null before its first read.
+  // The snapshot that this attempt reads, identified by the number of the last commit in it. Null before the attempt's
+  // first read.
   snapshotCommit: number | null
   /** The values read in this attempt. */
   seen: { [key: string]: number }
@@ -72,7 +73,10 @@ type Memory = {
   open: { [op: string]: OpenTransaction }
   /** The total amount withdrawn so far, by key. A withdrawal is an `add` of a negative number. */
   withdrawn: { [key: string]: number }
-  /** Whether a committed withdrawal was reverted to correct an overdraft, and none has succeeded since. For display. */
+  /**
+   * Whether the database has undone one of this client's withdrawals because it made a value negative. The client's
+   * next successful withdrawal clears the flag. Only for display.
+   */
   wasReverted: boolean
 }
 type Timer = `timeout:${string}` | `work:${string}`
@@ -86,8 +90,8 @@ const isStep = (step: Json | undefined): step is Step => {
 }
 
 /**
- * The steps of a request, or null if the request is not supported by a database of numbers. A write or an `add` without
- * a value uses 1.
+ * Translates a request into transaction steps. Returns null if the database, which stores only numbers, does not
+ * support the request. If a write or an `add` has no value, the value is 1.
  */
 const stepsOf = ({ kind, key, input }: ClientRequest): readonly Step[] | null => {
   const stepKindOf = { read: 'r', get: 'r', write: 'w', put: 'w', add: 'add', cas: null, append: null, txn: null }
@@ -107,8 +111,9 @@ const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>)
   const values = { ...seen }
   const writes: { [key: string]: number } = {}
   const output: Json[] = []
-  // The invariant is on the combined balance, which is what write skew can break: the account withdrawn from, plus
-  // those in the `r` steps, must not go negative. So savings of 100 cover an overdraft of 100 on a current account.
+  // A withdrawal must not make the combined balance negative. That balance covers the account withdrawn from and all
+  // accounts that the transaction reads in `r` steps. For example, savings of 100 cover an overdraft of 100 on a
+  // current account. This is the invariant that write skew can break.
   const overdraftLimit = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (lookup(seen, key) ?? 0) : 0), 0)
   for (const step of steps) {
     const { f, key } = step

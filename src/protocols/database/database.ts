@@ -72,15 +72,17 @@ type Disk = {
   originId: string
   // False on a blank disk. A node that restarts and finds it false knows that it has lost its disk.
   isInitialised: boolean
-  // A local counter of the transactions applied here, own or replicated. After a disk loss it restarts from the clock.
+  // The number of the latest transaction applied here, whether it was committed here or replicated from a peer. After a
+  // disk loss, numbering continues from the current time in microseconds, so that no number is reused.
   lastCommitNumber: number
   // The recent versions of each key that has been written, oldest first.
   versions: { [key: string]: readonly Version[] }
   /** All known transactions, grouped by the database that committed them, in commit order. */
   transactionsByOrigin: { [database: string]: readonly TransactionEntry[] }
   /**
-   * The operations that have unlocked their keys. A `lock` that arrives after its `unlock` must be ignored, even after
-   * a restart, because nobody would unlock it again. No reply depends on this, so it can wait for the next sync.
+   * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` must
+   * be ignored, even after a restart, because nobody would release that lock. No reply depends on this record, so
+   * changing it does not force a disk sync.
    */
   unlocked: { [op: string]: true }
 }
@@ -99,15 +101,18 @@ type Node = ProtocolState<Disk, Memory>
 type Out = Outbox<DatabaseMessage, 'ship'>
 type MessageOf<T extends DatabaseMessage['t']> = Extract<DatabaseMessage, { t: T }>
 
-/** This node as `disk-sync.ts` sees it. With `awaitSync`, nobody hears of a change that a crash can undo. */
+/**
+ * Adapts this node for the functions of `disk-sync.ts`. `awaitSync` is always on, so outgoing messages are held back
+ * until the disk has synced.
+ */
 const syncingNodeOf = ({ memory }: Node) => ({ config: { awaitSync: true }, diskSync: memory.diskSync })
 
 const sendDurably = (state: Node, to: NodeId, message: DatabaseMessage, out: Out): void =>
   sendWhenDurable(syncingNodeOf(state), out, to, message)
 
-/** A transaction whose snapshot needs a version older than this many has to retry. */
+/** How many recent versions of each key are kept. A transaction whose snapshot needs an older version has to retry. */
 const MAX_VERSIONS_PER_KEY = 32
-/** A duplicate commit message is recognised only if the original is among this many latest commits. */
+/** How many of its latest commits the database searches in order to recognise a duplicate `commit` message. */
 const DEDUP_WINDOW_COMMITS = 64
 
 const versionsOf = ({ disk, memory }: Node, key: string): readonly Version[] => {
@@ -121,8 +126,9 @@ const latestVersion = (state: Node, key: string): Version => versionsOf(state, k
 /**
  * Makes a committed transaction visible, atomically, by adding its deltas to the current values.
  *
- * A local transaction's delta yields exactly the value that its client wrote, so the trace reports an overwrite. A
- * replicated delta is added to whatever is here, so its trace note says that the old value survives (`keeps: true`).
+ * If the transaction was committed here, the result is exactly the value that its client wrote, so the trace reports an
+ * overwrite. If it was replicated from a peer, the result builds on the current value, so its note in the trace says
+ * that the old value survives (`keeps: true`).
  */
 const applyTransaction = (
   state: Node,
@@ -190,8 +196,9 @@ const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'re
 }
 
 /**
- * Whether a key has changed since the transaction's snapshot, which is commit number `at` (null if nothing was read).
- * Snapshot isolation checks the keys that were written, and serializable those that were read.
+ * Whether a key that the transaction depends on has changed since its snapshot. Snapshot isolation checks the keys that
+ * the transaction writes, and serializable isolation checks the keys that it has read. `at` is the number of the
+ * snapshot's last commit, or null if nothing was read.
  */
 const hasConflict = (state: Node, { at, reads, writes }: MessageOf<'commit'>): boolean => {
   const { isolation } = state.memory.config
@@ -238,7 +245,7 @@ const unlock = (state: Node, op: RequestId, out: Out): void => {
   changeLocks(state, remaining, out)
 }
 
-/** Sends each peer the transactions that it is not known to have. If there were any, schedules a repeat. */
+/** Sends each peer the transactions that it is not known to have. If anything was sent, sets the timer to try again. */
 const replicateToPeers = (state: Node, out: Out): void => {
   const { disk, memory } = state
   memory.isReplicationScheduled = false
@@ -257,9 +264,10 @@ const replicateToPeers = (state: Node, out: Out): void => {
 const entryId = ({ database, n }: TransactionEntry): string => `${database}/${n}`
 
 /**
- * Compensates for an overdraft of `key`: reverts the transaction with the latest withdrawal, notifies its client, and
- * repeats while the value is negative. Stops at a withdrawal that another replica committed, which that replica must
- * revert. Replicas that know the same transactions agree on which withdrawal is the latest.
+ * Compensates for an overdraft of `key`. It reverts the transaction with the latest withdrawal and notifies that
+ * transaction's client, and repeats this while the value is negative. It stops if the latest withdrawal was committed
+ * at another replica, because only that replica may revert it. Replicas that know the same transactions agree on which
+ * withdrawal is the latest.
  */
 const revertLatestWithdrawals = (state: Node, key: string, now: number, out: Out): void => {
   const entries = Object.values(state.disk.transactionsByOrigin).flat()
@@ -312,8 +320,9 @@ const receiveKnown = (state: Node, from: NodeId, { known }: MessageOf<'known'>, 
 const onStart = (state: Node, restarted: boolean, now: number, out: Out): void => {
   const { disk, memory } = state
   if (restarted && !disk.isInitialised) {
-    // The disk was lost. A running transaction names its snapshot by a commit number, so no number may be reused. The
-    // time in microseconds exceeds all earlier numbers, given fewer than one commit per microsecond.
+    // The disk was lost. Running transactions identify their snapshots by commit number, so no number may be reused.
+    // Continue from the time in microseconds, which exceeds all earlier numbers provided that there was less than one
+    // commit per microsecond.
     disk.originId = `${memory.self}~${now}`
     disk.lastCommitNumber = now
   }

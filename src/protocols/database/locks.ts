@@ -14,8 +14,8 @@ const holders = (queue: readonly LockRequest[]): readonly LockRequest[] =>
   queue.filter(request => queue.find(({ keys }) => keys.some(key => request.keys.includes(key))) === request)
 
 /**
- * The requests that hold their locks in the queue `after` but did not in `before`. Requests are compared by identity,
- * so the two queues must share their objects.
+ * Compares two states of the lock queue, and returns the requests that hold their locks in `after` but did not in
+ * `before`. Requests are compared by identity, so the two queues must share their objects.
  */
 export const newLockHolders = (
   before: readonly LockRequest[],

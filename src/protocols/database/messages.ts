@@ -3,12 +3,15 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import { messageInfo } from '../shared/call-message.ts'
 
-/** How many transactions a replica of the database has from each originating replica. */
+/** For each replica, how many of the transactions committed there are known to the vector's owner. */
 export type VersionVector = { readonly [database: string]: number }
 
 /** A committed transaction as sent between replicas. It carries deltas, which can be applied in any order. */
 export type TransactionEntry = {
-  /** The replica that committed the transaction: its node's name, plus an incarnation suffix after a disk loss. */
+  /**
+   * The id of the replica that committed the transaction. It is the node's name, with a suffix if the node has lost its
+   * disk.
+   */
   readonly database: string
   /** The transaction's sequence number at the replica that committed it, from 1. */
   readonly n: number
@@ -18,7 +21,10 @@ export type TransactionEntry = {
   readonly atUs: number
   /** The amount added to each key; negative for a withdrawal. */
   readonly changes: { readonly [key: string]: number }
-  /** Set only on a compensating transaction: the id (`<database>/<n>`) of the transaction that it reverts. */
+  /**
+   * The id (`<database>/<n>`) of the earlier transaction that this one undoes. Only a compensating transaction has this
+   * field.
+   */
   readonly takesBack?: string
 }
 
@@ -28,7 +34,7 @@ type TransactionRef = { readonly op: RequestId; readonly attempt: number }
 export type DatabaseMessage =
   /**
    * `at` identifies the transaction's snapshot by the number of the last commit in it. The first `read` has `at: null`,
-   * and the reply supplies the number for all later messages. So `at` is null in a `commit` only if nothing was read.
+   * and its reply supplies the number for all later messages. So `at` is null in a `commit` only if nothing was read.
    */
   | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: number | null })
   | (TransactionRef & { readonly t: 'value'; readonly key: string; readonly value: number; readonly at: number })
@@ -43,9 +49,12 @@ export type DatabaseMessage =
   | (TransactionRef & { readonly t: 'conflict' })
   | { readonly t: 'lock'; readonly op: RequestId; readonly keys: readonly string[] }
   | { readonly t: 'locked' | 'unlock'; readonly op: RequestId }
-  /** Tells a client that its commit was reverted: with other replicas' withdrawals, it made a value negative. */
+  /**
+   * Tells a client that its committed transaction has been undone. The transaction subtracted from a value, such as a
+   * balance, and concurrent subtractions at other replicas left that value negative.
+   */
   | { readonly t: 'sorry'; readonly op: RequestId }
-  /** The transactions that the receiver lacks, according to the sender's copy of the receiver's version vector. */
+  /** Replicates the transactions that the receiver lacks, as far as the sender knows. */
   | { readonly t: 'entries'; readonly entries: readonly TransactionEntry[] }
   /** Announces the sender's version vector, in reply to `entries` and after a restart. */
   | { readonly t: 'known'; readonly known: VersionVector }

@@ -1,8 +1,9 @@
 /**
- * Chandra and Toueg, "Unreliable Failure Detectors for Reliable Distributed Systems", JACM 1996. A machine sends a
- * heartbeat every second. A monitor suspects it after a period of silence, and trusts it again at the next heartbeat.
- * So a dead machine is eventually suspected permanently (completeness), but a live one can be suspected too. The three
- * detectors differ only in how long a silence they allow:
+ * A failure detector based on heartbeats (Chandra and Toueg, "Unreliable Failure Detectors for Reliable Distributed
+ * Systems", JACM 1996). A machine sends a heartbeat every second. A monitor suspects the machine after a period of
+ * silence, and trusts it again at the next heartbeat. So a dead machine is eventually suspected permanently
+ * (completeness), but a live one can be suspected too. The three detectors differ only in how long a silence they
+ * allow:
  *
  * - fixed: always `timeoutMs`.
  * - adaptive: the smoothed time between heartbeats plus four times its deviation. This is Jacobson's estimator
@@ -10,8 +11,8 @@
  *   Evaluation of an Adaptable Failure Detector", DSN 2002.
  * - phi: until phi reaches `threshold` (`phi.ts`).
  *
- * A heartbeat carries its sender's incarnation number, which tells the monitor afterwards whether a suspicion was
- * false.
+ * A heartbeat carries its sender's incarnation number, which goes up at every restart. If a suspected machine is heard
+ * again with the same number, it never crashed, so the monitor counts the suspicion as false.
  *
  * `watches` names the node to monitor. The monitor's card can show whether that node `seems` alive or dead, how many
  * heartbeats were `heard`, the current timeout (`limit`), the `silence` so far, the false suspicions (`mistakes`) and
@@ -46,7 +47,10 @@ export const failureDetectorOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof failureDetectorOptions>
-/** `starts` is the sender's incarnation number, and `number` counts that incarnation's heartbeats. Both start at 1. */
+/**
+ * `starts` is the sender's incarnation number: how many times it has started. `number` counts the heartbeats since its
+ * latest start. Both begin at 1.
+ */
 type Heartbeat = { readonly starts: number; readonly number: number }
 type Disk = { starts: number }
 type Memory = {
@@ -70,7 +74,9 @@ type Timer = 'beat' | 'look'
 type Out = Outbox<Heartbeat, Timer>
 
 const HEARTBEAT_INTERVAL_MS = 1000
-/** How often a monitor checks the time since the last heartbeat, which also keeps that time current on the screen. */
+/**
+ * How often a monitor checks the time since the last heartbeat. Each check also updates the time shown on the screen.
+ */
 const CHECK_INTERVAL_US = 200_000
 /**
  * How many heartbeat inter-arrival times a monitor keeps. Hayashibara et al. keep 1,000 for the phi detector. This
@@ -80,7 +86,10 @@ const INTER_ARRIVAL_WINDOW_SIZE = 10
 /** The minimum that an adaptive timeout adds to the smoothed time between heartbeats, like G in RFC 6298. */
 const MIN_MARGIN_US = 100_000
 
-/** Whether the adaptive and phi detectors may use their estimates instead of `timeoutMs`. Three is a heuristic. */
+/**
+ * Whether enough gaps between heartbeats have been measured for the adaptive and phi detectors to use their estimates
+ * instead of `timeoutMs`. The minimum of three is a heuristic.
+ */
 const hasEnoughSamples = ({ interArrivalTimesUs }: Memory): boolean => interArrivalTimesUs.length >= 3
 
 const timeoutUs = (memory: Memory): number => {
@@ -105,7 +114,8 @@ const checkSilence = (memory: Memory, now: number, out: Out): void => {
 
 const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out): void => {
   const { latest } = memory
-  // Ignore an incarnation's duplicate and reordered heartbeats, except that any heartbeat ends a suspicion.
+  // Ignore a duplicate or overtaken heartbeat from the same incarnation (`starts`). A suspected node is the exception,
+  // because this detector trusts a node again as soon as it hears anything from it.
   if (latest?.starts === beat.starts && beat.number <= latest.number && !memory.suspects) return
   if (latest?.starts === beat.starts) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)
@@ -113,7 +123,8 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
     recordRoundTrip(memory.smoothed, interArrivalUs)
   }
   if (memory.suspects) {
-    // The suspicion was false if the incarnation number (`starts`) is unchanged. Before any heartbeat, assume 1.
+    // The suspicion was false if the node has not restarted, so that `starts` is unchanged. If this is the first
+    // heartbeat to arrive, compare with 1, the first incarnation.
     if (beat.starts === (latest?.starts ?? 1)) memory.mistakes += 1
     out.note(NOTES.trust, { node: memory.config.watches })
   }
@@ -166,7 +177,10 @@ const monitorFacts = (memory: Memory): readonly Fact[] => [
     : []),
 ]
 
-/** A sender of heartbeats (the `to` option), a monitor that suspects a silent node (`watches`), or both. */
+/**
+ * A node that sends heartbeats, monitors another node's heartbeats, or does both. The `to` option makes it a sender,
+ * and the `watches` option makes it a monitor.
+ */
 export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Partial<Config>> = {
   name: 'failure-detector',
   revision: 1,

@@ -6,7 +6,10 @@ import { mean } from '../../kernel/sum.ts'
  */
 export type InterArrivalDistribution = { readonly meanUs: number; readonly deviationUs: number }
 
-/** A floor on the standard deviation (Akka's default), or phi would soar at any delay after regular heartbeats. */
+/**
+ * The lowest standard deviation that is assumed (Akka's default). Without it, very regular heartbeats would make phi
+ * soar at the slightest delay.
+ */
 const MIN_DEVIATION_US = 100_000
 
 /** Fits a normal distribution to the times between heartbeats. The deviation is at least `MIN_DEVIATION_US`. */
@@ -24,8 +27,8 @@ const lnTailProbability = (z: number): number =>
   (-z * z) / 2 - Math.log(Math.sqrt(2 * Math.PI) * (0.661 * z + 0.339 * Math.sqrt(z * z + 5.51)))
 
 /**
- * The suspicion level after `silenceUs` without a heartbeat: -log10 of the probability that a heartbeat takes even
- * longer. It is 1 for one in ten, and 2 for one in a hundred.
+ * The suspicion level after `silenceUs` without a heartbeat. It is -log10 of the probability that a heartbeat takes
+ * even longer. For example, a probability of 0.1 gives a phi of 1, and 0.01 gives 2.
  */
 export const phi = ({ meanUs, deviationUs }: InterArrivalDistribution, silenceUs: number): number => {
   const z = (silenceUs - meanUs) / deviationUs

@@ -49,7 +49,10 @@ type Put = Extract<LeaseMessage, { t: 'put' }>
 /** How many of its latest writes, across all keys, the store remembers in order to recognise duplicates. */
 const DEDUP_WINDOW_WRITES = 64
 
-/** Accepts a token and raises the fence to it. Returns false if the store has already seen a higher token. */
+/**
+ * Checks a request's fencing token, and records it if it is the highest so far for the key. Returns false if the store
+ * has already seen a higher token.
+ */
 const admitToken = ({ disk }: FencedStoreState, { key, op }: Get | Put, token: number, out: Out): boolean => {
   const fence = lookup(disk.highestTokens, key) ?? 0
   if (token < fence) {
@@ -91,8 +94,9 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     disk.values[key] = { value, op, version }
     disk.recentWrites = [...disk.recentWrites, op].slice(-DEDUP_WINDOW_WRITES)
     out.sync()
-    // The trace names each write's predecessor. For a read-modify-write, name the write that it read and not the one
-    // that it replaces, so that the checkers can detect a lost update.
+    // Each `applied` note in the trace names the write's predecessor. The predecessor of a read-modify-write is the
+    // write whose value the client read, which may not be the write that is being replaced. This lets the checkers
+    // detect a lost update.
     const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
     out.note(NOTES.applied, { key, op, over: predecessor, index: version, by: from })
   }

@@ -61,9 +61,9 @@ export const leaseHolderOptions = defineOptions({
 
 type LeaseHolderConfig = ConfigOf<typeof leaseHolderOptions>
 
-/** A client's call that the holder has to perform, and the node to reply to. */
+/** A call that a client has asked this node to carry out on the store. `from` is the node to reply to. */
 type ClientJob = { readonly from: NodeId; readonly call: Call }
-/** The client's `add` or write that the holder is performing under the lock, and how far it has got. */
+/** The `add` or write that this node is carrying out under the lock, and how far it has got. */
 type ActiveJob = {
   readonly job: ClientJob
   phase: 'acquiring' | 'reading' | 'working' | 'writing'
@@ -72,13 +72,14 @@ type ActiveJob = {
   leaseRequestedUs: number
   // The lease's fencing token; null until the lease is granted.
   token: number | null
-  /** By the holder's clock. Null until the lock is granted, and for a lock without a time limit. */
+  /**
+   * When the lease expires, by this node's clock. Null until the lock is granted, and for a lock without a time limit.
+   */
   leaseExpiresUs: number | null
   /** The value that was read, later replaced by the value to write. */
   value: Json
   /** The write that produced the value that was read. Null before the read, or if the key had never been written. */
   readFromOp: RequestId | null
-  /** The renewal request in flight. */
   renewal: { readonly n: number; readonly requestedUs: number } | null
 }
 
@@ -89,14 +90,23 @@ export type LeaseHolderMemory = {
   config: LeaseHolderConfig
   queuedJobs: ClientJob[]
   activeJob: ActiveJob | null
-  /** Clients' plain reads, which need no lease, by the number of the request that forwarded each to the store. */
+  /**
+   * The clients' reads that have been forwarded to the store and await its reply, keyed by request number. A read needs
+   * no lease.
+   */
   readsWithoutLease: { [requestNumber: string]: ClientJob }
-  /** The releases that the lock service has not acknowledged: maps a lease's fencing token to its lock's name. */
+  /**
+   * The releases that the lock service has not yet acknowledged. Each entry maps a lease's fencing token to the name of
+   * its lock.
+   */
   pendingReleases: { [token: string]: string }
 }
 /**
- * `again` resends an unanswered request, `work` ends the simulated computation (`workMs`) before the write to the
- * store, `renew` renews the lease, and `release:<token>` resends a release.
+ * The timers of a lease holder:
+ * - `again` resends an unanswered request.
+ * - `work` fires when the simulated computation (`workMs`) is done, so that the holder can write to the store.
+ * - `renew` renews the lease.
+ * - `release:<token>` resends a release.
  */
 export type LeaseHolderTimer = 'again' | 'work' | 'renew' | `release:${string}`
 type LeaseHolderState = ProtocolState<LeaseHolderDisk, LeaseHolderMemory>
@@ -137,7 +147,7 @@ const startNext = (state: LeaseHolderState, now: number, out: Out): void => {
   if (job !== undefined) acquire(state, job, now, out)
 }
 
-/** Requests the lock for a client's call. On a retry, this discards any earlier progress on that call. */
+/** Requests the lock for a client's call. If the call is being retried, any earlier progress on it is discarded. */
 const acquire = (state: LeaseHolderState, job: ClientJob, now: number, out: Out): void => {
   const { memory } = state
   const { key } = job.call
@@ -158,7 +168,10 @@ const acquire = (state: LeaseHolderState, job: ClientJob, now: number, out: Out)
   out.setTimer('again', afterMs(memory.config.retryMs))
 }
 
-/** When a lease that was requested at `requestedUs` expires, by this node's clock; null for never. */
+/**
+ * Computes when a granted lease expires, by this node's clock. `requestedUs` is when the node requested it. Returns
+ * null for a lock without a time limit.
+ */
 const leaseExpiryUs = (
   { config }: LeaseHolderMemory,
   requestedUs: number,
@@ -200,7 +213,7 @@ const startWork = ({ memory }: LeaseHolderState, activeJob: ActiveJob, out: Out)
   out.setTimer('work', afterMs(memory.config.workMs))
 }
 
-/** Sends the store the read or the write of the current operation, under a new request number. */
+/** Starts the read or the write of the current job, by sending it to the store under a new request number. */
 const startStoreRequest = (
   state: LeaseHolderState,
   activeJob: ActiveJob,
@@ -326,7 +339,8 @@ const receive = (state: LeaseHolderState, from: NodeId, m: LeaseMessage, now: nu
       receiveStoreReply(state, m, now, out)
       break
     default:
-      // A `held` message (another node has the lock) needs no action, because a `free` message will follow.
+      // A `held` message, which says that another node has the lock, needs no action. This node asks again when a
+      // `free` message arrives or the `again` timer fires.
       break
   }
 }
@@ -385,8 +399,9 @@ const view = ({ memory }: LeaseHolderState): NodeView => {
     ...(activeJob?.token == null ? [] : [numberFact('token', activeJob.token)]),
     ...(queuedJobs.length === 0 ? [] : [numberFact('waiting', queuedJobs.length)]),
   ]
-  // Tells the checkers that this node believes it owns the lock on the key. The belief lasts from the grant until the
-  // job ends, even past the lease's expiry. The fencing token orders owners as Raft's `term` orders leaders.
+  // `authority` tells the checkers that this node believes that it holds the lock on the key. The belief lasts from the
+  // grant until the job ends, even past the lease's expiry. The fencing token is reported as `term`, because it orders
+  // lock holders as Raft's term orders leaders.
   const authority =
     activeJob?.token == null ? {} : { authority: { over: activeJob.job.call.key, term: activeJob.token } }
   return { role: 'holder', values: {}, facts, ...authority }

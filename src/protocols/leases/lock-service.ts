@@ -38,7 +38,10 @@ export const lockServiceOptions = defineOptions({
 
 type LockServiceConfig = ConfigOf<typeof lockServiceOptions>
 
-/** `token` is that of the latest lease, or 0 before the first. `holder` is null while the lock is free. */
+/**
+ * `token` is the fencing token of the latest lease, or 0 before the first lease. `holder` is null while the lock is
+ * free.
+ */
 type Lock = { token: number; holder: NodeId | null }
 
 export type LockServiceDisk = {
@@ -52,14 +55,13 @@ export type LockServiceMemory = {
   // For each lock, the nodes to notify when it becomes free.
   waiting: { [key: string]: NodeId[] }
 }
-/** `term:<key>` fires when the lease on that key expires. "Term" is Gray and Cheriton's word for its duration. */
+/** `term:<key>` fires when the lease on that key expires. "Term" is Gray and Cheriton's word for a lease's duration. */
 export type LockServiceTimer = `term:${string}`
 type LockServiceState = ProtocolState<LockServiceDisk, LockServiceMemory>
 type Out = Outbox<LeaseMessage, LockServiceTimer>
 type Acquire = Extract<LeaseMessage, { t: 'acquire' }>
 
-/** The lock for `key`, which is created if there is none yet. */
-const lockOf = ({ locks }: LockServiceDisk, key: string): Lock => {
+const getOrCreateLock = ({ locks }: LockServiceDisk, key: string): Lock => {
   locks[key] = lookup(locks, key) ?? { token: 0, holder: null }
   return locks[key]
 }
@@ -70,7 +72,7 @@ const setExpiryTimer = ({ config }: LockServiceMemory, key: string, out: Out): v
 }
 
 const grant = (state: LockServiceState, to: NodeId, { key, n }: Acquire, now: number, out: Out): void => {
-  const { token } = lockOf(state.disk, key)
+  const { token } = getOrCreateLock(state.disk, key)
   const us = msToUs(state.memory.config.termMs)
   const [termUs, untilUs] = us === 0 ? [null, null] : [us, now + us]
   out.send(to, { t: 'grant', key, n, token, termUs, untilUs })
@@ -83,7 +85,7 @@ const acquire = (state: LockServiceState, from: NodeId, m: Acquire, now: number,
   if (n <= (disk.lastRequestNumbers[from] ?? 0)) return
   disk.lastRequestNumbers[from] = n
   out.sync()
-  const lock = lockOf(disk, key)
+  const lock = getOrCreateLock(disk, key)
   const isHolder = lock.holder === from
   if (token !== null) {
     if (isHolder && lock.token === token) grant(state, from, m, now, out)
@@ -103,7 +105,7 @@ const acquire = (state: LockServiceState, from: NodeId, m: Acquire, now: number,
 }
 
 const freeLock = ({ disk, memory }: LockServiceState, key: string, out: Out): void => {
-  lockOf(disk, key).holder = null
+  getOrCreateLock(disk, key).holder = null
   out.sync()
   out.cancelTimer(`term:${key}`)
   for (const node of lookup(memory.waiting, key) ?? []) out.send(node, { t: 'free', key })
@@ -111,14 +113,14 @@ const freeLock = ({ disk, memory }: LockServiceState, key: string, out: Out): vo
 }
 
 const release = (state: LockServiceState, from: NodeId, key: string, token: number, out: Out): void => {
-  const lock = lockOf(state.disk, key)
+  const lock = getOrCreateLock(state.disk, key)
   if (lock.holder === from && lock.token === token) freeLock(state, key, out)
   out.send(from, { t: 'released', key, token })
 }
 
 /** Ends a lease that has run out. The service cannot tell whether the holder is dead, slow or partitioned. */
 const expireLease = (state: LockServiceState, key: string, out: Out): void => {
-  const { holder, token } = lockOf(state.disk, key)
+  const { holder, token } = getOrCreateLock(state.disk, key)
   if (holder === null) return
   out.note('lease ran out', { key, node: holder, token })
   out.note(NOTES.suspect, { node: holder })
@@ -126,8 +128,8 @@ const expireLease = (state: LockServiceState, key: string, out: Out): void => {
 }
 
 /**
- * Gives every lease its full duration from now on. This is needed after a crash, and after a change of config, which
- * may have changed the duration.
+ * Restarts the expiry timer of every current lease, so that each lasts for its full duration from now. This is needed
+ * after a crash, and after a change of config, which may have changed the duration.
  */
 const restartExpiryTimers = ({ disk, memory }: LockServiceState, out: Out): void => {
   for (const [key, { holder }] of Object.entries(disk.locks)) if (holder !== null) setExpiryTimer(memory, key, out)

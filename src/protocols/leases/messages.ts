@@ -7,11 +7,12 @@ import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-mess
 
 /** Messages between a holder and the lock service. `n` is the holder's request number, which the reply echoes. */
 export type LockMessage =
-  /** Requests the lock or, with the `token` of a current lease, a renewal. `n` is the holder's request number. */
+  /** Requests the lock. If `token` is not null, it requests a renewal of the lease with that fencing token instead. */
   | { readonly t: 'acquire'; readonly key: string; readonly n: number; readonly token: number | null }
   /**
-   * Grants a lease with a fencing token. `termUs` is its duration and `untilUs` its deadline on the lock service's
-   * clock; the holder's `expiry` option selects which it uses. Both are null if the lease lasts until it is released.
+   * Grants a lease with the fencing token `token`. `termUs` is the lease's duration, and `untilUs` is its deadline on
+   * the lock service's clock. The holder's `expiry` option selects which of the two the holder uses. Both are null if
+   * the lease lasts until it is released.
    */
   | {
       readonly t: 'grant'
@@ -30,8 +31,8 @@ export type LockMessage =
   | { readonly t: 'release' | 'released'; readonly key: string; readonly token: number }
 
 /**
- * Messages between a holder and the store. `n` is the holder's request number, which the reply repeats. `token` is the
- * fencing token of its lease, or null for a read outside any lease.
+ * Messages between a lease holder and the store. `n` is the holder's request number, which the reply echoes. `token` is
+ * the fencing token of the holder's lease, or null for a read outside any lease.
  */
 export type FencedStoreMessage =
   | {

@@ -1,4 +1,6 @@
-/** The archive, the receiving node in log shipping, stores records and detects damaged, lost and duplicate ones. */
+/**
+ * The archive is the receiving node in log shipping. It stores records, and detects damaged, lost and duplicate ones.
+ */
 
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -34,7 +36,10 @@ const receivedFrom = ({ senders }: LogShippingDisk, sender: NodeId): ReceivedSeq
   return senders[sender]
 }
 
-/** With the option `sequence: ask`, schedules a request to resend missing records, or cancels it if there are none. */
+/**
+ * Schedules a request that `sender` resend the missing records, or cancels that request if none are missing. Does
+ * nothing unless the `sequence` option is `ask`.
+ */
 export const updateResendRequestTimer = (
   { disk, memory }: LogShippingState,
   sender: NodeId,
@@ -60,6 +65,10 @@ export const requestMissingRecords = (state: LogShippingState, sender: NodeId, o
   updateResendRequestTimer(state, sender, out)
 }
 
+/**
+ * Stores a log record that has arrived at the archive. Depending on its options, the archive drops damaged and
+ * duplicate records, sends an acknowledgement, and asks for records that turn out to be missing.
+ */
 export const receiveRecord = (
   state: LogShippingState,
   from: NodeId,
@@ -92,7 +101,10 @@ export const receiveRecord = (
   updateResendRequestTimer(state, from, out)
 }
 
-/** Handles a sender's report of how many records it has sent, which reveals any that are missing at the very end. */
+/**
+ * Handles a sender's report of how many records it has sent. The report lets an archive notice that the latest records
+ * are missing.
+ */
 export const receiveSentCount = (
   state: LogShippingState,
   from: NodeId,
@@ -146,8 +158,11 @@ const anomalyFacts = (
   ]
 }
 
-/** Labelled values for the archive's card that say which of the first sender's first few records have arrived. */
-const recordArrivalFacts = ({ senders }: LogShippingDisk, { sequence }: LogShippingConfig): readonly Fact[] => {
+/**
+ * Labelled values such as `record 2: missing`, from which a lab can draw a row of arrived and missing records. They
+ * cover only one sender, and at most `MAX_LISTED_SEQS` of its records, starting at number 1.
+ */
+const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShippingConfig): readonly Fact[] => {
   const [received] = Object.values(senders)
   if (received === undefined || sequence === 'ignore') return []
   return Array.from({ length: Math.min(MAX_LISTED_SEQS, received.highestKnown) }, (_, index) => ({
@@ -159,7 +174,8 @@ const recordArrivalFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
 /** What the screen shows of an archive, the node that receives and stores the log records. */
 export const archiveNodeView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const anomalies = anomalyFacts(disk, config)
-  // The screen has a text for each value's version. A log has none, so show its anomalies there: `missing 2  gap 5 7`.
+  // The screen can show a version beside each value. Logs are not versioned, so that space shows the anomalies instead.
+  // For example, `missing 2 gap 5 7` means that two records are missing, numbers 5 and 7.
   const version = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')
   const values: { [key: string]: KeyCopy } = {}
   for (const [key, log] of Object.entries(disk.logs))
@@ -170,7 +186,7 @@ export const archiveNodeView = (disk: LogShippingDisk, config: LogShippingConfig
     numberFact('kept', countRecords(disk)),
     ...anomalies,
     textFact('ends', tail),
-    ...recordArrivalFacts(disk, config),
+    ...arrivalStatusFacts(disk, config),
   ]
   return { role: 'archive', values, facts }
 }

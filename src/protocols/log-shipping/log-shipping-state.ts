@@ -3,6 +3,13 @@ import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, nu
 import type { LogShippingMessage } from './messages.ts'
 import type { LogRecord, ReceivedSeqs } from './records.ts'
 
+/**
+ * The options of a log-shipping node in any role. `reportTo` names the monitor. An archive sends heartbeats to the
+ * monitor, and a sender reports its number of sent records to both the monitor and the archive.
+ *
+ * `sequence` says what an archive does about gaps in the sequence numbers: `ignore` does nothing, `watch` shows them,
+ * and `ask` also asks the sender for the missing records.
+ */
 export const logShippingOptions = defineOptions({
   to: nodeOption({ default: '', doc: 'Makes it a sender: the archive that its records go to.' }),
   reportTo: nodeOption({
@@ -27,8 +34,8 @@ export const logShippingOptions = defineOptions({
 
 export type LogShippingConfig = ConfigOf<typeof logShippingOptions>
 /**
- * The disk of a node in any role: a sender ships log records to an archive, which stores them, and a monitor watches
- * both. Each role uses only its own fields.
+ * The disk of a log-shipping node. A sender ships log records, an archive stores them, and a monitor watches both. All
+ * three roles share this type, and each uses only its own fields.
  */
 export type LogShippingDisk = {
   /** For a sender: how many records it has sent, not counting retransmissions. */
@@ -50,17 +57,25 @@ export type LogShippingMemory = {
   resendRequestScheduled: { [sender: string]: true }
   /** For the monitoring node: whether each archive has sent a heartbeat recently. */
   liveness: { [node: string]: 'up' | 'silent' }
-  // For the monitoring node: the latest reported counts of records sent by the sender and kept by the archive.
+  // For the monitoring node: `sent` is how many records the sender says it has sent, and `kept` is how many the archive
+  // says it has stored.
   reportedCounts: { sent: number; kept: number }
 }
 /**
- * `again:<seq>` retransmits a record, and `ask:<sender>` requests missing ones. `silent:<archive>` is the monitoring
- * node's heartbeat timeout. `count` makes a sender tell the archive and the monitor how many records it has sent.
+ * The timers of a log-shipping node:
+ * - `again:<seq>` makes a sender retransmit a record.
+ * - `ask:<sender>` makes an archive request missing records.
+ * - `silent:<archive>` fires at the monitor when an archive's heartbeat is overdue.
+ * - `heartbeat` makes an archive send its next heartbeat.
+ * - `count` makes a sender tell the archive and the monitor how many records it has sent.
  */
 export type LogShippingTimer = `again:${string}` | `ask:${string}` | `silent:${string}` | 'heartbeat' | 'count'
 export type LogShippingState = ProtocolState<LogShippingDisk, LogShippingMemory>
 export type LogShippingOutbox = Outbox<LogShippingMessage, LogShippingTimer>
 
-/** A sender ships records `to` an archive, which stores them and sends heartbeats to the monitor (`reportTo`). */
+/**
+ * Infers a node's role from which of its options are set. A node with the `to` option is a sender. A node with
+ * `reportTo` but without `to` is an archive. A node with neither is the monitor.
+ */
 export const roleOf = ({ to, reportTo }: LogShippingConfig): 'sender' | 'archive' | 'monitor' =>
   to !== '' ? 'sender' : reportTo !== '' ? 'archive' : 'monitor'

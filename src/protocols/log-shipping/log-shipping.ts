@@ -49,11 +49,11 @@ import {
 import { describeLogShippingMessage, type LogShippingMessage } from './messages.ts'
 import {
   broadcastSentCount,
+  createAndShipRecord,
   receiveAck,
   resendRecords,
   SENT_COUNT_REPORT_INTERVAL_MS,
   shipRecord,
-  writeRecord,
 } from './sender.ts'
 
 /** The monitoring node suspects an archive (a node that stores the logs) after this long without a heartbeat. */
@@ -110,7 +110,10 @@ const onTimer = (state: LogShippingState, timer: LogShippingTimer, out: LogShipp
   }
 }
 
-/** Sets all timers: after a crash, which clears them, or after a config change, which may affect them. */
+/**
+ * Sets all timers that the node needs. Call this after a crash, which clears them, and after a config change, which may
+ * affect them.
+ */
 const setTimers = (state: LogShippingState, out: LogShippingOutbox): void => {
   const { disk, memory } = state
   const { reportTo, retransmitMs } = memory.config
@@ -136,7 +139,7 @@ const on = (
       setTimers(state, out)
       break
     case 'request':
-      writeRecord(state, event.request, out)
+      createAndShipRecord(state, event.request, out)
       break
     case 'message':
       receive(state, event.from, event.message, out)

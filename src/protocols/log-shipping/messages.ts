@@ -4,6 +4,10 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
 import { formatSeqs, type LogRecord } from './records.ts'
 
+/**
+ * The messages between a sender of log records, the archive that stores them, the monitor that watches both, and
+ * clients.
+ */
 export type LogShippingMessage =
   | Call
   | CallReply
@@ -12,7 +16,7 @@ export type LogShippingMessage =
   | { readonly t: 'ack'; readonly seq: number; readonly op: LogRecord['op'] }
   /** The receiver asks the sender for the records that have not arrived. */
   | { readonly t: 'resend'; readonly seqs: readonly number[] }
-  /** How many records the sender has sent in all. */
+  /** The sender's report to the archive and the monitor. `count` is how many log records it has sent in all. */
   | { readonly t: 'sent'; readonly count: number }
   /** The archive's heartbeat to the monitor. `kept` is how many log records the archive has stored. */
   | { readonly t: 'alive'; readonly kept: number }

@@ -34,13 +34,17 @@ export const crc32 = (text: string): number => {
   return (crc ^ 0xffffffff) >>> 0
 }
 
-/** The CRC-32 of a record's body and sequence number. With the number, one record cannot pass for another. */
+/**
+ * The CRC-32 of a record's sequence number and body. The number is included so that one record cannot pass for another.
+ */
 export const checksumOfRecord = ({ seq, body }: Pick<LogRecord, 'seq' | 'body'>): number => crc32(`${seq} ${body}`)
 
 /**
- * The sequence numbers received from one sender: all below `nextExpected`, plus those in `outOfOrder`. `highestKnown`
- * is the highest number that the receiver knows to have been sent, from a record or from the sender's report of its
- * total. A gap above that cannot be detected.
+ * The sequence numbers received from one sender. They are all the numbers below `nextExpected`, plus those in
+ * `outOfOrder`.
+ *
+ * `highestKnown` is the highest number that the receiver knows to have been sent, either from a record or from the
+ * sender's report of its total. The loss of a record with a higher number cannot be detected.
  */
 export type ReceivedSeqs = { nextExpected: number; outOfOrder: number[]; highestKnown: number }
 
@@ -70,7 +74,7 @@ export const markReceived = (received: ReceivedSeqs, seq: number): void => {
   received.outOfOrder = received.outOfOrder.filter(pendingSeq => pendingSeq > received.nextExpected)
 }
 
-/** The most sequence numbers or records that are listed on a node's card or in a message's label. */
+/** The maximum number of sequence numbers or records that are listed on a node's card or in a message's label. */
 export const MAX_LISTED_SEQS = 8
 
 /** Formats sequence numbers as `5 7`. A long list is cut short and ends in a count, such as `+3`. */

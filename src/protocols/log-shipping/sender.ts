@@ -10,6 +10,7 @@ import { checksumOfRecord, type LogRecord } from './records.ts'
 const MAX_RECENT_RECORDS = 64
 export const SENT_COUNT_REPORT_INTERVAL_MS = 250
 
+/** Sends a record to the archive. If the `retransmitMs` option is set, also starts the timer for sending it again. */
 export const shipRecord = (
   { config }: LogShippingMemory,
   record: LogRecord,
@@ -21,7 +22,11 @@ export const shipRecord = (
   if (config.retransmitMs > 0) out.setTimer(`again:${record.seq}`, afterMs(config.retransmitMs))
 }
 
-export const writeRecord = (
+/**
+ * Handles a client's write at a sender: creates the next log record, keeps a copy for retransmission, and sends the
+ * record to the archive.
+ */
+export const createAndShipRecord = (
   { disk, memory }: LogShippingState,
   { id: op, key }: ClientRequest,
   out: LogShippingOutbox,
@@ -62,7 +67,10 @@ export const resendRecords = (
   }
 }
 
-/** Periodically tells the archive and the monitor how many records were sent, so that they can notice lost ones. */
+/**
+ * Tells the archive and the monitor how many records this sender has sent, so that they can notice lost ones. Also
+ * schedules the next report.
+ */
 export const broadcastSentCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { to, reportTo } = memory.config
   if (to === '' || reportTo === '') return

@@ -9,7 +9,10 @@ import type { discoveryClientOptions } from './discovery-client-options.ts'
 import type { Address, NamingMessage } from './messages.ts'
 
 export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
-/** An unfinished call to the service. `id` is the operation's id, plus `@<inbound connection>` if it is forwarded. */
+/**
+ * An unfinished call to the service. `id` is the operation's id. If this node is forwarding the call for another node,
+ * `id` ends in `@` and the id of the connection over which the call arrived.
+ */
 export type PendingServiceCall = {
   readonly id: string
   readonly call: ClientRequest
@@ -26,30 +29,42 @@ type Connection = { readonly address: Address; readonly nonce: number; open: boo
 export type DiscoveryClientMemory = {
   readonly self: NodeId
   config: DiscoveryClientConfig
-  /** The service's addresses. They are valid until `untilUs` or, if that is null, until the registry pushes others. */
+  /**
+   * The service's cached addresses. They are valid until `untilUs`. If `untilUs` is null, they are valid until the
+   * registry pushes new ones.
+   */
   cache: {
     readonly addresses: readonly Address[]
     readonly untilUs: number | null
     /** The time to live of a lookup's result, for display. Addresses from a subscription have none. */
     readonly ttlUs?: number
-    /** The version of the addresses from a subscription, so that an older update is ignored; 0 after a lookup. */
+    /**
+     * The version that the registry gave this list when it pushed it to subscribers. An update with a lower version is
+     * ignored. The reply to a lookup carries no version, so it is stored as 0.
+     */
     readonly version: number
     /** Set once a call has found the addresses expired, so that the screen stops showing them. */
     readonly expired?: true
   } | null
-  /** The id of the last query, and whether its reply is still outstanding. */
+  /** The id of the latest query to the registry. `isQueryPending` says whether its reply is still outstanding. */
   lastQueryId: number
   isQueryPending: boolean
   pendingCalls: { [id: string]: PendingServiceCall }
   connections: { [conn: string]: Connection }
-  /** The connections that callers have opened to this node, to use it as a load balancer. */
+  /**
+   * The ids of the connections that other nodes have opened to this one. Besides making its own calls, this node can
+   * serve as a load balancer, which forwards incoming calls to an instance of the service.
+   */
   inbound: string[]
   roundRobinCounter: number
-  /** For each address that has failed, until when to avoid it. */
+  /** The time until which each failed address is avoided. */
   avoidUntilUs: { [address: string]: number }
   lastCalled: Address | ''
 }
-/** `opened` counts connections and supplies each one's id and nonce, so it must survive a crash. */
+/**
+ * `opened` counts the connections that this client has opened. Each connection's id and nonce come from this count, so
+ * it must survive a crash.
+ */
 export type DiscoveryClientDisk = { opened: number }
 /**
  * `attempt:<id>` is the timeout of a call's attempt, `lookup` is the timeout of a query to the registry, and `renew`
@@ -80,6 +95,10 @@ export const discoveryClientView = ({ memory }: DiscoveryClientState): NodeView 
   }
 }
 
+/**
+ * Describes the result of the client's latest lookup and its time to live, for display. Fixed addresses and those from
+ * a subscription are left out.
+ */
 export const discoveryClientDetails = ({ memory: { config, cache } }: DiscoveryClientState): NodeDetails => {
   if (cache?.ttlUs === undefined) return { ttlEntries: [] }
   const { addresses, ttlUs, untilUs } = cache

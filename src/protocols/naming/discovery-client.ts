@@ -1,11 +1,13 @@
 /**
- * A service-discovery client (`locator` in lab files), which knows a service only by name. Any address that it finds
- * may be out of date: from its config, from a reply cached for its time to live (RFC 1034, section 3.6), or from a
- * registry's last update. So every call needs a timeout, a retry at another address (`retries`, `avoidMs`), and a check
- * of the server's identity (`verify`), because an address says nothing about who is using it now (RFC 9525).
+ * A service-discovery client (`locator` in lab files), which knows a service only by name. It gets addresses from its
+ * config, from a reply cached for its time to live (RFC 1034, section 3.6), or from a registry's last update. Any of
+ * them may be out of date. So every call needs a timeout and a retry at another address (`retries`, `avoidMs`). It also
+ * needs a check of the server's identity (`verify`), because an address says nothing about who is using it now (RFC
+ * 9525).
  *
- * If the client gives up before it has sent the call, the operation has certainly failed. Afterwards the outcome is
- * unknown. A server resets a connection instead of executing the call, so after a reset the client retries at once.
+ * If the client gives up on a call that it has never sent, the operation has certainly failed. If the call was sent,
+ * its outcome is unknown. When a server resets a connection, it has not executed the call, so the client retries at
+ * once.
  *
  * The same protocol also acts as a load balancer: it forwards incoming calls to an instance that it finds, and relays
  * the replies.
@@ -21,7 +23,7 @@ import { NOTES } from '../../kernel/trace-texts.ts'
 import { valuesForName } from '../shared/name-value.ts'
 import { identityError } from '../shared/service-identity.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
-import { currentAddresses, lookUp, receiveRecords, receiveUpdate, subscribe } from './discovery.ts'
+import { currentAddresses, queryRegistry, receiveRecords, receiveUpdate, subscribe } from './discovery.ts'
 import { discoveryClientOptions } from './discovery-client-options.ts'
 import {
   type DiscoveryClientConfig,
@@ -37,7 +39,7 @@ import {
 import { acceptConnection, admitCallOrSendReset } from './instance.ts'
 import { type Address, describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
 
-/** A call is abandoned once servers have reset its connection more often than this. */
+/** How many connection resets a call survives. At the next reset, the client gives up on it. */
 const MAX_CONNECTION_RESETS = 3
 
 /** Resumes the calls that were waiting for the service's addresses. */
@@ -84,12 +86,14 @@ const resolveAndConnect = (
   if (addresses === undefined) {
     pending.phase = 'looking up'
     if (memory.cache !== null) memory.cache = { ...memory.cache, expired: true }
-    lookUp(memory, out)
+    queryRegistry(memory, out)
   } else if (addresses.length === 0) giveUp(memory, pending, `${memory.config.name} has no address`, out)
   else openConnection(state, pending, nextAddress(memory, addresses, now), out)
 }
 
-/** The next address in round-robin order, skipping those that are being avoided unless all are. */
+/**
+ * Picks the next address in round-robin order. It skips addresses that have failed recently, unless all of them have.
+ */
 const nextAddress = (memory: DiscoveryClientMemory, addresses: readonly Address[], now: number): Address => {
   const healthy = addresses.filter(address => (lookup(memory.avoidUntilUs, address) ?? 0) <= now)
   const candidates = healthy.length > 0 ? healthy : addresses
@@ -172,7 +176,10 @@ const receiveResult = (
   delete memory.connections[conn]
 }
 
-/** Retries the call of a connection that the server has reset. The server has not executed it, so this is safe. */
+/**
+ * Handles a server's reset of a connection by retrying the call that was using it. This is safe, because the server has
+ * not executed the call.
+ */
 const receiveReset = (
   state: DiscoveryClientState,
   { conn }: NamingMessageOf<'reset'>,
@@ -215,7 +222,9 @@ const retryOrGiveUp = (
   resolveAndConnect(state, pending, now, out)
 }
 
-/** If the call was never sent it has certainly failed; otherwise its outcome is unknown. */
+/**
+ * Ends a call without a result. If the call was never sent, it has certainly failed. Otherwise its outcome is unknown.
+ */
 const giveUp = (
   memory: DiscoveryClientMemory,
   pending: PendingServiceCall,
@@ -334,7 +343,10 @@ const on = (
   }
 }
 
-/** A service-discovery client, which finds a service by name and calls it, for itself or as a load balancer. */
+/**
+ * A service-discovery client, which finds a service by name and calls it. It can also act as a load balancer for other
+ * nodes' calls. Lab files call this protocol `locator`.
+ */
 export const discoveryClient: Protocol<
   DiscoveryClientDisk,
   DiscoveryClientMemory,

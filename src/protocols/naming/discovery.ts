@@ -7,7 +7,10 @@ import type { Address, NamingMessageOf } from './messages.ts'
 
 const SUBSCRIPTION_RENEWAL_MS = 10_000
 
-/** The addresses that are valid now; undefined if they have to be fetched from the registry first. */
+/**
+ * The service's addresses as the client currently knows them. Undefined if they first have to be fetched from the
+ * registry, because none are cached or the cache has expired.
+ */
 export const currentAddresses = (
   { config, cache }: DiscoveryClientMemory,
   now: number,
@@ -17,10 +20,11 @@ export const currentAddresses = (
 }
 
 /**
- * Asks the name registry (the `directory` option) for the service's addresses, unless a query is outstanding. A query
- * is given up after half of a call's timeout, so that the call's retry can send another.
+ * Asks the name registry (the `directory` option) for the service's addresses. Does nothing if a query is already
+ * outstanding, or if the `discovery` option is not `lookup`. The client stops waiting for the reply after half of
+ * `timeoutMs`, so that a retried call can send a new query.
  */
-export const lookUp = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
+export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory, name, timeoutMs } = memory.config
   if (memory.isQueryPending || discovery !== 'lookup') return
   memory.isQueryPending = true
@@ -29,6 +33,10 @@ export const lookUp = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox
   out.setTimer('lookup', afterMs(timeoutMs / 2))
 }
 
+/**
+ * Subscribes to the service's addresses at the registry, and schedules the renewal. Does nothing unless the `discovery`
+ * option is `subscription`.
+ */
 export const subscribe = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory, name } = config
   if (discovery !== 'subscription' || directory === '') return
@@ -63,7 +71,10 @@ export const receiveRecords = (
   return true
 }
 
-/** Caches the addresses that the registry has pushed. Returns false if they are outdated or were not subscribed to. */
+/**
+ * Caches the addresses that the registry has pushed. Returns false, and ignores them, if the cache has a newer version
+ * or the client no longer uses a subscription.
+ */
 export const receiveUpdate = (
   memory: DiscoveryClientMemory,
   update: NamingMessageOf<'update'>,

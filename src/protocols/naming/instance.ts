@@ -32,7 +32,10 @@ export const namedServiceInstanceOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof namedServiceInstanceOptions>
-/** `connections` holds the ids of accepted connections. `opened` counts the requests to open one since the start. */
+/**
+ * `connections` holds the ids of the accepted connections. `opened` counts the `open` messages, including duplicates,
+ * that this node has received since it last started.
+ */
 type Memory = { readonly self: NodeId; config: Config; connections: string[]; opened: number }
 type Instance = ProtocolState<UnreplicatedStore, Memory>
 type Out = Outbox<NamingMessage, 'beat'>
@@ -42,8 +45,8 @@ const MAX_CONNECTIONS = 200
 
 /**
  * Accepts the connection that `from` asks for, and replies with a signed proof that this node serves `name`. The
- * connection's id is added to `accepted`, which lists this node's connections, oldest first. Beyond `MAX_CONNECTIONS`,
- * the oldest is forgotten.
+ * connection's id is appended to `accepted`, the list of this node's connections. If that list grows beyond
+ * `MAX_CONNECTIONS`, the oldest connection is forgotten.
  */
 export const acceptConnection = (
   accepted: string[],
@@ -57,7 +60,10 @@ export const acceptConnection = (
   out.send(from, { t: 'opened', conn, op, proof: out.sign({ name, nonce, session: conn }) })
 }
 
-/** Returns whether a call (a `use` message) came over an `accepted` connection. If not, resets the connection. */
+/**
+ * Returns whether a call arrived over one of the `accepted` connections. If it did not, sends the caller a reset. The
+ * message that carries a call is named `use`, as in "use the connection".
+ */
 export const admitCallOrSendReset = (
   accepted: readonly string[],
   from: NodeId,

@@ -18,13 +18,19 @@ type RegistryMessage =
   /** A query and its reply, as in DNS (RFC 1034, section 3.7). */
   | { readonly t: 'query'; readonly id: number; readonly name: string }
   | ({ readonly t: 'records'; readonly id: number; readonly name: string } & Records)
-  /** Subscribes to a name. The client renews its subscription periodically, because an update may be lost. */
+  /**
+   * Subscribes to the addresses of the service `name`. The client renews its subscription periodically, because an
+   * update may be lost.
+   */
   | { readonly t: 'watch'; readonly name: string }
-  /** `version` increases with every change, so that an older list does not replace a newer one. */
+  /**
+   * Pushes a service's addresses to a subscriber. `version` increases with every change, so that an older list does not
+   * replace a newer one.
+   */
   | { readonly t: 'update'; readonly name: string; readonly addresses: readonly Address[]; readonly version: number }
   /** Registers an instance of a service. When repeated, it serves as a heartbeat. */
   | ({ readonly t: 'register' } & InstanceReport)
-  /** The latest heartbeat of each instance that a registry knows, passed on to another registry. */
+  /** Passes on to another registry the latest heartbeat of each instance that the sender knows. */
   | { readonly t: 'gossip'; readonly reports: readonly InstanceReport[] }
   /** A health check. The reply, `alive`, echoes `n` and `address`. */
   | { readonly t: 'probe'; readonly n: number; readonly address: Address }
@@ -43,12 +49,11 @@ type ConnectionMessage =
       readonly nonce: number
     }
   | { readonly t: 'opened'; readonly conn: string; readonly op: RequestId; readonly proof: Signed<IdentityProof> }
-  /** A call over an open connection. The reply is a `used` message. */
+  /** The client uses an open connection to make a call. The service returns the result in a `used` message. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
   | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: ServiceResult }
   | { readonly t: 'reset'; readonly conn: string; readonly op: RequestId }
 
-/** The messages for finding a service by name and for calling it. */
 export type NamingMessage = RegistryMessage | ConnectionMessage
 /** The `NamingMessage` whose tag `t` is `Type`. */
 export type NamingMessageOf<Type extends NamingMessage['t']> = Extract<NamingMessage, { t: Type }>
@@ -60,7 +65,10 @@ type Records = {
   readonly ttlMs: number
 }
 
-/** The outcome of a call to a service. After `fail` it was certainly not executed; after `unknown` it may have been. */
+/**
+ * The outcome of a call to a service. `fail` means that the call was certainly not executed, and `unknown` means that
+ * it may have been.
+ */
 export type ServiceResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail' | 'unknown'; readonly reason: string }

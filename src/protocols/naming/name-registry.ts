@@ -67,8 +67,8 @@ type Memory = {
   readonly peers: readonly NodeId[]
   gossipRound: number
   /**
-   * The time of each registration's latest heartbeat, by the instance's clock. An entry outlives its registration, so
-   * that stale gossip cannot bring the instance back.
+   * The time of the latest heartbeat for each registration, by the instance's clock. The time is kept after the
+   * registration has expired, so that stale gossip cannot bring the instance back.
    */
   latestHeartbeats: { [registration: string]: number }
   /** When each registration was last renewed, by name and address. */
@@ -77,7 +77,9 @@ type Memory = {
   unansweredHealthChecks: { [address: string]: number }
   // Counts the rounds of health checks. Each `probe` message carries the count as `n`.
   healthCheckRound: number
-  /** For each name, its subscribers and when they last renewed their subscriptions, in µs. */
+  /**
+   * For each name, the nodes that subscribe to it, each with the time in µs at which it last renewed its subscription.
+   */
   subscribers: { [name: string]: { [node: string]: number } }
   /** For each name, the addresses that were last sent to its subscribers, joined by spaces. */
   published: { [name: string]: string }
@@ -92,8 +94,8 @@ type Out = Outbox<NamingMessage, Timer>
  */
 const SWEEP_INTERVAL_MS = 4000
 /**
- * The registry stops giving an address to clients once this many health checks of it are unanswered, counting one that
- * is still in flight.
+ * The number of unanswered health checks at which the registry stops giving an address to clients. A check that is
+ * still in flight counts as unanswered.
  */
 const MAX_UNANSWERED_HEALTH_CHECKS = 2
 /** How long clients may cache the reply that a name has no address. */

@@ -5,8 +5,9 @@ import type { CompanyServiceConfig } from './company-service-config.ts'
 import { hoursSinceStart, isLocalHourBetween, localHour, SIMULATED_US_PER_HOUR } from './local-time.ts'
 
 /**
- * The phases in which a company replaces its old root CA with the new one, in order. In each phase its service
- * `accepts` certificates from certain roots, and `presents` its own certificate from one root.
+ * The phases that a company's service goes through, in order, to replace the old root CA with the new one. `accepts`
+ * lists the roots whose certificates the service trusts in that phase. `presents` is the root that issued the
+ * certificate that it shows to its peers.
  */
 export const caRotationPhases = {
   old: { accepts: ['old'], presents: 'old' },
@@ -20,11 +21,14 @@ const phaseOrder = Object.keys(caRotationPhases) as readonly CaRotationPhase[]
 
 /**
  * How far a company has got with replacing the old root CA. `enteredUs` is when it entered `phase`, by its own clock,
- * or null in the first phase. This is kept on disk, because a restart must not undo a phase change.
+ * or null in the first phase. The progress is kept on disk, because a restart must not undo a phase change.
  */
 export type CaRotationProgress = { phase: CaRotationPhase; enteredUs: number | null }
 
-/** What TLS handshakes have revealed about the root CAs of a peer: a service that calls this one or is called by it. */
+/**
+ * What TLS handshakes have revealed about a peer's root CAs. A peer is a service that calls this one or is called by
+ * it.
+ */
 type PeerRootCas = {
   /** The roots that the peer last said it accepts (`certificate_authorities`: RFC 8446, section 4.2.4). */
   acceptedRoots: readonly RootCa[]
@@ -36,8 +40,9 @@ type PeerRootCas = {
 export type RootCasByPeer = { [node: string]: PeerRootCas }
 
 /**
- * Records what a TLS handshake revealed about the peer `node`. `accepts` lists the root CAs that the peer trusts (until
- * it says so, only the old one). `presents` is the root CA that issued the peer's certificate.
+ * Records in `peers` what a TLS handshake revealed about the peer `node`. `accepts` lists the root CAs that the peer
+ * says it trusts. Until a peer has sent that list, it is assumed to trust only the old root. `presents` is the root CA
+ * that issued the peer's certificate.
  */
 export const recordPeerRootCas = (
   peers: RootCasByPeer,
@@ -52,13 +57,17 @@ export const recordPeerRootCas = (
   if (presents === 'old') peer.oldRootLastSeenUs = now
 }
 
-/** Whether the local time at a company's service is within the daily hours in which the company makes changes. */
+/**
+ * Whether a service is in its maintenance window, the hours of each local day in which the company that runs it makes
+ * changes.
+ */
 export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: CompanyServiceConfig, now: number): boolean =>
   isLocalHourBetween(zoneH, now, windowFromH, windowToH)
 
 /**
- * The CA rotation phase under `plan: moment`, in which all companies agree to jump to the final phase at one moment,
- * the hour `momentH`. With the `onlyInWindow` option, a company also waits for its maintenance window.
+ * Returns the phase that a service should be in under `plan: moment`. In that plan, all companies agree to jump to the
+ * final phase of the CA rotation at the hour `momentH`. With the `onlyInWindow` option, a company also waits for its
+ * maintenance window.
  */
 const phaseInFlagDayCutover = (config: CompanyServiceConfig, phase: CaRotationPhase, now: number): CaRotationPhase => {
   const { localTime, zoneH, momentH, onlyInWindow } = config
@@ -67,8 +76,8 @@ const phaseInFlagDayCutover = (config: CompanyServiceConfig, phase: CaRotationPh
 }
 
 /**
- * Whether all TLS peers accept the new root CA. False until at least one peer has been heard from, and until the
- * service that this one calls (`next`), if any, has been heard from.
+ * Whether all TLS peers accept the new root CA. It is false if no peer has been heard from yet. It is also false if
+ * this service calls another (`next`) and has not yet heard from that one.
  */
 const allAcceptNewRoot = ({ next }: CompanyServiceConfig, peers: RootCasByPeer): boolean => {
   const known = Object.values(peers)
@@ -84,12 +93,16 @@ const isOldRootUnused = ({ quietH }: CompanyServiceConfig, peers: RootCasByPeer,
       (oldRootLastSeenUs === null || now - oldRootLastSeenUs >= quietH * SIMULATED_US_PER_HOUR),
   )
 
-/** Ensures that a daily maintenance window has only one phase change, unless the window is longer than this. */
+/**
+ * The minimum time between two steps of a gradual root CA rotation. It limits a service to one step per daily
+ * maintenance window, provided that the window is no longer than this.
+ */
 const MIN_HOURS_BETWEEN_PHASES = 12
 
 /**
- * The phase in a gradual rotation of the root CA, which advances one phase at a time, in a maintenance window. With
- * `plan: dates`, each phase has an agreed date. With `plan: evidence`, a service goes by what its TLS peers do. It:
+ * Returns the phase that a service should be in during a gradual rotation of the root CA. The service advances one
+ * phase at a time, and only in its maintenance window. With `plan: dates`, each phase has an agreed date. With `plan:
+ * evidence`, the service goes by what its TLS peers do. It:
  * - starts to accept both roots on an agreed date;
  * - presents its new certificate once all peers accept the new root;
  * - stops accepting the old root once no peer presents it any more.

@@ -5,9 +5,10 @@ import type { Signed } from '../../kernel/signature.ts'
 export type RootCa = 'old' | 'new'
 
 /**
- * What each side of a TLS handshake presents: its certificate (RFC 5280: subject, issuer, validity), signed to prove
- * that it holds the key. `to`, the other side, and `n`, the handshake's number, bind the proof to this handshake
- * (CertificateVerify: RFC 8446, section 4.4.3). A root CA is assumed to issue certificates only to their true subjects.
+ * The certificate that each side presents in a TLS handshake (RFC 5280: subject, issuer, validity). The sender signs it
+ * to prove that it holds the key. `to` is the other side and `n` is the handshake's number. Signing those two binds the
+ * proof to one handshake (CertificateVerify: RFC 8446, section 4.4.3). A root CA is assumed to issue certificates only
+ * to their true subjects.
  */
 export type PresentedCertificate = {
   readonly subject: NodeId

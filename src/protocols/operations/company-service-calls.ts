@@ -60,8 +60,9 @@ const executeCall = (
 }
 
 /**
- * The `newDefaultH` option simulates a company's breaking change: from that hour on, its service refuses all writes,
- * until a support ticket gets the change reverted.
+ * Whether the service refuses a call because of a simulated breaking change. At the hour `newDefaultH`, the company
+ * that runs the service makes one of its default settings stricter, with the effect that all writes are refused. This
+ * lasts until a customer's support ticket gets the change reverted.
  */
 const isRefusedByBreakingChange = (
   { memory }: CompanyServiceState,
@@ -74,7 +75,11 @@ const isRefusedByBreakingChange = (
   )
 }
 
-/** Executes a call, or starts a TLS handshake to forward it to the next service. A write may be refused instead. */
+/**
+ * Executes a call if this service is the last in the chain, and otherwise starts a TLS handshake to forward it to the
+ * `next` service. While the simulated breaking change (the `newDefaultH` option) is in effect, it refuses writes
+ * instead.
+ */
 export const executeOrForwardCall = (
   state: CompanyServiceState,
   pendingCall: InboundServiceCall,
@@ -85,7 +90,8 @@ export const executeOrForwardCall = (
   const { next } = memory.config
   const { op } = pendingCall.call
   if (isRefusedByBreakingChange(state, pendingCall, now)) {
-    // The company refuses writes on purpose, so the refusal is not recorded in its error rate.
+    // The service's owner has made a default setting stricter, and the service now refuses writes. From the owner's
+    // point of view this is intended, so the refusal does not count towards the error rate.
     out.note('refused by default', { op })
     reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${memory.self}` }, out)
   } else if (next === '') executeCall(state, pendingCall, now, out)
@@ -99,8 +105,9 @@ export const executeOrForwardCall = (
 }
 
 /**
- * Removes and returns the forwarded call for which this node started TLS handshake number `n`, and cancels its timeout.
- * Returns undefined if `from` is not the node that the call was forwarded to, or the call has already ended.
+ * Removes a forwarded call from `pendingCalls`, cancels its timeout, and returns it. Each forwarded call has a TLS
+ * handshake of its own, so the handshake's number `n` identifies the call. Returns undefined if the call has already
+ * ended, or if it was not forwarded to `from`.
  */
 const removePendingCall = (
   { memory }: CompanyServiceState,
@@ -146,7 +153,10 @@ const checkPeerCertificate = (
   return alert
 }
 
-/** Answers the start of a TLS handshake. A caller's handshake numbers (`n`) increase, so an old hello is ignored. */
+/**
+ * Answers the first message of a TLS handshake. Each caller numbers its handshakes in increasing order, so a message
+ * whose `n` is not above the last one is ignored.
+ */
 const receiveClientHello = (
   state: CompanyServiceState,
   from: NodeId,
@@ -209,6 +219,10 @@ const receiveRequest = (
   else out.send(from, { t: 'alert', n, op: call.op, alert })
 }
 
+/**
+ * Handles a message to a node that simulates one company's online service. The message is a client's call, a step of a
+ * call that another service makes or answers over TLS, or a customer's support ticket.
+ */
 export const receiveInterCompanyMessage = (
   state: CompanyServiceState,
   from: NodeId,
@@ -253,7 +267,10 @@ export const receiveInterCompanyMessage = (
   }
 }
 
-/** Gives up on a forwarded call. The next service may have executed it, so the caller gets no reply either. */
+/**
+ * Gives up on a forwarded call that the next service has not answered in time. That service may have executed the call,
+ * so the outcome is unknown and the original caller gets no reply.
+ */
 export const onDownstreamTimeout = (
   { memory }: CompanyServiceState,
   handshakeNumber: string,

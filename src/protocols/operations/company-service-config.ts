@@ -9,8 +9,8 @@ import {
 } from '../options.ts'
 
 /**
- * The options of a node that stands for one company's service (`domain` in lab files). Names that end in H are in
- * hours. A point in time counts from the start of the run, unless the option says otherwise.
+ * The options of a node that simulates one company's online service (`domain` in lab files). Options whose names end in
+ * H are in hours. Points in time are counted from the start of the run, unless the option says otherwise.
  */
 export const companyServiceOptions = defineOptions({
   next: nodeOption({

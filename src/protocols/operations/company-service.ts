@@ -153,8 +153,9 @@ const view = ({ disk, memory }: CompanyServiceState): NodeView => {
 }
 
 /**
- * A node that stands for a company and the service that it runs: an administrative `domain`. The service forwards calls
- * over mutual TLS. The company rotates its root CA on its own schedule, and resolves customers' support tickets.
+ * A node that simulates a company and the online service that it runs. The service forwards calls over mutual TLS. The
+ * company rotates its root CA on its own schedule, and resolves customers' support tickets. Lab files call this
+ * protocol `domain`, short for administrative domain.
  */
 export const companyService: Protocol<
   CompanyServiceDisk,

@@ -1,6 +1,9 @@
-/** The simulated time that stands for one hour in labs that span days, such as those on certificate rotation. */
+/**
+ * How many milliseconds of simulator time stand for one hour, in labs whose plot spans days, such as those on
+ * certificate rotation.
+ */
 export const SIMULATED_MS_PER_HOUR = 1000
-/** One simulated second stands for an hour, so that a run can span days. */
+/** How many microseconds of simulator time stand for one hour, in labs whose plot spans days. */
 export const SIMULATED_US_PER_HOUR = SIMULATED_MS_PER_HOUR * 1000
 
 /**
@@ -9,7 +12,10 @@ export const SIMULATED_US_PER_HOUR = SIMULATED_MS_PER_HOUR * 1000
  */
 export const hoursSinceStart = (now: number): number => now / SIMULATED_US_PER_HOUR
 
-/** The local time in a time zone, in hours since its midnight on the run's first day. May be negative or exceed 24. */
+/**
+ * The local time in a time zone, in hours since local midnight on the run's first day. The result may be negative or
+ * exceed 24.
+ */
 export const localHour = (utcOffsetH: number, now: number): number => hoursSinceStart(now) + utcOffsetH
 
 const modulo = (value: number, divisor: number): number => ((value % divisor) + divisor) % divisor

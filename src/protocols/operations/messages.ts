@@ -7,9 +7,14 @@ import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
 import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
 
 /**
- * The messages between nodes that each stand for one company's service or on-call team. Each call between services has
- * its own TLS 1.3 handshake with client authentication (RFC 8446, section 2), which the caller numbers with `n`. An
- * on-call team reports an outage to a company's support with `ticket`, and gets `resolved` back.
+ * The messages in labs about operating services across organisations, where a request passes through a chain of
+ * services that belong to different companies.
+ *
+ * Each call from one service to the next has its own TLS 1.3 handshake with client authentication (RFC 8446, section
+ * 2). `n` is the number that the caller gives the handshake.
+ *
+ * A customer's on-call team, which is a node too, sends `ticket` to report an outage to a service's owner. The reply is
+ * `resolved`.
  */
 export type InterCompanyMessage =
   | Call
@@ -33,12 +38,16 @@ export type InterCompanyMessage =
   | { readonly t: 'ticket' }
   | { readonly t: 'resolved' }
 
-/** The message between companies' services whose tag `t` is `Type`, such as the TLS `client-hello`. */
+/** The `InterCompanyMessage` whose tag `t` is `Type`, such as the TLS `client-hello`. */
 export type InterCompanyMessageOf<Type extends InterCompanyMessage['t']> = Extract<InterCompanyMessage, { t: Type }>
 
 /** The assumed size of a certificate chain with its signature. */
 const CERTIFICATE_BYTES = 1500
 
+/**
+ * Gives the label and size of a message between services that different companies run: a call, a step of a TLS
+ * handshake, or a support ticket.
+ */
 export const describeInterCompanyMessage = (m: InterCompanyMessage): MessageInfo => {
   switch (m.t) {
     case 'call':

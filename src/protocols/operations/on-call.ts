@@ -22,7 +22,10 @@ import { afterMs } from '../shared/timer.ts'
 import { SIMULATED_MS_PER_HOUR, SIMULATED_US_PER_HOUR } from './local-time.ts'
 import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
 
-/** The options of a node that plays an on-call team: which node it probes, and which company it blames. */
+/**
+ * The options of a node that plays an on-call team. `probes` is the node that the team monitors. `owner` is the company
+ * that is really responsible for the outage. The lab supplies it, because the team's diagnosis is scripted.
+ */
 export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node that the probe asks; empty for no probe.' }),
   owner: nodeOption({ default: '', doc: 'The organisation whose service is failing; empty for none.' }),
@@ -42,12 +45,18 @@ type Memory = {
   outageStartUs: number | null
   isAlarmOn: boolean
   ticket: 'none' | 'sent' | 'resolved'
-  /** The hours of outage on which the contract's penalty is paid. Each outage is rounded and added when it ends. */
+  /**
+   * The total length of all finished outages, each rounded to whole hours. The service-level agreement pays
+   * `penaltyUsd` for each of these hours.
+   */
   outageH: number
 }
 /**
- * `probe` sends the hourly test call to the monitored service, and `timeout` counts an unanswered one as failed.
- * `found` ends the hours that the on-call team needs to diagnose an outage, whereupon it files a support ticket.
+ * The timers of an on-call team:
+ * - `probe` sends the hourly test call to the monitored service.
+ * - `timeout` counts an unanswered test call as failed.
+ * - `found` fires when the team has found the cause of an outage, `findH` hours after the alarm. The team then files a
+ *   support ticket.
  */
 type Timer = 'probe' | 'timeout' | 'found'
 type Out = Outbox<InterCompanyMessage, Timer>
@@ -115,7 +124,7 @@ const on = (
 ): void => {
   switch (event.type) {
     case 'started':
-      // Probe well away from the full hour, when the monitored services change their certificates and settings.
+      // The monitored services change their certificates and settings on the hour, so probe between hours.
       out.setTimer('probe', afterMs(0.6 * SIMULATED_MS_PER_HOUR))
       break
     case 'message':

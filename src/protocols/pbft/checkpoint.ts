@@ -47,8 +47,8 @@ const tryToStabilize = ({ disk, memory }: PbftState, n: number, out: PbftOutbox)
 }
 
 /**
- * Call this after executing sequence number `n`, even for a null request. At every `checkpointEvery`-th number, it
- * saves a copy of the state and multicasts its digest.
+ * Takes a checkpoint if sequence number `n` is a multiple of `checkpointEvery`: saves a copy of the state and
+ * multicasts its digest. Call this after executing each sequence number, even one that holds a null request.
  */
 export const takeCheckpointIfDue = (state: PbftState, n: number, out: PbftOutbox): void => {
   const { disk, memory } = state
@@ -61,8 +61,9 @@ export const takeCheckpointIfDue = (state: PbftState, n: number, out: PbftOutbox
 }
 
 /**
- * Records a replica's first checkpoint message for a sequence number between the water marks. The checkpoint becomes
- * stable once a quorum agrees with this replica's own state.
+ * Records a replica's checkpoint message. The message is ignored if its sequence number is outside the water marks, or
+ * if that replica has already sent one for this number. The checkpoint becomes stable once a quorum agrees with this
+ * replica's own state.
  */
 export const receiveCheckpoint = (state: PbftState, signed: Signed<Checkpoint>, out: PbftOutbox): void => {
   const { disk, memory } = state
@@ -87,8 +88,8 @@ export const sendStatus = ({ disk, memory }: PbftState, out: PbftOutbox): void =
 type Status = Extract<PbftMessage, { t: 'status' }>
 
 /**
- * Resends the view-change or new-view message that replica `to`, which reported `status`, needs to reach this replica's
- * view.
+ * Helps the replica `to` reach this replica's view, by resending the view-change or new-view message that it needs.
+ * `status` is the progress that `to` has reported.
  */
 const resendViewMessage = ({ disk, memory }: PbftState, to: NodeId, status: Status, out: PbftOutbox): void => {
   const ownViewChange = disk.viewChanges[memory.self]
@@ -113,8 +114,9 @@ const resendAgreementMessages = ({ disk, memory }: PbftState, to: NodeId, after:
 }
 
 /**
- * Sends a replica the last stable checkpoint if it lacks it: the whole state if the replica has not executed that far,
- * and otherwise only the proof. Then resends this replica's own later checkpoint messages.
+ * Sends the replica `to` the checkpoints that it lacks. If `to` has not executed as far as this replica's stable
+ * checkpoint, it gets the whole state. If it has, but does not know that the checkpoint is stable, it gets only the
+ * proof. It also gets this replica's own checkpoint messages for later sequence numbers.
  */
 const sendCheckpoints = ({ disk, memory }: PbftState, to: NodeId, status: Status, out: PbftOutbox): void => {
   const { stable } = disk
@@ -128,7 +130,10 @@ const sendCheckpoints = ({ disk, memory }: PbftState, to: NodeId, status: Status
   }
 }
 
-/** Retransmits what a replica has missed, if it is behind and has made no progress since its last status. */
+/**
+ * Handles another replica's status message. If the sender is behind and has made no progress since its previous status,
+ * retransmits the messages that it has missed.
+ */
 export const receiveStatus = (state: PbftState, from: NodeId, status: Status, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (!memory.replicas.includes(from)) return
@@ -146,8 +151,8 @@ export const receiveStatus = (state: PbftState, from: NodeId, status: Status, ou
 type StateTransfer = Extract<PbftMessage, { t: 'state' }>
 
 /**
- * State transfer: replaces this replica's state machine with a newer one that a quorum has certified, which becomes its
- * stable checkpoint. Returns whether it did.
+ * Handles a state transfer. If the received state is newer than this replica's and a quorum has certified it, the
+ * replica installs it and makes it the stable checkpoint. Returns whether the state was installed.
  */
 export const receiveStateTransfer = (
   state: PbftState,

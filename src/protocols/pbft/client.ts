@@ -42,7 +42,10 @@ type Disk = { seq: number }
 type Memory = {
   readonly self: NodeId
   config: Config
-  /** The latest view learned from an accepted result. New requests go to its primary first. */
+  /**
+   * The latest view that the client has learnt from an accepted result. New requests go to the primary of this view
+   * first.
+   */
   view: number
   /** Operations that are queued behind the current request. */
   waiting: ClientRequest[]
@@ -78,8 +81,8 @@ const receiveReply = (state: Client, signed: Signed<PbftReply>, out: Out): void 
     .map(({ payload }) => payload)
     .filter(payload => isSameJson(payload.output, output))
   if (matching.length < (config.replies ?? maxFaulty(config.servers) + 1)) return
-  // A faulty replica can claim any view. But one of f + 1 matching replies is from a correct replica, so the lowest
-  // claim is no higher than a correct replica's view.
+  // A faulty replica can claim any view. But at least one of f + 1 matching replies is from a correct replica, so the
+  // lowest view that they claim is no higher than a correct replica's view.
   state.memory.view = Math.max(view, Math.min(...matching.map(payload => payload.view)))
   state.memory.current = null
   out.cancelTimer('retry')

@@ -1,6 +1,5 @@
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 
-/** The options of a PBFT replica (`pbft.ts`). */
 export const pbftOptions = defineOptions({
   timeoutMs: numberOption({
     min: 0.001,

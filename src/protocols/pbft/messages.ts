@@ -8,9 +8,9 @@ import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-mes
 import { digestOf } from '../shared/digest.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 
-// The messages of Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999, under the paper's names. All are
-// signed as in section 4. The faster MACs of section 5 are not used: they prove nothing to a third party. The signer is
-// the sender, the paper's i.
+// The messages of Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999, under the paper's names. They
+// are signed as in section 4, and a message's signer is its sender, the paper's i. The faster MACs of section 5 are not
+// used, because they prove nothing to a third party.
 
 export type PbftRequest = {
   readonly op: RequestId
@@ -89,9 +89,9 @@ export type PbftMessage =
   | { readonly t: 'view-change'; readonly signed: Signed<ViewChange> }
   | { readonly t: 'new-view'; readonly signed: Signed<NewView> }
   /**
-   * A replica's progress. Replicas that are ahead retransmit what it has missed (Castro's thesis, 2001, section 2.4).
-   * `changing` means that `view` has not started there yet. `executed` and `stable` are the sequence numbers of its
-   * last executed request and its stable checkpoint.
+   * Reports a replica's progress, so that replicas that are ahead can retransmit what the sender has missed (Castro's
+   * thesis, 2001, section 2.4). `changing` means that the sender has not started `view` yet. `executed` and `stable`
+   * are the sequence numbers of the sender's last executed request and of its stable checkpoint.
    */
   | {
       readonly t: 'status'
@@ -158,7 +158,8 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
     }
     case 'new-view': {
       const { view, changes, proposals } = m.signed.payload
-      // The size is an estimate: each view-change message counts as four signatures, whatever it holds.
+      // The size is only a rough estimate. Each enclosed view-change message counts as a flat four signatures, instead
+      // of the number that it really holds.
       return messageInfo(`new-view v${view}`, 'election', (1 + changes.length * 4 + proposals.length) * SIGNATURE_BYTES)
     }
     case 'status':

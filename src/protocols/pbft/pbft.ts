@@ -50,6 +50,7 @@ import {
 } from './messages.ts'
 import {
   bootPbft,
+  getOrCreateSlot,
   highWaterMark,
   isBetweenWaterMarks,
   isPrimary,
@@ -63,7 +64,6 @@ import {
   type PbftTimer,
   primaryOf,
   quorumSize,
-  slotOf,
 } from './state.ts'
 import { armViewChangeTimer, receiveNewView, receiveViewChange, startViewChange } from './view-change.ts'
 
@@ -79,7 +79,10 @@ const reply = (
 const isAuthenticRequest = (signed: Signed<PbftRequest>, out: PbftOutbox): boolean =>
   out.verify(signed) && signed.payload.client === signed.signer
 
-/** Handles a request from its client or relayed by a backup. If it was already executed, only resends the reply. */
+/**
+ * Handles a request, which comes from its client or is relayed by a backup. If the request has already been executed,
+ * this only resends the reply.
+ */
 const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (!isAuthenticRequest(signed, out)) return
@@ -89,8 +92,10 @@ const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: Pbft
   if (earlier !== undefined) return
   addPending(disk, signed)
   if (disk.changing || memory.isViewChangeTimerRunning) return
-  // Relay the request, because the client may have sent it to this backup only. The primary starts its view-change
-  // timer too: if all the backups execute the request and the primary does not, no other timer will expire.
+  // A backup relays the request to the primary, because the client may not have sent it there.
+  //
+  // Every replica then starts its view-change timer, including the primary. If the backups all execute the request and
+  // the primary does not, their timers stop, and only the primary's own timer can detect that it is stuck.
   if (!isPrimary(state)) out.send(primaryOf(memory, disk.view), { t: 'request', signed })
   armViewChangeTimer(state, out)
 }
@@ -112,7 +117,7 @@ const propose = (state: PbftState, out: PbftOutbox): void => {
     disk.lastAssigned += 1
     const n = disk.lastAssigned
     const signed = out.sign<PrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: requestDigest(request) })
-    const slot = slotOf(disk, n)
+    const slot = getOrCreateSlot(disk, n)
     slot.prePrepare = signed
     slot.request = request
     multicastToOtherReplicas(memory, { t: 'pre-prepare', signed, request }, out)
@@ -143,7 +148,7 @@ const receivePrePrepare = (
     requestDigest(request) === payload.value &&
     (request === null || isAuthenticRequest(request, out))
   if (!isValid) return
-  const slot = slotOf(disk, payload.n)
+  const slot = getOrCreateSlot(disk, payload.n)
   if (slot.prePrepare !== null) {
     if (slot.prePrepare.payload.value !== payload.value) out.note('two pre-prepares', { n: payload.n })
     return
@@ -158,7 +163,7 @@ const receivePrePrepare = (
 const sendPrepare = (state: PbftState, { view, n, value }: PrePrepare, out: PbftOutbox): void => {
   const { disk, memory } = state
   const signed = out.sign<PbftPrepare>({ is: 'prepare', view, n, value })
-  slotOf(disk, n).prepares[memory.self] = signed
+  getOrCreateSlot(disk, n).prepares[memory.self] = signed
   multicastToOtherReplicas(memory, { t: 'prepare', signed }, out)
   advance(state, n, out)
 }
@@ -168,7 +173,7 @@ const receiveVote = (state: PbftState, signed: Signed<PbftPrepare> | Signed<Pbft
   const { payload, signer } = signed
   if (!isInViewAndBetweenWaterMarks(state, payload) || !isSignedByReplica(memory, signed as Signed<PbftPrepare>, out))
     return
-  const slot = slotOf(disk, payload.n)
+  const slot = getOrCreateSlot(disk, payload.n)
   if (payload.is === 'prepare') {
     // The primary sends no prepare: its pre-prepare is its vote.
     if (signer === primaryOf(memory, disk.view) || Object.hasOwn(slot.prepares, signer)) return
@@ -188,7 +193,7 @@ const countVotes = <Vote extends { readonly value: string }>(
 /** Checks whether the request at sequence number `n` is now prepared or committed, and executes what is committed. */
 const advance = (state: PbftState, n: number, out: PbftOutbox): void => {
   const { disk, memory } = state
-  const slot = slotOf(disk, n)
+  const slot = getOrCreateSlot(disk, n)
   if (slot.prePrepare === null) return
   const { view, value } = slot.prePrepare.payload
   const quorum = quorumSize(memory)
@@ -236,8 +241,9 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
   const { disk } = state
   const { op, kind, key, input, client, seq } = request
   const command = { op, kind, key, input, session: { client, seq } }
-  // The shared key-value state machine records a Raft-style term with each write. Pass 0, not the view: another replica
-  // may execute the same request in a later view, and its state must have the same digest.
+  // The key-value state machine, which other protocols use too, records a Raft-style term with each write. Pass 0 as
+  // the term instead of the view. Another replica may execute the same request in a later view, and its state must
+  // still have the same digest.
   const result = applyCommand(disk.machine, command, { term: 0, index: n }, (changedKey, writeOp, overwrittenOp) =>
     out.note(NOTES.applied, { key: changedKey, op: writeOp, over: overwrittenOp, index: n }),
   )
@@ -246,8 +252,8 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
 }
 
 /**
- * Call this after executing a request or after a state transfer. It resets the doubling of the view-change timeout, and
- * restarts that timer if other requests are pending, or else stops it.
+ * Resets the view-change timeout to its initial length. The timer is restarted if requests are still pending, and
+ * stopped otherwise. Call this after executing a request or after a state transfer.
  */
 const recordProgress = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
@@ -348,8 +354,8 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, Partial<P
 }
 
 /**
- * For display: the client whose request this replica has at sequence number 1, while that number is in the log. A lab
- * uses this to show replicas that were told different things.
+ * A fact for the replica's card that names the client whose request has sequence number 1 here. There is none once that
+ * number has left the log. A lab uses the fact to show that replicas were told different things.
  */
 const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
   const client = slots[1]?.request?.payload.client

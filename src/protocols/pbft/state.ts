@@ -17,7 +17,10 @@ import type {
   ViewChange,
 } from './messages.ts'
 
-/** A replica's log entry for one sequence number in its current view. Only each replica's first vote counts. */
+/**
+ * A replica's log entry for one sequence number in its current view. `prepares` and `commits` keep only the first vote
+ * from each replica.
+ */
 export type PbftSlot = {
   prePrepare: Signed<PrePrepare> | null
   request: Signed<PbftRequest> | null
@@ -28,8 +31,8 @@ export type PbftSlot = {
 }
 
 /**
- * A checkpoint that a quorum has certified: the state machine after sequence number `n`, and in `proof` the quorum's
- * checkpoint messages.
+ * A checkpoint that a quorum has certified. `machine` is the state after executing sequence number `n`, and `proof`
+ * holds the quorum's checkpoint messages.
  */
 export type StableCheckpoint = {
   readonly n: number
@@ -52,8 +55,9 @@ export type PbftDisk = {
   stable: StableCheckpoint
   slots: { [n: string]: PbftSlot }
   /**
-   * The requests prepared since the stable checkpoint, each from the latest view in which it prepared: the set P of the
-   * next view change.
+   * The proof of each request that has prepared here since the stable checkpoint, by sequence number. If a number has
+   * prepared in several views, the latest proof is kept. These proofs form the paper's set P in this replica's next
+   * view-change message.
    */
   prepared: { [n: string]: PreparedCertificate }
   /** The checkpoint messages, including this replica's own, for each sequence number above the stable checkpoint. */
@@ -64,11 +68,14 @@ export type PbftDisk = {
   pending: Signed<PbftRequest>[]
   // Each replica's latest view-change message, for a view that has not started here yet.
   viewChanges: { [replica: string]: Signed<ViewChange> }
-  /** The new-view message of the last view that this replica entered; null until it has entered one after view 0. */
+  /**
+   * The new-view message that started the latest view that this replica has entered. Null if it has entered none since
+   * view 0, which needs no such message.
+   */
   newView: Signed<NewView> | null
   /**
-   * The highest sequence number known to be taken: assigned by this replica as primary, or covered by a new view or a
-   * stable checkpoint. A primary assigns the next one.
+   * The highest sequence number known to be taken. Either this replica assigned it as primary, or it is covered by a
+   * new-view message or a stable checkpoint. As primary, the replica gives the next request the number after it.
    */
   lastAssigned: number
   /** The number of consecutive view changes since a request was last executed. Each doubles the view-change timeout. */
@@ -127,9 +134,9 @@ export const bootPbft = (
 export const maxFaulty = (replicas: readonly NodeId[]): number => Math.floor((replicas.length - 1) / 3)
 
 /**
- * The smallest size at which any two quorums share at least f + 1 replicas, and so a correct one. That is 2f + 1 out of
- * 3f + 1, and in general more than half of n + f. The option `breakRule: quorum-2f` injects a bug: quorums are one vote
- * too small.
+ * The number of votes in a quorum. It is the smallest size at which any two quorums share at least f + 1 replicas, and
+ * so at least one correct replica. That is 2f + 1 out of 3f + 1, and in general more than (n + f) / 2. The option
+ * `breakRule: quorum-2f` injects a bug: quorums are one vote too small.
  */
 export const quorumSize = ({ replicas, config }: PbftMemory): number => {
   const size = Math.floor((replicas.length + maxFaulty(replicas)) / 2) + 1
@@ -139,22 +146,22 @@ export const quorumSize = ({ replicas, config }: PbftMemory): number => {
 export const primaryOf = ({ replicas, self }: PbftMemory, view: number): NodeId =>
   replicas[view % replicas.length] ?? self
 
-/** Whether this replica is the primary of its view. During a view change, none is. */
+/** Whether this replica is the primary of its view. Always false during a view change. */
 export const isPrimary = ({ disk, memory }: PbftState): boolean =>
   !disk.changing && primaryOf(memory, disk.view) === memory.self
 
 /**
- * The high water mark H. The log holds the sequence numbers above the low water mark h, which is the stable checkpoint,
- * up to H (section 4.3). They are two checkpoint intervals apart, so that work can go on while a checkpoint becomes
- * stable.
+ * The high water mark H, the highest sequence number that the log may hold (section 4.3). The low water mark h is the
+ * number of the stable checkpoint. H is two checkpoint intervals above h, so that work can go on while the next
+ * checkpoint becomes stable.
  */
 export const highWaterMark = ({ disk, memory }: PbftState): number => disk.stable.n + 2 * memory.config.checkpointEvery
 
 export const isBetweenWaterMarks = (state: PbftState, n: number): boolean =>
   Number.isInteger(n) && n > state.disk.stable.n && n <= highWaterMark(state)
 
-/** The slot of sequence number `n`, created on first use. */
-export const slotOf = (disk: PbftDisk, n: number): PbftSlot => {
+/** Returns the log entry for sequence number `n`, after adding an empty one if there is none. */
+export const getOrCreateSlot = (disk: PbftDisk, n: number): PbftSlot => {
   disk.slots[n] ??= { prePrepare: null, request: null, prepares: {}, commits: {}, prepared: false, committed: false }
   return disk.slots[n] as PbftSlot
 }
@@ -185,7 +192,7 @@ export const machineDigest = (machine: KvMachineState): string => digestOf(machi
 
 /**
  * Whether `proof` holds a quorum of checkpoint messages that certify the state with `digest` at sequence number `n`. If
- * `digest` is null, they need only agree with one another. The initial state (`n` = 0) needs no proof.
+ * `digest` is null, the messages need only agree with one another. The initial state (`n` = 0) needs no proof.
  */
 export const provesCheckpoint = (
   memory: PbftMemory,

@@ -10,6 +10,7 @@ import {
 } from './messages.ts'
 import {
   countDistinctSigners,
+  getOrCreateSlot,
   isSignedByReplica,
   maxFaulty,
   multicastToOtherReplicas,
@@ -19,12 +20,11 @@ import {
   primaryOf,
   provesCheckpoint,
   quorumSize,
-  slotOf,
 } from './state.ts'
 
-// View changes (Castro and Liskov, OSDI 1999, section 4.4). The next replica replaces a primary that is silent or
-// equivocates. No request that may have been executed anywhere is lost, because every quorum of view-change messages
-// includes one from a correct replica that has prepared it.
+// View changes (Castro and Liskov, OSDI 1999, section 4.4). If the primary is silent or equivocates, the next replica
+// takes its place. A request that may have been executed anywhere is never lost, because every quorum of view-change
+// messages includes one from a correct replica that has prepared that request.
 
 /**
  * Leaves the current view for `view`. Until that view starts, this replica takes part only in checkpoints and view
@@ -48,8 +48,8 @@ export const startViewChange = (state: PbftState, view: number, out: PbftOutbox)
 }
 
 /**
- * Whether the primary's pre-prepare and the prepares of distinct backups form a quorum for the request, in a view
- * before `newView`.
+ * Whether `proof` shows that its request prepared in a view before `newView`. The primary's pre-prepare and the
+ * prepares of distinct backups must together form a quorum.
  */
 const isValidPreparedProof = (
   memory: PbftMemory,
@@ -138,8 +138,9 @@ const advanceViewChange = (state: PbftState, out: PbftOutbox): void => {
 }
 
 /**
- * Starts the timer within which a request must be executed or, during a view change, the new view must start. It runs
- * for `timeoutMs`, doubled for each consecutive view change that executed nothing, up to 64 times `timeoutMs`.
+ * Starts the view-change timer. Before it expires, a request must be executed or, during a view change, the new view
+ * must start. The timeout is `timeoutMs`, and doubles with each view change since a request was last executed, up to 64
+ * times `timeoutMs`.
  */
 export const armViewChangeTimer = ({ disk, memory }: PbftState, out: PbftOutbox): void => {
   memory.isViewChangeTimerRunning = true
@@ -149,9 +150,10 @@ export const armViewChangeTimer = ({ disk, memory }: PbftState, out: PbftOutbox)
 type Proposal = { readonly n: number; readonly request: Signed<PbftRequest> | null }
 
 /**
- * The paper's set O. Each sequence number between the last stable checkpoint and the highest prepared number gets the
- * request that prepared in the highest view, or the null request. O depends only on the view-change messages, so every
- * replica can verify it.
+ * Computes the requests with which a new view starts (the paper's set O). They cover every sequence number after the
+ * last stable checkpoint, up to the highest prepared number. Each number gets the request that prepared for it in the
+ * highest view, or the null request if none did. The result depends only on the view-change messages, so every replica
+ * can verify it.
  */
 const proposalsOf = (changes: readonly Signed<ViewChange>[]): readonly Proposal[] => {
   const minS = Math.max(...changes.map(({ payload }) => payload.stable))
@@ -219,7 +221,7 @@ const enterView = ({ disk, memory }: PbftState, signed: Signed<NewView>, out: Pb
     const { n } = prePrepare.payload
     last = n
     if (n <= disk.stable.n) continue
-    const slot = slotOf(disk, n)
+    const slot = getOrCreateSlot(disk, n)
     slot.prePrepare = prePrepare
     slot.request = requests[i]?.request ?? null
   }

@@ -9,9 +9,11 @@ import { compareEpochs, type Epoch, type PrimarySnapshot, type Replicate } from 
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
 /**
- * Follows the sender as primary: adopts its epoch, restarts the failover timer and forwards the calls that were waiting
- * for a primary. Returns false if this node refuses. With fencing, it refuses a sender of an earlier epoch, and replies
- * `fenced`. Without fencing, it refuses only if it believes that it is the primary itself.
+ * Accepts `from` as primary: adopts its epoch, restarts the failover timer and forwards the calls that were waiting for
+ * a primary. Returns false if this node refuses.
+ *
+ * With the `fencing` option, the node refuses a sender of an earlier epoch, and replies `fenced`. Without that option,
+ * it refuses only if it believes that it is the primary itself.
  */
 export const tryFollowPrimary = (
   state: PrimaryBackupState,
@@ -45,8 +47,8 @@ export const receiveFenced = (state: PrimaryBackupState, epoch: Epoch, out: Prim
 }
 
 /**
- * Appends, applies and acknowledges the primary's entries if they continue this node's log, and otherwise replies
- * `behind`. The caller has already accepted the sender as primary.
+ * Handles the primary's log entries at a backup. If they continue the backup's log, it appends, applies and
+ * acknowledges them. Otherwise it replies `behind`. The caller must already have accepted the sender as primary.
  */
 export const receiveReplicate = (
   state: PrimaryBackupState,
@@ -72,7 +74,7 @@ const canAppend = ({ disk }: PrimaryBackupState, m: Replicate): boolean => {
   const localEpochAt = (index: number): Epoch | null => epochAt(disk.epochStarts, index)
   if (m.prevIndex > disk.lastLogIndex || compareEpochs(localEpochAt(m.prevIndex), m.prevEpoch) !== 0) return false
   // The sender's epoch starts at log index `epochFrom`. If this node's log reaches that index but ends in another
-  // epoch, its last entries came from a deposed primary.
+  // epoch, this node got its last entries from a deposed primary.
   const hasDiverged = disk.lastLogIndex >= m.epochFrom && compareEpochs(localEpochAt(disk.lastLogIndex), m.epoch) !== 0
   return (
     !hasDiverged &&
@@ -108,8 +110,8 @@ export const receivePrimarySnapshot = (
 }
 
 /**
- * Adds a `rolled back` note to the trace for every local write that the snapshot lacks. Of the writes that have been
- * trimmed from the log, only each key's latest is still known.
+ * Adds a `rolled back` note to the trace for every local write that the snapshot lacks. A write that has been trimmed
+ * from the log gets a note only if it is still the latest write to its key, because the others are no longer known.
  */
 const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: PrimarySnapshot, out: PrimaryBackupOutbox): void => {
   const isShared = (index: number): boolean =>

@@ -16,8 +16,9 @@ import {
 import { isServingPrimary, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
 
 /**
- * Handles a call from a client, or one that a backup forwarded. Only a serving primary executes it. Any other node
- * redirects or forwards it, except for a read with the option `reads: local`.
+ * Handles a call that comes from a client or was forwarded by a backup. A primary that is serving clients executes the
+ * call. Any other node redirects or forwards it to the primary. The exception is the option `reads: local`, with which
+ * every node answers reads itself.
  */
 export const receivePrimaryBackupCall = (
   state: PrimaryBackupState,
@@ -30,7 +31,7 @@ export const receivePrimaryBackupCall = (
   stopServingIfIsolated(state, now, out)
   const isPrimary = isServingPrimary(state)
   if (isRead(call) && (isPrimary || memory.config.reads === 'local')) {
-    // At the primary, `readSees` decides whether a read sees uncommitted writes. At any other node it always does.
+    // A read at a backup always sees uncommitted writes. At the primary, that depends on the `readSees` option.
     const output = readLocalValue(state, call.key, isPrimary ? memory.config.readSees : 'applied')
     replyToCall(memory.self, out, from, call, { outcome: 'ok', output })
   } else if (isPrimary) handleWrite(state, from, call, out)
@@ -46,8 +47,9 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
     const output = appendAndApply(state, disk.epoch, commandOf(call), out)
     memory.pendingWrites.push({ index: disk.lastLogIndex, from, op, attempt, output })
   } else {
-    // A retry of an executed command waits, like the first attempt, until the entry of that first attempt is committed.
-    // An entry that has left the log is committed already, so index 0 lets the reply go at once.
+    // This is a retry of a command that has already been executed. Its reply must wait until the original log entry is
+    // committed. If that entry has been trimmed from the log, it is committed already, and index 0 releases the reply
+    // at once.
     const index = disk.log.findLast(({ command }) => command.op === op)?.index ?? 0
     memory.pendingWrites.push({ index, from, op, attempt, output: copyJson(cached.output) })
   }
@@ -57,8 +59,9 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
 }
 
 /**
- * On a serving primary, advances the commit index and replies to the clients whose writes are now committed. In
- * semi-synchronous mode, such progress also restarts the `fallbackMs` timeout for the backups' acknowledgements.
+ * Advances the primary's commit index, and replies to the clients whose writes are now committed. In semi-synchronous
+ * mode, replying to any write also restarts the timer for falling back to asynchronous replication. Does nothing unless
+ * this node is serving as primary.
  */
 export const replyToCommittedWrites = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state

@@ -5,9 +5,11 @@ import { cancelAsyncFallbackTimer, startLeading } from './primary.ts'
 import { configuredPrimary, type PrimaryBackupOutbox, type PrimaryBackupState, successionOrder } from './state.ts'
 
 /**
- * This node's place in the line to succeed the current primary, where 0 is next. Null if the node may not take over:
- * failover is manual, it is already the primary, or it has lost its disk (epoch number 0) and would wipe out the other
- * nodes' data.
+ * This node's place in the line to succeed the current primary, where 0 is next. Null if the node may not take over,
+ * for one of these reasons:
+ * - Failover is manual.
+ * - The node is already the primary.
+ * - The node has lost its disk (epoch number 0), so it would wipe out the other nodes' data.
  */
 const successionRank = ({ disk, memory }: PrimaryBackupState): number | null => {
   if (memory.config.failover === 'manual' || disk.isPrimary || disk.epoch.n === 0) return null
@@ -17,9 +19,9 @@ const successionRank = ({ disk, memory }: PrimaryBackupState): number | null => 
 }
 
 /**
- * Restarts the timer after which this node takes over from a silent primary, or cancels it if the node may not take
- * over. The timeouts are staggered in the order of succession, so that later nodes hear from the new primary before
- * theirs expire.
+ * Restarts the timer after which this node takes over from a silent primary. If the node may not take over, cancels the
+ * timer instead. Nodes later in the order of succession wait longer, so that they hear from the new primary before
+ * their own timers expire.
  */
 export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const rank = successionRank(state)
@@ -51,8 +53,8 @@ const promote = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbo
   disk.isPrimary = true
   memory.diskSync.dirty = true
   out.cancelTimer('elect')
-  // With `awaitSync` the node starts leading only once the epoch is durable, in `handleSynced`. Otherwise it could
-  // reuse the epoch after a crash.
+  // With `awaitSync`, the node does not start leading until `handleSynced` finds the new epoch durable. If it started
+  // earlier and then crashed, it could use the same epoch again.
   if (!memory.config.awaitSync) startLeading(state, now, out)
 }
 
@@ -74,8 +76,9 @@ const demote = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
 }
 
 /**
- * Follows the primary of `epoch`. If the epoch differs from this node's, the node adopts it and steps down if it was
- * primary. Without fencing, the epoch may be an earlier one, because nodes then obey whichever primary spoke last.
+ * Makes this node follow the primary of `epoch`. If that differs from the node's current epoch, the node adopts it and
+ * steps down if it was primary. Without the `fencing` option, `epoch` may be earlier than the current one, because a
+ * node then follows whichever primary it heard from last.
  */
 export const adoptEpoch = (state: PrimaryBackupState, epoch: Epoch, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state

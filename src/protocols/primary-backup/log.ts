@@ -13,20 +13,26 @@ import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from 
 
 /** Trimming keeps at least this many recent entries, so that a backup that lags slightly needs no snapshot. */
 const MIN_RETAINED_ENTRIES = 128
-/** How many recent entries the primary retains for a lagging backup. One that lags further may need a snapshot. */
+/**
+ * The most entries that the primary retains for the sake of a lagging backup. A backup that lags further may need a
+ * snapshot.
+ */
 const MAX_ENTRIES_RETAINED_FOR_BACKUPS = 1024
 
 /** The epoch in which the entry at `index` was written; null for index 0, before the first entry. */
 export const epochAt = (epochs: readonly EpochStart[], index: number): Epoch | null =>
   index < 1 ? null : (epochs.findLast(({ from }) => from <= index)?.epoch ?? null)
 
-/** The epoch of the last log entry, which may be earlier than the one that the node follows; null if there is none. */
+/**
+ * The epoch of the last log entry, or null if no entry has been written. It may be earlier than the node's current
+ * epoch.
+ */
 export const lastEpoch = ({ epochStarts, lastLogIndex }: PrimaryBackupDisk): Epoch | null =>
   epochAt(epochStarts, lastLogIndex)
 
 /**
- * Up to `maxCount` entries after `index`, and none beyond the index `through`. Undefined if the log has already been
- * trimmed past `index`.
+ * Returns the log entries after `index`, up to and including the index `through`, but at most `maxCount` of them.
+ * Returns undefined if the first of them has already been trimmed from the log.
  */
 export const entriesAfter = (
   { log, lastLogIndex: last }: PrimaryBackupDisk,
@@ -47,8 +53,9 @@ const storedValueOf = (disk: PrimaryBackupDisk, key: string): StoredValue | null
   Object.hasOwn(disk.machine.values, key) ? (disk.machine.values[key] ?? null) : null
 
 /**
- * Appends a command to the log as an entry of `epoch`, applies it before it is committed, and returns its output. A
- * retry whose cached result has been evicted is appended too, but is not executed, and its output is null.
+ * Appends a command to the log as an entry of `epoch`, applies it without waiting for it to be committed, and returns
+ * its output. If the command is a retry whose cached result has been evicted, it is appended but not executed, and the
+ * output is null.
  */
 export const appendAndApply = (
   { disk, memory }: PrimaryBackupState,
@@ -71,8 +78,9 @@ export const appendAndApply = (
 }
 
 /**
- * Raises the commit index to `index`, at most to the end of the log, and trims old committed entries. A primary passes
- * `firstNeeded`, the first index that some backup lacks. Entries from there on are retained, up to a limit.
+ * Raises the commit index to `index`, but not past the end of the log, and trims old committed entries. A primary
+ * passes `firstNeeded`, the lowest index that any backup lacks. The entries from that index on are not trimmed, unless
+ * there are more than `MAX_ENTRIES_RETAINED_FOR_BACKUPS` of them.
  */
 export const commitThrough = (
   { disk, memory }: PrimaryBackupState,
@@ -89,13 +97,14 @@ export const commitThrough = (
     disk.lastLogIndex - MAX_ENTRIES_RETAINED_FOR_BACKUPS,
   )
   const surplus = Math.min(disk.commitIndex, trimThrough) - first + 1
-  // Trimming copies the log, so wait until there are at least as many entries to drop as the minimum to retain.
+  // Trimming copies the log, so do it only when a large batch of entries can be dropped.
   if (surplus >= MIN_RETAINED_ENTRIES) disk.log = disk.log.slice(surplus)
 }
 
 /**
- * Reads `key` from this node's copy, with all applied writes or with the committed ones only. The entries that a
- * primary had when it took over count as committed, because its predecessor may have acknowledged them to clients.
+ * Reads `key` from this node's copy of the data. `visibility` says whether the read sees all applied writes or only
+ * committed ones. The entries that a primary had when it took over count as committed, because its predecessor may have
+ * acknowledged them to clients.
  */
 export const readLocalValue = (
   { disk, memory }: PrimaryBackupState,

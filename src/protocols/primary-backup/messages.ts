@@ -8,10 +8,13 @@ import type { KvCommand, KvMachineState, StoredValue } from '../shared/kv-machin
 /** One primary's term of office: number `n`, led by the node `of`. Epochs are ordered by number, then by node. */
 export type Epoch = { readonly n: number; readonly of: NodeId }
 
-/** An epoch, and in `from` the index of its first log entry. */
+/** Where an epoch starts in the log. `from` is the index of the epoch's first entry. */
 export type EpochStart = { readonly epoch: Epoch; readonly from: number }
 
-/** One write. Nodes apply it before it is committed, so `before` keeps its keys' old values for committed reads. */
+/**
+ * One write in the log. Nodes apply a write before it is committed. So `before` keeps the previous value of each
+ * written key, for reads that may see only committed data.
+ */
 export type PrimaryBackupLogEntry = {
   readonly index: number
   readonly epoch: Epoch
@@ -20,9 +23,9 @@ export type PrimaryBackupLogEntry = {
 }
 
 /**
- * The primary's message with the entries after `prevIndex`, or none in a heartbeat. `prevEpoch` is the epoch of the
- * entry at `prevIndex`. The other indices describe the sender's log: `epochFrom` is where its own epoch starts,
- * `committed` is its commit index, and `lastIndex` is its end.
+ * The message with which the primary sends a backup its log entries after `prevIndex`. A heartbeat is the same message
+ * without entries. `prevEpoch` is the epoch of the entry at `prevIndex`. In the primary's log, `epochFrom` is the index
+ * at which the current epoch starts, `committed` is the commit index, and `lastIndex` is the index of the last entry.
  */
 export type Replicate = {
   readonly t: 'replicate'
@@ -75,7 +78,10 @@ export type PrimaryBackupMessage =
 /** Formats an epoch as its number and its primary: `e2@n1`. */
 export const formatEpoch = ({ n, of }: Epoch): string => `e${n}@${of}`
 
-/** Negative if `a` is earlier than `b`. Null, which stands for the epoch of an empty log, is the earliest. */
+/**
+ * Compares two epochs, and returns a negative number if `a` is earlier than `b`. Null stands for the epoch of an empty
+ * log, and is earlier than any other.
+ */
 export const compareEpochs = (a: Epoch | null, b: Epoch | null): number => {
   if (a === null || b === null) return (a === null ? 0 : 1) - (b === null ? 0 : 1)
   if (a.n !== b.n) return a.n - b.n

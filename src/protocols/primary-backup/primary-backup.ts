@@ -125,8 +125,8 @@ const handleStart = (state: PrimaryBackupState, restarted: boolean, now: number,
   const { disk, memory } = state
   memory.heardUs = now
   if (restarted && !disk.hasStarted) {
-    // The disk was lost. `emptyDisk` has filled in epoch 1 and the configured primary, which may be out of date by now,
-    // so forget both.
+    // The disk was lost. `emptyDisk` has filled in epoch 1 and the configured primary. Both may be out of date by now,
+    // so forget them.
     disk.epoch = { n: 0, of: memory.self }
     disk.isPrimary = false
     disk.maxEpochNumber = 0

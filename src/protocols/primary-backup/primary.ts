@@ -11,7 +11,10 @@ import { type BackupProgress, durableLogIndex, type PrimaryBackupOutbox, type Pr
 // never reuses a log index within its epoch.
 
 const MAX_ENTRIES_PER_MESSAGE = 64
-/** Repair of a backup's log is not restarted within this many heartbeats, as its messages may still be in flight. */
+/**
+ * How many heartbeat intervals the primary waits before it repeats the same repair of a backup's log. Until then, the
+ * messages of the previous repair may still be in flight.
+ */
 const REPAIR_RETRY_HEARTBEATS = 4
 
 /**
@@ -74,8 +77,9 @@ const sendNextBatch = (state: PrimaryBackupState, to: NodeId, out: PrimaryBackup
 }
 
 /**
- * Sends every backup its next batch of unsent entries, or a snapshot if they have been trimmed. Does nothing unless
- * this node is leading.
+ * Sends every backup its next batch of unsent entries. If those entries have been trimmed from the log, the backup gets
+ * a snapshot instead. Does nothing unless this node has begun to act as primary, which a newly promoted node may put
+ * off until its disk has synced.
  */
 export const replicateToBackups = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   if (!state.memory.hasStartedLeading) return
@@ -97,9 +101,12 @@ const sendSnapshot = ({ disk, memory }: PrimaryBackupState, to: NodeId, out: Pri
 }
 
 /**
- * Sends every backup an empty `replicate` with the last index sent to it, and schedules the next heartbeats. A backup
- * that has missed entries replies `behind`. An isolated primary, which has stopped serving clients, still sends
- * heartbeats, so that it notices when a backup is back.
+ * Sends every backup a heartbeat, and schedules the next round. A heartbeat is a `replicate` message without entries.
+ * Its `prevIndex` is the last durable entry that has been sent to that backup, so a backup that has missed entries
+ * notices and replies `behind`.
+ *
+ * An isolated primary, which has stopped serving clients, still sends heartbeats, so that it notices when a backup is
+ * back.
  */
 export const sendHeartbeatsToBackups = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { memory } = state
@@ -128,7 +135,10 @@ export const stopServingIfIsolated = (
   out.note('steps down', { epoch: disk.epoch.n, why: 'hears no backup' })
 }
 
-/** The highest index that the replication mode lets the primary commit; never beyond what is durable on its disk. */
+/**
+ * The highest log index that the replication mode lets the primary commit. It never exceeds the last entry that is
+ * durable on the primary's own disk.
+ */
 const committableIndex = (state: PrimaryBackupState): number => {
   const { mode } = state.memory.config
   const { peers, progress, hasFallenBackToAsync } = state.memory
@@ -175,8 +185,8 @@ export const fallBackToAsynchronous = ({ memory }: PrimaryBackupState, out: Prim
 }
 
 /**
- * Handles a backup's reply to `replicate` or `snapshot`, unless the reply is for another epoch. A primary that had
- * stopped serving clients because it heard from no backup now serves them again.
+ * Handles a backup's reply to `replicate` or `snapshot`, unless the reply is for another epoch. If the primary had
+ * stopped serving clients because it heard from no backup, it resumes.
  */
 export const receiveBackupReply = (
   state: PrimaryBackupState,
@@ -198,9 +208,9 @@ export const receiveBackupReply = (
 }
 
 /**
- * Records that the backup's log matches the primary's up to `index`, and sends the next batch once the backup has all
- * that was sent. If replication has fallen back to asynchronous, it becomes semi-synchronous again once a backup has
- * caught up.
+ * Records that the backup's log matches the primary's up to `index`. If the backup has everything that was sent to it,
+ * sends it the next batch. If replication has fallen back to asynchronous and this backup has caught up, replication
+ * becomes semi-synchronous again.
  */
 const handleAck = (
   state: PrimaryBackupState,

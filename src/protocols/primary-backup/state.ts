@@ -11,19 +11,32 @@ export type PrimaryBackupDisk = {
   /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
   hasStarted: boolean
   /**
-   * The epoch of the primary that this node follows. With fencing, this is the latest epoch known. Without fencing, it
-   * is the epoch of whichever primary spoke last. After a lost disk, its number is 0 until the node follows a primary.
+   * The epoch of the primary that this node follows. With the `fencing` option, it is the latest epoch that the node
+   * knows. Without that option, it is the epoch of the primary that the node heard from last.
+   *
+   * A node that restarts with a blank disk sets a placeholder, with `n` 0 and its own name as `of`, until it hears from
+   * a primary.
    */
   epoch: Epoch
-  /** Whether this node is the primary of `epoch`. After a lost disk it is not, although `epoch.of` names this node. */
+  /**
+   * Whether this node is the primary of `epoch`. This cannot be derived from `epoch.of`, because a node that has lost
+   * its disk puts its own name there as a placeholder.
+   */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */
   maxEpochNumber: number
-  /** Trimming `log` does not change any index. */
+  /**
+   * The index of the last log entry. Indices count from the first entry ever written, so trimming `log` does not change
+   * it.
+   */
   lastLogIndex: number
-  // Oldest first, including the epochs whose entries have been trimmed from `log`.
+  // The index at which each epoch starts in the log, oldest first. This includes epochs whose entries have been trimmed
+  // from `log`.
   epochStarts: EpochStart[]
-  /** The entries up to here are on as many backups as the replication mode requires (none if it is asynchronous). */
+  /**
+   * The index of the last committed entry. An entry is committed once it is on as many backups as the replication mode
+   * requires, which is none in asynchronous mode.
+   */
   commitIndex: number
   machine: KvMachineState
   /** The most recent entries, including all uncommitted ones. */
@@ -46,8 +59,9 @@ export type BackupProgress = {
   /** The last index sent to the backup. */
   sent: number
   /**
-   * The latest resend to a backup that lagged behind: the index at which the backup's log ended, and the time on the
-   * primary's clock. It is kept so that the same entries are not resent while they may still be in flight.
+   * The primary's latest attempt to repair this backup's log. `index` is where the backup's log ended, and `atUs` is
+   * the time of the attempt on the primary's clock. It is kept so that the same entries are not resent while they may
+   * still be in flight.
    */
   lastResend: { readonly index: number; readonly atUs: number } | null
 }
@@ -75,7 +89,10 @@ export type PrimaryBackupMemory = {
   primary: NodeId | null
   /** The last index in the primary's log, as the primary last reported it. */
   primaryIndex: number
-  /** The silent primary that this node presumed dead and replaced, until it is heard from again. */
+  /**
+   * The silent primary that this node presumed dead and replaced. It is reset to null when that node is heard from
+   * again.
+   */
   suspected: NodeId | null
   // Clients' calls that this node is forwarding to the primary, whether already sent or still queued.
   forwarded: ForwardedCall[]

@@ -40,8 +40,11 @@ import { markSuspect } from './suspicion.ts'
 // call to the replicas of the key, and waits for R or W of them.
 
 /**
- * Starts coordinating a client's read or write, or refuses it. A refusal promises that a write never takes effect, so a
- * duplicate of a refused write is refused too. Reads are refused while this node recovers from a lost disk.
+ * Starts coordinating a client's read or write, or refuses it. Reads are refused while this node recovers from a lost
+ * disk.
+ *
+ * A refusal tells the client that its write will never take effect. `disk.admissions` therefore records which writes
+ * were accepted and which were refused, so that a duplicate of a refused write is refused too.
  */
 export const receiveQuorumCall = (
   state: QuorumState,
@@ -55,7 +58,8 @@ export const receiveQuorumCall = (
   const fail = (reason: string): void => replyToCall(memory.self, out, from, call, { outcome: 'fail', reason })
   if (!isWrite && !isRead(call)) fail(`a quorum store knows no ${call.kind}`)
   else if (shouldFailFast(memory, call) || (isWrite && wasAttemptRefused(disk.admissions, call))) {
-    // Do not refuse a duplicate of a write that this node has accepted, because that write may still take effect.
+    // If this node has already accepted the write, the original may still take effect and be answered. So the duplicate
+    // is dropped without a reply, instead of being refused.
     if (wasAttemptAccepted(disk.admissions, call)) return
     if (isWrite) saveAcceptedAndRefusedWrites(state, withRefusedAttempt(disk.admissions, call), out)
     fail('too few replicas in reach')
@@ -71,8 +75,8 @@ export const requiredReplies = ({ config }: QuorumMemory, call: Call): number =>
   call.copies ?? (isRead(call) ? config.r : config.w)
 
 /**
- * Whether to refuse the call at once because too few replicas seem reachable. Only a strict quorum does so, and only if
- * it is configured to report errors instead of staying silent (the `minorityAnswer` option).
+ * Whether to refuse the call at once because too few replicas seem reachable. This happens only in a strict quorum, and
+ * only if the `minorityAnswer` option says to report errors instead of staying silent.
  */
 const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
   const { minorityAnswer, sloppy } = memory.config
@@ -82,8 +86,8 @@ const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
 }
 
 /**
- * Persists which writes this node has accepted and refused, so that it treats a duplicate like the original. There is
- * no need if the node is configured to stay silent when it lacks a quorum, because it then refuses no writes.
+ * Persists which writes this node has accepted and refused, so that it treats a duplicate like the original. Does
+ * nothing with `minorityAnswer: silent`, because the node then refuses no writes.
  */
 const saveAcceptedAndRefusedWrites = (
   { disk, memory }: QuorumState,
@@ -163,9 +167,9 @@ const removeRequest = ({ memory }: QuorumState, { id }: PendingRequest, out: Quo
 }
 
 /**
- * Chooses the fallback node that takes an unreachable replica's place in a sloppy quorum. It is the first node on the
- * ring after the key's N replicas that is neither suspected nor already part of this request. If there is none, it is
- * the coordinator itself.
+ * Chooses the fallback node that takes an unreachable replica's place in a sloppy quorum. The search follows the ring,
+ * starting after the key's N replicas, and takes the first node that is neither suspected nor already part of this
+ * request. If there is no such node, the coordinator itself stands in.
  */
 const chooseFallbackNode = (memory: QuorumMemory, key: string, replicas: readonly ReplicaProgress[]): NodeId => {
   const candidates = ringOrderFor(memory, key).slice(memory.config.n)
@@ -206,7 +210,10 @@ const sendFetch = (
   } else out.send(progress.contactedNode, { t: 'fetch', id, slot: progress.intendedReplica, key, op })
 }
 
-/** Handles a write's acknowledgement or a read's reply. `m.slot` is the replica on whose behalf the sender replies. */
+/**
+ * Handles a replica's acknowledgement of a write, or its reply to a read. `m.slot` names the intended replica, which is
+ * the sender unless a fallback node has stood in.
+ */
 export const receiveReplicaReply = (state: QuorumState, m: StoreReply | FetchReply, out: QuorumOutbox): void => {
   const pending = state.memory.pending[m.id]
   const progress = pending?.replicas.find(candidate => candidate.intendedReplica === m.slot)
@@ -224,7 +231,8 @@ export const receiveReplicaReply = (state: QuorumState, m: StoreReply | FetchRep
 
 /**
  * Counts the request's replicas that have `field` set. In a sloppy quorum, one fallback node may take the place of
- * several replicas. It then counts once for each of them, unless the `distinctStandIns` option is on.
+ * several replicas. Such a node counts once for each of those replicas, or only once if the `distinctStandIns` option
+ * is on.
  */
 const countReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest, field: 'stored' | 'replied'): number => {
   const done = replicas.filter(progress => progress[field])
@@ -274,8 +282,8 @@ const replyToClient = ({ self, config }: QuorumMemory, pending: PendingRequest, 
   const { call, from, item, kind } = pending
   pending.phase = 'answered'
   const output = kind === 'read' ? visibleValue(item, config.conflict) : null
-  // The causal context is the set of writes that the client has seen. A writer's new context is its old one plus its
-  // own write. A reader's is the context of the item that it gets.
+  // The reply carries a causal context: the set of writes that the client has seen. A writer gets the context that it
+  // sent, plus its own write. A reader gets the context of the item that it has read.
   const dot = item?.versions[0]?.dot
   const seen = kind === 'read' ? item?.context : dot && withDot(clientContextOf(call), dot)
   const context = config.conflict !== 'lww' && seen !== undefined ? { context: seen } : {}
@@ -283,8 +291,8 @@ const replyToClient = ({ self, config }: QuorumMemory, pending: PendingRequest, 
 }
 
 /**
- * Does read repair on the stale replicas and removes the request, after the client has its reply and every replica has
- * replied or timed out.
+ * Does read repair on the stale replicas, and removes the request. Call it once the client has its reply and every
+ * replica has replied or timed out.
  */
 const finishRequest = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox): void => {
   const { memory } = state
@@ -301,8 +309,8 @@ const finishRequest = (state: QuorumState, pending: PendingRequest, out: QuorumO
 
 /**
  * Handles the replicas that have not replied to request `id` in time, and suspects them of being down. In a sloppy
- * quorum, the request goes to fallback nodes instead. In a strict quorum, the coordinator keeps a missed write for
- * hinted handoff, if that is on.
+ * quorum, the request goes to fallback nodes instead. In a strict quorum with the `hintedHandoff` option, the
+ * coordinator keeps each missed write as a hint.
  */
 export const handleReplicaTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state

@@ -13,7 +13,10 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, formatScalar, messageInfo } from '../shared/call-message.ts'
 import { type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
-/** Asks a node to store versions of a key, as one of the key's replicas or in place of the replica named in `slot`. */
+/**
+ * Asks a node to store versions of a key. The receiver is one of the key's replicas, or a fallback node that stands in
+ * for a replica.
+ */
 export type StoreRequest = {
   readonly t: 'store'
   /**
@@ -22,8 +25,8 @@ export type StoreRequest = {
    */
   readonly id: string
   /**
-   * Which of the key's N replica slots the write fills, named by the replica that owns it. If the receiver is another
-   * node, it keeps the write for hinted handoff to that replica.
+   * The replica for which the write is intended. This is normally the receiver. Any other receiver is a fallback node
+   * in a sloppy quorum, and keeps the write as a hint for this replica.
    */
   readonly slot: NodeId
   readonly key: string
@@ -31,14 +34,21 @@ export type StoreRequest = {
   /** The client's operation; null for read repair and hinted handoff. */
   readonly op: RequestId | null
 }
+/** Acknowledges a `StoreRequest`, and echoes the fields that identify it. */
 export type StoreReply = Omit<StoreRequest, 't' | 'item'> & { readonly t: 'stored' }
 
-/** Asks a node for its versions of a key, as one of the key's replicas or in place of the replica named in `slot`. */
+/**
+ * Asks a node for its versions of a key. The receiver is one of the key's replicas, or a fallback node that stands in
+ * for a replica.
+ */
 export type FetchRequest = {
   readonly t: 'fetch'
   /** The id of the coordinator's request. Each attempt of the client's operation `op` has its own. */
   readonly id: string
-  /** The replica that owns the slot (one of the key's N). In a sloppy quorum, the receiver may be standing in. */
+  /**
+   * The replica for which the request is intended. This is the receiver, unless a fallback node stands in for the
+   * replica in a sloppy quorum.
+   */
   readonly slot: NodeId
   readonly key: string
   readonly op: RequestId
@@ -49,7 +59,8 @@ export type FetchReply = Omit<FetchRequest, 't'> & { readonly t: 'fetched'; read
 /** Sent by a node that has lost its disk, to ask another node for all its data. */
 type StateTransferRequest = { readonly t: 'copy' }
 /**
- * The reply to a `copy` request: all the sender's own data, then the writes that it holds as hints for the receiver.
+ * The reply to a `StateTransferRequest`. `items` has all the sender's own data, followed by the writes that the sender
+ * holds as hints for the receiver.
  */
 export type StateTransferReply = { readonly t: 'copied'; readonly items: KeysWithVersions }
 

@@ -127,9 +127,12 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
 
 const handleStart = (state: QuorumState, restarted: boolean, now: number, out: QuorumOutbox): void => {
   const { disk, memory } = state
-  // A crash may have lost the latest write counters, if they were not synced. Reusing them would make new writes look
-  // like ones that the replicas have already seen, so the node numbers its writes under a new actor id. With last write
-  // wins, timestamps decide instead, so the id changes only if the whole disk was lost (`!disk.hasStarted`).
+  // A crash may have lost the latest write counters, if they were not synced. Reusing a counter would make a new write
+  // look like one that the replicas have already seen. So after a restart, the node numbers its writes under a new
+  // actor id.
+  //
+  // Last write wins compares timestamps instead of counters. With that rule, the id changes only if the whole disk was
+  // lost (`!disk.hasStarted`).
   if (restarted && (!disk.hasStarted || memory.config.conflict !== 'lww')) disk.actor = `${memory.self}~${now}`
   if (restarted && !disk.hasStarted) startDiskLossRecovery(state)
   disk.hasStarted = true

@@ -4,17 +4,18 @@ import type { StateTransferReply } from './messages.ts'
 import { storeLocally } from './replica.ts'
 import type { QuorumOutbox, QuorumState } from './state.ts'
 
-// A node that has lost its disk has lost the writes that it acknowledged (amnesia), so quorums that include it no
-// longer overlap. With the option `rejoin: copy-first` it serves no reads, for clients or other coordinators, until it
-// has copied every other node's data, as in Liskov and Cowling, "Viewstamped Replication Revisited", MIT 2012, section
-// 4.3. The node accepts writes meanwhile, because those are safe on the new disk.
+// This file handles a node that restarts without its disk. Such a node has lost the writes that it acknowledged
+// (amnesia), so quorums that include it no longer overlap. With the option `rejoin: copy-first` it serves no reads, for
+// clients or other coordinators, until it has copied every other node's data, as in Liskov and Cowling, "Viewstamped
+// Replication Revisited", MIT 2012, section 4.3. The node accepts writes meanwhile, because those are safe on the new
+// disk.
 //
 // Copying from just enough nodes for quorums to overlap would be unsafe. Suppose that the node acknowledged a write
 // just before it crashed. The write's coordinator still counts that acknowledgement towards W, and may be the only node
 // that has the write so far. Any node could be that coordinator.
 //
-// So the node keeps waiting while any other node is unreachable. A recovering node gives out no data, so two such nodes
-// wait for each other for ever: that is more loss than this store can tolerate.
+// So the node keeps waiting while any other node is unreachable. A recovering node gives out no data, so two recovering
+// nodes wait for each other for ever. Losing two disks at once is more than this store can tolerate.
 
 const STATE_TRANSFER_RETRY_MS = 200
 
@@ -22,14 +23,17 @@ const STATE_TRANSFER_RETRY_MS = 200
 export const isRecoveringFromDiskLoss = ({ disk }: QuorumState): boolean => disk.recoveredFromNodes !== undefined
 
 /**
- * With the option `rejoin: copy-first`, starts recovery with an empty list of the nodes copied from so far. The list is
- * on the new disk, like the copied data, so recovery resumes after another crash.
+ * Starts recovering from a lost disk, if the option `rejoin` is `copy-first`. The list of nodes copied from so far is
+ * kept on the new disk, like the copied data, so recovery resumes after another crash.
  */
 export const startDiskLossRecovery = ({ disk, memory }: QuorumState): void => {
   if (memory.config.rejoin === 'copy-first') disk.recoveredFromNodes = []
 }
 
-/** While this node recovers from a lost disk, asks the nodes that have not sent their data yet, until all have. */
+/**
+ * Requests the data of every node that has not sent it yet, and sets a timer to ask again. Ends the recovery if all
+ * nodes have sent their data. Does nothing unless this node is recovering from a lost disk.
+ */
 export const requestStateTransfers = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   if (disk.recoveredFromNodes === undefined) return
@@ -45,8 +49,8 @@ export const requestStateTransfers = (state: QuorumState, out: QuorumOutbox): vo
 }
 
 /**
- * Sends a node that has lost its disk all of this node's data, including the writes held as hints for it. A node that
- * is itself recovering does not reply.
+ * Sends all of this node's data to `from`, which has lost its disk. The data includes the writes held as hints for
+ * `from`. If this node is itself recovering, it does not reply.
  */
 export const receiveStateTransferRequest = (state: QuorumState, from: NodeId, out: QuorumOutbox): void => {
   if (isRecoveringFromDiskLoss(state)) return

@@ -17,8 +17,9 @@ import { isSuspectedDown, preferenceList, type QuorumOutbox, type QuorumState, s
 const HINTED_HANDOFF_RETRY_MS = 200
 
 /**
- * Merges versions of a key into this node's own. The trace gets one `applied` note for each pair of a new write and a
- * write that it overwrites (`over`). A new write that overwrites nothing gets one note with `over: null`.
+ * Merges `item` into this node's own versions of `key`. Each new write is reported to the trace in `applied` notes, one
+ * for every older write that it overwrites (`over`). A new write that overwrites nothing gets one note with `over:
+ * null`.
  */
 export const storeLocally = (
   { disk, memory }: QuorumState,
@@ -59,7 +60,10 @@ export const storeHint = (
   armHandoff(state, out)
 }
 
-/** Stores versions of a key as this node's own if it is `replica`, and otherwise as a hint for `replica`. */
+/**
+ * Stores versions of a key that are intended for `replica`. If this node is that replica, they become its own data.
+ * Otherwise it keeps them as a hint.
+ */
 export const storeForReplica = (
   state: QuorumState,
   replica: NodeId,
@@ -78,7 +82,10 @@ export const receiveStore = (state: QuorumState, from: NodeId, m: StoreRequest, 
   out.send(from, { t: 'stored', id: m.id, slot: m.slot, key: m.key, op: m.op })
 }
 
-/** Reads this node's versions of a key. If it stands in for another `replica`, its hint for that node is merged in. */
+/**
+ * Reads this node's versions of a key. If this node is standing in for `replica`, the result includes any hint that it
+ * holds for that replica.
+ */
 export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, key: string): VersionedItem | null => {
   const hint =
     replica === memory.self
@@ -87,7 +94,10 @@ export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, k
   return mergeVersionedItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
 }
 
-/** Replies to a coordinator's read. `m.slot` is this node, or the replica that it stands in for in a sloppy quorum. */
+/**
+ * Replies to a coordinator's read with this node's versions of the key. `m.slot` names the intended replica, which is
+ * another node if this one is standing in for it in a sloppy quorum.
+ */
 export const receiveFetch = (state: QuorumState, from: NodeId, m: FetchRequest, out: QuorumOutbox): void =>
   out.send(from, {
     t: 'fetched',
@@ -104,7 +114,10 @@ const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
   out.setTimer('handoff', afterMs(HINTED_HANDOFF_RETRY_MS))
 }
 
-/** Sends each hint to its replica, unless that is suspected of being down. Repeats until every hint is acknowledged. */
+/**
+ * Sends each hint to its intended replica, skipping replicas that are suspected of being down. A timer repeats this
+ * until every hint is acknowledged.
+ */
 export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   const { disk, memory } = state
   memory.isHandoffTimerSet = false
@@ -116,8 +129,9 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
 }
 
 /**
- * Deletes a hint once its replica has acknowledged it. The acknowledgement's `id` is a digest of the versions that were
- * sent, so that a hint which has gained newer versions since does not match, and stays.
+ * Deletes a hint once its intended replica (the message's `slot`) has acknowledged the handoff. The acknowledgement's
+ * `id` contains a digest of the versions that were sent. If the hint has gained newer versions since then, the digest
+ * does not match and the hint is kept.
  */
 export const receiveHandoffAck = (
   { disk }: QuorumState,
@@ -138,7 +152,10 @@ const sharedDigests = ({ disk, memory }: QuorumState, peer: NodeId): DigestsMess
     Object.fromEntries(Object.entries(disk.items).filter(([key]) => preferenceList(memory, key).includes(peer))),
   )
 
-/** Anti-entropy, first step: picks the next peer in turn, and sends it the digests of the keys that it replicates. */
+/**
+ * Starts a round of anti-entropy with the next peer in turn, and schedules the next round. The peer is sent a digest of
+ * each key that this node stores and the peer replicates.
+ */
 export const startAntiEntropyRound = (state: QuorumState, out: QuorumOutbox): void => {
   const { memory } = state
   const peers = memory.nodes.filter(node => node !== memory.self)
@@ -148,13 +165,19 @@ export const startAntiEntropyRound = (state: QuorumState, out: QuorumOutbox): vo
   armAntiEntropyTimer(state.memory.config, out)
 }
 
-/** Anti-entropy, second step: replies to a peer's digests with this node's versions of any keys that differ. */
+/**
+ * Replies to the digests with which a peer starts a round of anti-entropy. The reply has this node's versions of the
+ * keys that differ. If no key differs, nothing is sent.
+ */
 export const receiveDigests = (state: QuorumState, from: NodeId, m: DigestsMessage, out: QuorumOutbox): void => {
   const exchange = createExchange(state.disk.items, sharedDigests(state, from), m)
   if (exchange !== null) out.send(from, exchange)
 }
 
-/** Anti-entropy, last steps: merges the peer's versions, and sends back this node's for the keys that it asks for. */
+/**
+ * Merges the versions that a peer has sent during anti-entropy. If the peer asks for keys in return (`m.want`), replies
+ * with this node's versions of those keys.
+ */
 export const receiveExchange = (state: QuorumState, from: NodeId, m: AntiEntropyExchange, out: QuorumOutbox): void => {
   for (const { key, item } of m.items) storeLocally(state, key, item, out)
   if (m.want.length > 0) out.send(from, { t: 'exchange', items: versionsOfKeys(state.disk.items, m.want), want: [] })

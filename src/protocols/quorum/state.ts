@@ -11,10 +11,14 @@ import type { QuorumMessage } from './messages.ts'
 /** Versions of a key that this node holds for an unreachable replica, until hinted handoff delivers them. */
 export type Hint = { readonly replica: NodeId; readonly key: string; readonly item: VersionedItem }
 
+/**
+ * The state of a quorum node that survives a crash: its data, its hints, the means to give each write a unique id
+ * (`actor` and `writeCounters`), and its decisions to accept or refuse recent writes (`admissions`).
+ */
 export type QuorumDisk = {
   /**
-   * The name under which this node numbers its writes. With a counter it makes a dot, the unique id of a write. It
-   * changes when the counters may have been lost, so that no dot is issued twice.
+   * The name under which this node numbers its writes. This name and a counter make up a dot, the unique id of a write.
+   * The name changes when the counters may have been lost, so that no dot is issued twice.
    */
   actor: string
   /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
@@ -37,7 +41,8 @@ export type ReplicaProgress = {
   readonly intendedReplica: NodeId
   // The node that is asked: the intended replica or, in a sloppy quorum, a fallback node that takes its place.
   contactedNode: NodeId
-  // Whether `contactedNode` has acknowledged the write or answered the read. A read's write-back does not count.
+  // Whether `contactedNode` has answered the original request, by acknowledging the write or replying to the read. If a
+  // read then writes its result back, that second acknowledgement sets only `stored`.
   replied: boolean
   /** Whether `contactedNode` is known to have stored the new write, or the result that a read writes back. */
   stored: boolean
@@ -68,8 +73,8 @@ export type QuorumMemory = {
   pending: { [id: string]: PendingRequest }
   // The nodes that this one suspects of being down, sorted by name.
   suspects: NodeId[]
-  // When each node was last heard from, on this node's clock. For one that has never been heard from, when it was first
-  // pinged.
+  // When each node was last heard from, on this node's clock. For a node that has never been heard from, the entry is
+  // the time of the first ping to it.
   heardUs: { [node: string]: number }
   // Counts the reads coordinated since the node started. The count is part of each read's id.
   readCount: number
@@ -80,6 +85,7 @@ export type QuorumMemory = {
 }
 
 /**
+ * The timers of a quorum node:
  * - `late:<id>` suspects the replicas that have not replied to a request. The request itself goes on.
  * - `forget:<id>` gives the request up.
  * - `probe` sends pings, `gossip` starts a round of anti-entropy, and `handoff` retries hinted handoff.
@@ -117,7 +123,10 @@ export const bootQuorum = (
   },
 })
 
-/** All nodes in ring order, starting at the key's position. The first `n` are its preference list. */
+/**
+ * Lists all nodes in the order in which they are chosen to hold `key`. The first `config.n` (the replication factor)
+ * are its replicas. This is ring order from the key's position or, if every node is a replica, simply name order.
+ */
 export const ringOrderFor = (
   { nodes, config }: Pick<QuorumMemory, 'nodes' | 'config'>,
   key: string,
@@ -125,7 +134,7 @@ export const ringOrderFor = (
   // If every node holds every key, as in most labs, the order does not matter, so the nodes stay sorted by name.
   config.n >= nodes.length ? nodes : ringFrom(nodes, key)
 
-/** The `n` nodes that replicate a key, without the fallback nodes of a sloppy quorum (Dynamo, section 4.3). */
+/** The N nodes that replicate a key, without the fallback nodes of a sloppy quorum (Dynamo, section 4.3). */
 export const preferenceList = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, key: string): readonly NodeId[] =>
   ringOrderFor(memory, key).slice(0, memory.config.n)
 

@@ -33,7 +33,10 @@ export const markAlive = (state: QuorumState, node: NodeId, now: number, out: Qu
   if (state.disk.hints.some(({ replica }) => replica === node)) handOffHints(state, out)
 }
 
-/** Schedules the next pings, unless they are scheduled already, or heartbeats are off and no node is suspected. */
+/**
+ * Sets the timer for the next pings, if it is not set already. With heartbeats off, the timer is set only while some
+ * node is suspected.
+ */
 export const armPingTimer = ({ memory }: QuorumState, out: QuorumOutbox): void => {
   const { heartbeatMs } = memory.config
   if (memory.isPingTimerSet || (heartbeatMs === 0 && memory.suspects.length === 0)) return

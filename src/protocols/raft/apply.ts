@@ -34,13 +34,16 @@ const applyEntry = ({ memory }: RaftState, out: RaftOutbox, index: number, { ter
   const pending = memory.pendingWrites[0]
   if (pending?.index !== index) return
   memory.pendingWrites.shift()
-  // Reply to the client only if the committed entry is the one that this server appended, which it is if the terms are
-  // equal (Log Matching). This is safe even for a deposed leader.
+  // Reply to the client only if the committed entry is the one that this server appended. Equal terms at the same index
+  // prove that (Log Matching), so replying is safe even for a deposed leader.
   if (pending.term !== term || result === undefined || result.is === 'expired') return
   replyToCall(memory.self, out, pending.to, pending, { outcome: 'ok', output: result.output })
 }
 
-/** Snapshots the applied state and discards the log behind it. Each server does so independently (section 7). */
+/**
+ * Takes a snapshot of the applied state if one is due, and discards the entries that it covers, except the last
+ * `compactKeep`. Each server does so independently (Raft paper, section 7).
+ */
 const compact = ({ disk, memory }: RaftState, out: RaftOutbox): void => {
   const { compactAfter, compactKeep, breakRule } = memory.config
   const { lastApplied } = memory

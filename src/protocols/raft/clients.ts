@@ -12,14 +12,15 @@ import { entryAt, lastLogIndex } from './log.ts'
 import { highestReachedByMajority, type PendingRead, type RaftOutbox, type RaftState } from './state.ts'
 
 /**
- * The assumed upper bound on the ratio between two servers' clock rates. A larger bound tolerates more drift, but
- * shortens a leader's lease, which is divided by it (Ongaro's dissertation, section 6.4.1).
+ * The assumed upper bound on the ratio between two servers' clock rates. The length of a leader's lease is divided by
+ * this bound, so a larger value tolerates more drift but shortens the lease (Ongaro's dissertation, section 6.4.1).
  */
 const CLOCK_DRIFT_BOUND = 1.1
 
 /**
- * Handles a call from a client, or one that another server forwarded. A server that is not the leader redirects or
- * forwards it, unless it is a read that the `reads` option lets it serve.
+ * Handles a call from a client, or one that another server forwarded. Any server may serve a read locally if the
+ * `reads` option allows it. All other calls need the leader, so a server that is not the leader redirects or forwards
+ * them.
  */
 export const receiveRaftCall = (state: RaftState, from: NodeId, call: Call, now: number, out: RaftOutbox): void => {
   const { memory } = state
@@ -109,8 +110,8 @@ const handleRead = (state: RaftState, from: NodeId, call: Call, now: number, out
 
 /**
  * Whether the leader's lease is valid, so that no other server can be elected (Ongaro's dissertation, section 6.4.1).
- * The lease starts when a heartbeat that a majority acknowledges is sent. It lasts for the minimum election timeout,
- * shortened to allow for clock drift.
+ * The lease counts from the send time of the latest heartbeat that a majority has acknowledged. It lasts for the
+ * minimum election timeout, shortened to allow for clock drift.
  */
 const holdsLease = ({ memory }: RaftState, now: number): boolean =>
   now <
@@ -121,8 +122,9 @@ const replyToRead = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, call: C
   replyToCall(memory.self, out, to, call, { outcome: 'ok', output: readValue(memory.machine, call.key) })
 
 /**
- * Replies to the pending reads whose heartbeat round a majority has confirmed and whose `readIndex` is applied, and
- * starts the next round for reads that arrived meanwhile. Only one round is in flight at a time.
+ * Replies to the pending reads that are ready. A read is ready once a majority has acknowledged its heartbeat round and
+ * its `readIndex` is applied. Reads that arrived during a round need another round, which this function starts once the
+ * current one is acknowledged.
  */
 export const serveConfirmedReads = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { memory } = state

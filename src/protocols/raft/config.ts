@@ -93,5 +93,8 @@ export const raftOptions = defineOptions({
 
 export type RaftConfig = ConfigOf<typeof raftOptions>
 
-/** With PreVote, CheckQuorum or leases, a server assumes for this long after hearing from a leader that it is alive. */
+/**
+ * The lower bound of the election timeout. With PreVote, CheckQuorum or leases, a server that hears from a leader
+ * assumes for this long that the leader is alive.
+ */
 export const minElectionTimeoutUs = (config: RaftConfig): number => msToUs(config.electionTimeoutMs[0])

@@ -45,7 +45,10 @@ export const becomeFollower = (state: RaftState, term: number, out: RaftOutbox):
   redirectPendingReads(state, out)
 }
 
-/** The winner opens its term with a no-op, so that it learns which entries are committed (sections 5.2 and 8). */
+/**
+ * Converts to leader. The new leader opens its term with a no-op, so that it learns which entries are committed (Raft
+ * paper, sections 5.2 and 8).
+ */
 const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   memory.role = 'leader'
@@ -64,8 +67,8 @@ const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
 }
 
 /**
- * Followers (Figure 2): "if election timeout elapses without receiving AppendEntries or granting vote: convert to
- * candidate".
+ * Starts an election, or a PreVote if that option is on. Raft paper, Figure 2, followers: "if election timeout elapses
+ * without receiving AppendEntries or granting vote: convert to candidate".
  */
 export const handleElectionTimeout = (state: RaftState, now: number, out: RaftOutbox): void => {
   if (state.memory.role === 'leader') return
@@ -123,8 +126,9 @@ const hasRecentLeaderContact = ({ memory }: RaftState, now: number): boolean => 
 }
 
 /**
- * Leader stickiness: a server ignores vote requests while it is the leader or has recently heard from one. This applies
- * only with the options `checkQuorum` or `reads: lease`. A lease would be unsafe without it.
+ * Whether this server should ignore vote requests, because it is the leader or has recently heard from one (leader
+ * stickiness). The rule applies only with the option `checkQuorum` or `reads: lease`. A lease would be unsafe without
+ * this rule.
  */
 export const shouldIgnoreCandidates = (state: RaftState, now: number): boolean => {
   const { checkQuorum, reads } = state.memory.config
@@ -154,9 +158,11 @@ export const receiveRequestVote = (
     out.send(from, reply(m.term > disk.currentTerm && upToDate && !hasRecentLeaderContact(state, now)))
     return
   }
-  // Figure 2, step 1: reply false if term < currentTerm (5.1). A higher term is refused too: it is still higher only if
-  // this server is ignoring candidates because it has a live leader. Step 2: if votedFor is null or candidateId, and
+  // Figure 2, step 1: reply false if term < currentTerm (5.1). Step 2: if votedFor is null or candidateId, and
   // candidate's log is at least as up-to-date as receiver's log, grant vote (5.2, 5.4).
+  //
+  // Normally `adoptHigherTerm` has already raised currentTerm to the candidate's term. It leaves currentTerm alone if
+  // this server has a live leader (`shouldIgnoreCandidates`), and the vote is then refused because the terms differ.
   const mayVote = disk.votedFor === null || disk.votedFor === m.candidateId || breakRule === 'vote-twice'
   const voteGranted = m.term === disk.currentTerm && mayVote && (upToDate || breakRule === 'skip-log-check')
   if (m.term === disk.currentTerm && mayVote && !voteGranted) out.note(NOTES.refusesVote, { candidate: from })

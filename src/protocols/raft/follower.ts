@@ -36,8 +36,9 @@ const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: Raft
 }
 
 /**
- * A reply normally echoes its request's heartbeat round and send time. A reply to a message of an earlier term carries
- * these zeros instead, so that it cannot confirm a read or extend a lease.
+ * The `round` and `sentUs` of a reply to a message from an earlier term. Other replies echo these fields from the
+ * request, and the leader uses the echoes to confirm reads and extend its lease. A reply to an outdated message must do
+ * neither.
  */
 const zeroRoundAndSendTime = { round: 0, sentUs: 0 } as const
 
@@ -62,7 +63,8 @@ export const receiveAppendEntries = (
     round,
     sentUs,
   }
-  // 1. Reply false if term < currentTerm (5.1). The zeros keep the reply from confirming a read or a lease.
+  // 1. Reply false if term < currentTerm (5.1). The sender may have been re-elected since, and would take an echo of
+  //    `round` and `sentUs` as proof that it still leads. So both fields are set to zero.
   if (m.term < disk.currentTerm) {
     out.send(from, { ...baseReply, ...zeroRoundAndSendTime })
     return
@@ -74,7 +76,8 @@ export const receiveAppendEntries = (
     return
   }
   const localTerm = termAt(disk, prevLogIndex)
-  // An entry that a snapshot has replaced has no term to compare. It was committed, so it matches the leader's.
+  // The term of an entry that a snapshot has replaced is no longer known. But the entry was committed, so it matches
+  // the leader's entry.
   const isDiscarded = prevLogIndex < disk.lastDiscardedIndex
   if (localTerm !== m.prevLogTerm && !isDiscarded && memory.config.breakRule !== 'skip-prev-check') {
     const conflictIndex = firstIndexOfTerm(disk, prevLogIndex)
@@ -148,18 +151,18 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   const { disk, memory } = state
   // Raft paper, Figure 13, step 5: save snapshot file, discard any existing or partial snapshot with a smaller index.
   disk.snapshot = { lastIncludedIndex, lastIncludedTerm, data: copyJson(data) }
-  // 6. If existing log entry has same index and term as snapshot's last included entry, retain log entries following it
-  //    and reply.
+  // Figure 13, step 6: if existing log entry has same index and term as snapshot's last included entry, retain log
+  // entries following it and reply.
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
-    // 7. Discard the entire log. `truncateFrom` is called only to forget the clients' writes that wait for uncommitted
-    //    entries, and to lower the durable index.
+    // Figure 13, step 7: discard the entire log. `truncateFrom` is called only to forget the clients' writes that wait
+    // for uncommitted entries, and to lower the durable index.
     truncateFrom(state, memory.commitIndex + 1)
     disk.log = []
     disk.lastDiscardedIndex = lastIncludedIndex
     disk.lastDiscardedTerm = lastIncludedTerm
   }
-  // 8. Reset state machine using snapshot contents.
+  // Figure 13, step 8: reset state machine using snapshot contents.
   memory.machine = copyJson(data)
   memory.commitIndex = lastIncludedIndex
   memory.lastApplied = lastIncludedIndex

@@ -7,8 +7,8 @@ import type { RaftDisk } from './state.ts'
 const MAX_ENTRIES_SHOWN = 5
 
 /**
- * An entry's term followed by its value: `2A`, or `2:5` for a number. A no-op shows only its term, and a command with
- * no value to show has its kind instead.
+ * Formats an entry as its term followed by its value: `2A`, or `2:5` for a number. A no-op shows only its term. A
+ * command with no value to show, such as a `cas`, shows its kind in place of the value.
  */
 const formatEntry = ({ term, command }: RaftEntry): string => {
   if (command === null) return String(term)
@@ -24,8 +24,9 @@ export const formatEntries = (disk: RaftDisk, from: number, to: number): string[
   disk.log.slice(from - disk.lastDiscardedIndex - 1, to - disk.lastDiscardedIndex).map(formatEntry)
 
 /**
- * Formats the end of a log. In `[1 1A] 2`, the brackets enclose the committed entries: term 1's no-op and a write of A
- * in term 1. Term 2's no-op is uncommitted. A leading `..` stands for earlier entries that are left out.
+ * Formats the end of a log, with the committed entries in brackets. For example, `[1 1A] 2` is a committed no-op and a
+ * committed write of A, both in term 1, followed by an uncommitted no-op in term 2. A leading `..` stands for earlier
+ * entries that are left out.
  */
 export const formatLog = (disk: RaftDisk, commitIndex: number): string => {
   const last = lastLogIndex(disk)

@@ -91,8 +91,9 @@ const sendSnapshot = (
 }
 
 /**
- * Sends a follower up to `maxBatch` entries from its nextIndex on, an empty AppendEntries if it has them all, or the
- * snapshot if they have been discarded. A lost message is detected when the follower rejects the next heartbeat.
+ * Sends a follower up to `maxBatch` entries, starting at its nextIndex. If there is nothing to send, the AppendEntries
+ * is empty. If the entries have been discarded, the snapshot is sent instead. A lost message is detected when the
+ * follower rejects the next heartbeat.
  */
 const replicateTo = (state: RaftState, peer: NodeId, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
@@ -138,9 +139,11 @@ export const sendHeartbeats = (state: RaftState, now: number, out: RaftOutbox): 
 }
 
 /**
- * Figure 2, leaders: "if there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and log[N].term
- * == currentTerm: set commitIndex = N". Entries of earlier terms are never committed by counting (section 5.4.2), only
- * along with one of this term.
+ * Advances the leader's commitIndex as far as it can, and applies the newly committed entries.
+ *
+ * Raft paper, Figure 2, leaders: "if there exists an N such that N > commitIndex, a majority of matchIndex[i] >= N, and
+ * log[N].term == currentTerm: set commitIndex = N". Entries of earlier terms are never committed by counting replicas,
+ * but only along with an entry of the current term (section 5.4.2).
  */
 export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   const { disk, memory } = state
@@ -179,7 +182,10 @@ const traceAcknowledgement = (state: RaftState, peer: NodeId, index: number, out
   if (missing === 0) out.note('completes the majority', { by: peer, op })
 }
 
-/** Handles a follower's confirmation that its log matches up to `index`: commits what it can, and sends the rest. */
+/**
+ * Handles a follower's confirmation that its log matches up to `index`. Commits any entries that a majority now has,
+ * and sends the follower the next entries that it has not been sent yet.
+ */
 const handleMatch = (state: RaftState, peer: NodeId, index: number, now: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   const progress = memory.progress[peer] as FollowerProgress
@@ -228,9 +234,11 @@ const handleRejection = (
 }
 
 /**
- * Updates nextIndex and matchIndex of the follower that replied (Raft paper, Figure 2, leaders). The reply must carry
- * the current term. It may still answer a message that this server sent as leader of an earlier term. The follower
- * marks such a reply by echoing heartbeat round 0, which is never used, and it is ignored.
+ * Handles a follower's reply, and updates that follower's nextIndex and matchIndex (Raft paper, Figure 2, leaders).
+ * Call it only for a reply that carries the current term.
+ *
+ * Even such a reply may answer a message that this server sent as leader of an earlier term. The follower then sets
+ * `round` to 0, which no real heartbeat round has, and the reply is ignored.
  */
 export const receiveFollowerReply = (
   state: RaftState,

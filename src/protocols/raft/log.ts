@@ -23,8 +23,8 @@ export const entryAt = (disk: RaftDisk, index: number): RaftEntry | undefined =>
   disk.log[index - disk.lastDiscardedIndex - 1]
 
 /**
- * Whether a log that ends at `index` and `term` is "at least as up-to-date" as this one (section 5.4.1): the later last
- * term wins, then the longer log.
+ * Whether a candidate's log that ends at `index` and `term` is "at least as up-to-date" as this server's log (Raft
+ * paper, section 5.4.1). The log with the later last term wins. If the last terms are equal, the longer log wins.
  */
 export const isUpToDate = (disk: RaftDisk, index: number, term: number): boolean => {
   const localTerm = lastLogTerm(disk)
@@ -55,8 +55,8 @@ export const appendEntry = ({ disk, memory }: RaftState, entry: RaftEntry): void
 }
 
 /**
- * Sends a vote or an acknowledgement once the state behind it is durable (Figure 2: persistent state is "updated on
- * stable storage before responding to RPCs").
+ * Sends a vote or an acknowledgement once the state that it reports is durable (Raft paper, Figure 2: persistent state
+ * is "updated on stable storage before responding to RPCs").
  */
 export const sendAfterSync = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, message: RaftMessage): void => {
   if (memory.config.breakRule === 'ack-before-sync') out.send(to, message)
@@ -93,8 +93,9 @@ export const firstIndexOfTerm = (disk: RaftDisk, startIndex: number): number => 
 }
 
 /**
- * Searches back from `startIndex` for the last entry whose term is at most `term`, and stops at the last discarded
- * entry. If a follower has `term` at `startIndex`, this is the highest index at which its log can match the leader's.
+ * Searches the leader's log backwards from `startIndex` for the last entry whose term is at most `term`. The search
+ * stops at the last discarded entry. If a follower's entry at `startIndex` has that term, the two logs cannot match
+ * beyond the returned index.
  */
 export const lastIndexOfTermAtMost = (disk: RaftDisk, startIndex: number, term: number): number => {
   let index = startIndex

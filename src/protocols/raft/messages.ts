@@ -9,9 +9,11 @@ import type { KvCommand, KvMachineState } from '../shared/kv-machine.ts'
 export type RaftEntry = { readonly term: number; readonly command: KvCommand | null }
 
 /**
- * The fields of a leader's message that the follower echoes in its reply. `round` numbers the heartbeat round (from 1)
- * by which the leader confirms that it still leads before it serves reads. `sentUs` is the send time on the leader's
- * clock, from which a lease counts. A reply to a message of an earlier term has round 0 and confirms nothing.
+ * The fields of a leader's message that the follower echoes in its reply.
+ *
+ * `round` is the number of the current heartbeat round, counted from 1. The leader uses these rounds to confirm that it
+ * still leads before it serves reads. `sentUs` is the send time on the leader's clock, and a lease counts from that
+ * time. A reply to a message of an earlier term has round 0 and confirms nothing.
  */
 type EchoedHeartbeatFields = { readonly round: number; readonly sentUs: number }
 
@@ -45,15 +47,23 @@ export type AppendEntries = EchoedHeartbeatFields & {
   readonly leaderCommit: number
 }
 
+/**
+ * A follower's reply to AppendEntries, which echoes the request's `round` and `sentUs`. Beyond the Raft paper's fields,
+ * it says how far the logs match on success, and where they conflict on rejection.
+ */
 export type AppendEntriesReply = EchoedHeartbeatFields & {
   readonly t: 'append-entries-reply'
   readonly term: number
   readonly success: boolean
-  /** On success, the last index known to match the leader's log. On rejection, the mismatched `prevLogIndex`. */
+  /**
+   * On success, the last index known to match the leader's log. On rejection, the `prevLogIndex` of the rejected
+   * request.
+   */
   readonly index: number
   /**
-   * On rejection, the term of the conflicting entry and the follower's first index of that term (end of section 5.3).
-   * If the follower's log is too short, the term is null and the index is the one after its last entry.
+   * On rejection, `conflictTerm` is the term of the follower's conflicting entry, and `conflictIndex` is the follower's
+   * first index with that term (Raft paper, end of section 5.3). If the follower's log is too short, `conflictTerm` is
+   * null and `conflictIndex` is the index after its last entry.
    */
   readonly conflictTerm: number | null
   readonly conflictIndex: number

@@ -17,8 +17,8 @@ export type FollowerProgress = {
   /** When the latest snapshot was sent, on the leader's clock. */
   snapshotSentUs: number
   /**
-   * The latest heartbeat round that the follower has acknowledged, and when that message was sent, on the leader's
-   * clock.
+   * `ackedRound` is the latest heartbeat round that the follower has acknowledged. `ackedSentUs` is the send time, on
+   * the leader's clock, of the latest message that the follower has replied to.
    */
   ackedRound: number
   ackedSentUs: number
@@ -29,7 +29,10 @@ export type FollowerProgress = {
 /** Earlier than any clock reading. */
 const LONG_AGO_US = Number.MIN_SAFE_INTEGER
 
-/** "nextIndex: initialized to leader last log index + 1; matchIndex: initialized to 0" (Figure 2). */
+/**
+ * Creates a new leader's record of one follower. Raft paper, Figure 2: "nextIndex: initialized to leader last log index
+ * + 1; matchIndex: initialized to 0".
+ */
 export const newFollowerProgress = (nextIndex: number, now: number): FollowerProgress => ({
   nextIndex,
   matchIndex: 0,
@@ -80,8 +83,9 @@ export const updateMatchIndex = (progress: FollowerProgress, index: number): boo
 }
 
 /**
- * Whether a rejection of the AppendEntries whose prevLogIndex was `index` is out of date and should be ignored. It is
- * if a snapshot is in flight, if the logs are already known to match that far, or if a newer probe has been sent.
+ * Whether a follower's rejection is out of date and should be ignored. `index` is the prevLogIndex of the rejected
+ * AppendEntries. The rejection is out of date if a snapshot is in flight, if the logs are already known to match that
+ * far, or if a newer probe has been sent.
  */
 export const isStaleRejection = ({ state, matchIndex, nextIndex }: FollowerProgress, index: number): boolean =>
   state === 'snapshot' || index <= matchIndex || (state === 'probe' && index !== nextIndex - 1)

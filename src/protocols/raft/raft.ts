@@ -157,7 +157,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
 
 /**
  * How many entries at the end of the log are searched for uncommitted writes to show. The limit keeps the view cheap,
- * at the price of missing older ones.
+ * at the price of missing older writes.
  */
 const MAX_ENTRIES_SCANNED = 8
 
@@ -212,8 +212,8 @@ const view = ({ disk, memory }: RaftState): NodeView => {
 }
 
 /**
- * An exhaustive search of a lab's states (`lab/explore`) is assumed to apply fewer entries than this. With
- * `compactAfter` at least this high, `ignoresClock` can therefore disregard snapshots, whose resending reads the clock.
+ * An exhaustive search of a lab's states (`lab/explore`) is assumed to apply fewer log entries than this. If
+ * `compactAfter` is at least this high, no server takes a snapshot during the search.
  */
 const EXHAUSTIVE_SEARCH_LOG_BOUND = 1000
 
@@ -238,7 +238,8 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partia
   authority,
   describe: describeRaftMessage,
   // The exhaustive search has fewer states to visit if a server never reads its clock. PreVote, CheckQuorum and leases
-  // read it. So does resending a snapshot, but not if `compactAfter` is too high for the search ever to take one.
+  // read the clock. A leader also reads it to decide when to resend a snapshot, so `compactAfter` must be high enough
+  // that no snapshot is taken during the search.
   ignoresClock: ({ preVote, checkQuorum, reads, compactAfter }) =>
     !preVote &&
     !checkQuorum &&

@@ -18,8 +18,8 @@ export type RaftDisk = {
   lastDiscardedIndex: number
   lastDiscardedTerm: number
   /**
-   * The latest snapshot. It is replaced, never mutated. Up to `compactKeep` of the entries that it covers may still be
-   * in the log.
+   * The latest snapshot. It is replaced, never mutated. The log may still hold up to `compactKeep` of the entries that
+   * the snapshot covers.
    */
   snapshot: Snapshot
 }
@@ -28,7 +28,10 @@ type Snapshot = { lastIncludedIndex: number; lastIncludedTerm: number; data: KvM
 
 type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader'
 
-/** A client's write that the leader has appended, and will reply to once it is applied. Kept sorted by `index`. */
+/**
+ * A client's write that the leader has appended, and will reply to once it is applied. `to` gets the reply.
+ * `pendingWrites` keeps these sorted by `index`.
+ */
 type PendingWrite = {
   readonly index: number
   readonly term: number
@@ -80,7 +83,7 @@ export type RaftMemory = {
   heartbeatRound: number
   pendingWrites: PendingWrite[]
   pendingReads: PendingRead[]
-  // The clients' calls that this server has forwarded to a leader, or will once it knows one.
+  // The clients' calls that this server has forwarded to a leader, or will forward once it knows who leads.
   forwarded: ForwardedCall[]
   diskSync: DiskSyncState<RaftMessage, number>
 }
@@ -99,7 +102,10 @@ const emptyDisk = (): RaftDisk => ({
   snapshot: { lastIncludedIndex: 0, lastIncludedTerm: 0, data: { values: {}, sessions: {} } },
 })
 
-/** Every server starts as a follower (section 5.2) with the state machine of its last snapshot (section 7). */
+/**
+ * Creates the state of a starting server. It starts as a follower (Raft paper, section 5.2), with the state machine
+ * from its last snapshot (section 7).
+ */
 export const bootRaft = (
   self: NodeId,
   peers: readonly NodeId[],

@@ -1,17 +1,20 @@
 /**
- * A simulated attacker on the wire. All traffic between a client and a service passes through this node, because the
- * service's address points here. It is the attacker of Dolev and Yao ("On the Security of Public Key Protocols", IEEE
- * Transactions on Information Theory, 1983): it can read, store, modify, replay and forge messages, but it can neither
- * sign as another node nor decrypt a message meant for another node. What it achieves therefore depends on the
- * protocols at both ends.
+ * The options of a simulated attacker on the wire. All traffic between a client and a service passes through this node,
+ * because the service's address points here. It is the attacker of Dolev and Yao ("On the Security of Public Key
+ * Protocols", IEEE Transactions on Information Theory, 1983): it can read, store, modify, replay and forge messages,
+ * but it can neither sign as another node nor decrypt a message meant for another node. What it achieves therefore
+ * depends on the protocols at both ends.
  *
  * By default it forwards everything and records the latest request. With `impersonates` it is a man in the middle: it
  * replies to a hello in the service's name but with its own key, and opens its own connection to the service. A client
  * that does not verify the certificate then encrypts for the attacker.
  *
- * The learner controls it with operations of any kind, whose key names the attack. `add change N` sets the amount of
- * the next request to N, or corrupts that request if it cannot be decrypted. `add replay N` resends the latest request
- * N times. `add forge N` forges a request for N in the name of `victim`.
+ * The learner controls the attacker with ordinary operations, in which the name of an attack takes the place of the
+ * data key. The kind of operation (`add` below) is ignored.
+ * - `add change N` sets the input of the next request, such as a sum of money, to N. If the attacker cannot decrypt
+ *   that request, it corrupts the request instead.
+ * - `add replay N` resends the latest request N times.
+ * - `add forge N` forges a request, in the name of `victim`, that adds N to `account`.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -74,16 +77,19 @@ type Memory = {
   pendingRequests: PendingRequest[]
   /** The latest request as it arrived, and its plaintext, which is null if the attacker could not decrypt it. */
   lastRequest: { readonly message: SecureRequestMessage; readonly contents: RequestBody | null } | null
-  /** The amount that the learner wants put into the next intercepted request, or null to forward it unchanged. */
+  /**
+   * The number that replaces the input of the next intercepted request, such as the sum of money in a payment. Null if
+   * that request is to be forwarded unchanged.
+   */
   nextAmount: number | null
   lastNonce: number
-  // How often the attacker has done each thing, keyed by the label shown on the map. `garbled` counts the requests that
-  // it could not decrypt, and so corrupted blindly instead of changing them.
+  // How often the attacker has carried out each attack, keyed by the label shown on the map. `garbled` counts the
+  // requests that it was told to change but could not decrypt, and so corrupted instead.
   counts: { changed: number; garbled: number; 'sent again': number; 'made up': number }
 }
 type Out = Outbox<SecureMessage, never>
 
-/** The attacker remembers this many intercepted requests. A further one replaces the oldest. */
+/** The attacker remembers this many intercepted requests. At the limit, a new request replaces the oldest. */
 const MAX_INTERCEPTIONS = 64
 
 const sendToService = ({ config }: Memory, message: SecureMessage, out: Out): void => {
@@ -127,7 +133,10 @@ const receiveHello = (memory: Memory, client: NodeId, hello: HelloMessage, out: 
   else out.send(client, { t: 'certificate', conn, proof: out.sign({ name, nonce, session: `${memory.self}/${conn}` }) })
 }
 
-/** Tampers with a request's input, such as a sum of money. Any signature stays, as only the signer can renew it. */
+/**
+ * Returns the request with a different input, such as another sum of money. A signed request keeps its original
+ * signature, because only the signer could make a new one.
+ */
 const withAmount = (
   request: SecureRequest | Signed<SecureRequest>,
   input: number,
@@ -160,8 +169,8 @@ const receiveRequest = (memory: Memory, client: NodeId, message: SecureRequestMe
 }
 
 /**
- * Handles the service's certificate. If it answers a hello that the attacker sent in order to submit a request of its
- * own, the attacker now sends that request. Otherwise the certificate is forwarded to the client.
+ * Handles a certificate from the service. Normally the attacker forwards the certificate to the client. But if the
+ * attacker opened this connection itself (`sendAsClient`), it now sends the request that was waiting for the handshake.
  */
 const receiveCertificate = (memory: Memory, certificate: CertificateMessage, out: Out): void => {
   const { conn, proof } = certificate
@@ -187,9 +196,9 @@ const receiveReply = ({ interceptions }: Memory, reply: SecureReplyMessage, out:
 }
 
 /**
- * Resends the latest request `times` times, under the id `op` of the learner's replay command. If the service requires
- * a connection and the attacker has the plaintext, it encrypts each copy afresh on a new connection, where the sequence
- * number is valid. Otherwise it can only resend the recorded body.
+ * Resends the latest request `times` times, under the id `op` of the learner's replay command. Normally the attacker
+ * can only resend the recorded body. But if the service requires a connection and the attacker has the plaintext, each
+ * copy is encrypted afresh on a new connection, so that its sequence number is valid.
  */
 const replay = (memory: Memory, op: RequestId, times: number, out: Out): void => {
   const { lastRequest, config, counts } = memory
@@ -211,9 +220,10 @@ const forge = (memory: Memory, op: RequestId, amount: number, now: number, out: 
   sendAsClient(memory, op, signs ? out.sign(request) : request, out)
 }
 
-/** Starts the attack that the operation's key names: `change` (the next request's amount), `forge` or `replay`. */
+/** Starts the attack that the learner's operation names in place of a data key: `change`, `forge` or `replay`. */
 const handleCommand = (memory: Memory, { id, key: attack, input }: ClientRequest, now: number, out: Out): void => {
-  // The amount to put in a request, or the number of replays. It may come as text, and is 1 if missing, 0 or invalid.
+  // The input to put in a request, or the number of replays. The learner may give it as text. A missing, zero or
+  // invalid number counts as 1.
   const amount = Number(input ?? 1) || 1
   let error: string | null = null
   if (attack === 'change') memory.nextAmount = amount

@@ -28,17 +28,16 @@ export type SecureMessage =
 export type HelloMessage = Extract<SecureMessage, { t: 'hello' }>
 /** The reply to a hello, with the server's signed proof of its identity. */
 export type CertificateMessage = Extract<SecureMessage, { t: 'certificate' }>
-/** Carries a request, by which a client asks the service for something, in plaintext or encrypted. */
 export type SecureRequestMessage = Extract<SecureMessage, { t: 'ask' }>
 /**
- * The service's reply. The reply to an encrypted request is signed and encrypted in turn. The exceptions are refusals
- * of a request that could not be decrypted, or whose sequence number is wrong, as in a replay.
+ * The service's reply to a request. If the request was encrypted, the reply is signed and encrypted. A refusal is sent
+ * in plaintext, however, if the request could not be decrypted or had the wrong sequence number.
  */
 export type SecureReplyMessage = Extract<SecureMessage, { t: 'reply' }>
 
 /**
- * An access token (RFC 9068). Its signer allows the bearer to access the data of `user` at the service `to`, until
- * `untilUs`.
+ * An access token (RFC 9068). Its signer allows the bearer to access the data of `user` at the service named in `to`.
+ * The token expires at `untilUs`.
  */
 export type AccessToken = { readonly user: string; readonly to: string; readonly untilUs: number }
 

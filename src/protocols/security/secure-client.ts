@@ -66,7 +66,6 @@ export const secureClientOptions = defineOptions({
 })
 
 type Config = ConfigOf<typeof secureClientOptions>
-/** An operation that waits for its reply. */
 type Pending = {
   readonly request: ClientRequest
   /** The node to which the request is sent. It may be an attacker instead of the service. */
@@ -75,7 +74,8 @@ type Pending = {
   readonly service: NodeId
   readonly nonce: number
   readonly stampUs: number
-  // False while the request waits for the handshake. An operation that times out unsent has definitely failed.
+  // False while the request waits for the handshake. If the operation times out before the request is sent, it has
+  // definitely failed.
   isSent: boolean
   /** The node whose public key encrypted the request. Null if it went in plaintext or has not been sent yet. */
   encryptedFor: NodeId | null
@@ -86,7 +86,10 @@ type Memory = {
   readonly self: NodeId
   config: Config
   pending: { [op: string]: Pending }
-  /** Who signed the last certificate received, valid or not. It is kept only for display, and is empty at first. */
+  /**
+   * Who signed the last certificate received, whether or not the certificate was valid. Kept only for display, and
+   * empty until a certificate arrives.
+   */
   lastCertificateSigner: string
   tokens: { [user: string]: Signed<AccessToken> }
 }

@@ -95,14 +95,17 @@ type Disk = UnreplicatedStore & {
 type Memory = {
   readonly self: NodeId
   config: Config
-  /** The sequence number expected next on each open connection, by connection id. A crash closes all connections. */
+  /**
+   * The sequence number (TLS record number) expected next on each open connection. The keys are connection ids, which
+   * messages carry in `session`. A crash closes all connections.
+   */
   nextRecordBySession: { [session: string]: number }
   refusals: { [kind in Refusal['kind']]?: number }
 }
 /**
- * Why a request is refused. `reason` is sent to the caller. `kind` is the label under which the map counts it: `out of
- * place` is a wrong sequence number or an unknown connection, `old` is a timestamp too far in the past or the future,
- * and `repeated` is a nonce that has been seen before.
+ * Why a request is refused. `reason` is sent to the caller. `kind` is the label under which the server's card counts
+ * the refusal. `out of place` means a wrong sequence number or an unknown connection, `old` means a timestamp too far
+ * in the past or the future, and `repeated` means a nonce that has been seen before.
  */
 type Refusal = {
   readonly kind: 'unreadable' | 'out of place' | 'forged' | 'old' | 'repeated' | 'not allowed' | 'no token'
@@ -111,7 +114,7 @@ type Refusal = {
 type Server = ProtocolState<Disk, Memory>
 type Out = Outbox<SecureMessage, never>
 
-/** This many connections are kept open. A further one replaces the oldest. */
+/** The server keeps this many connections open. At the limit, a new connection replaces the oldest. */
 const MAX_CONNECTIONS = 64
 const MAX_NONCES_SHOWN = 8
 const TOKEN_LIFETIME_US = 300_000_000
@@ -133,7 +136,9 @@ const openConnection = ({ disk, memory }: Server, from: NodeId, { conn, nonce }:
 }
 
 /**
- * Rejects replays: accepts only the next sequence number (`record`) of an open connection (`session`), and counts it.
+ * Checks that a request is the next one on an open connection, which a replay is not. If so, advances the connection's
+ * expected sequence number and returns true. `session` is the connection's id, and `record` is the request's TLS record
+ * sequence number.
  */
 const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record }: RequestBody): boolean => {
   if (session === null || !Object.hasOwn(nextRecordBySession, session) || nextRecordBySession[session] !== record)
@@ -142,7 +147,10 @@ const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record
   return true
 }
 
-/** The plaintext of a request message, or the reason for refusing it if it is not encrypted as required. */
+/**
+ * Returns the plaintext of a request message. Returns a refusal instead if the message cannot be decrypted, is not
+ * encrypted as required, or has the wrong sequence number.
+ */
 const openRequest = (memory: Memory, { body }: SecureRequestMessage, out: Out): RequestBody | Refusal => {
   const { encryption } = memory.config
   const contents = isEncrypted(body) ? out.open(body) : body

@@ -7,8 +7,9 @@ import { afterMs } from '../shared/timer.ts'
 
 /**
  * Options for a load balancer's pool of backends. Health checks remove a backend after two consecutive misses and
- * restore it after two replies, as in HAProxy. Outlier detection ejects it for a while after `ejectAfter` consecutive
- * failed requests, as in Envoy. Both rely on timeouts, so both can misjudge a backend that is slow or partitioned.
+ * restore it after two replies, as in HAProxy. Outlier detection ejects a backend for a while after `ejectAfter`
+ * consecutive failed requests, as in Envoy. Both mechanisms rely on timeouts, so both can misjudge a backend that is
+ * slow or partitioned.
  */
 export const backendPoolOptions = defineOptions({
   backends: nodeListOption({ doc: 'The servers behind it.' }),
@@ -38,14 +39,16 @@ const HEALTH_CHECK_THRESHOLD = 2
 type BackendStatus = {
   /** The status according to the health checks. */
   healthy: boolean
-  /** How many health checks in a row have contradicted `healthy`: failed while it is true, or passed while false. */
+  /**
+   * How many health checks in a row have contradicted `healthy`. For a healthy backend these are failed checks, and for
+   * an unhealthy one they are passed checks.
+   */
   disagreeingChecks: number
   /** The last round of health checks that the backend replied to. */
   lastRepliedRound: number
   /** Consecutive failed requests. */
   failures: number
   ejected: boolean
-  /** Requests that the backend has not replied to yet. */
   outstanding: number
 }
 /** A load balancer's view of its backends: which are healthy, and whose turn is next. */
@@ -53,7 +56,6 @@ export type BackendPool = {
   statusByBackend: { [backend: string]: BackendStatus }
   /** The index in the option `backends` at which round robin continues. */
   nextIndex: number
-  /** The number of the current round of health checks. */
   checkRound: number
 }
 
@@ -76,8 +78,8 @@ export const createBackendPool = ({ backends }: BackendPoolConfig): BackendPool 
 })
 
 /**
- * Applies a changed config to the pool. Backends that remain keep their status. Turning off health checks makes them
- * all healthy, and turning off ejection ends all ejections.
+ * Applies a changed config to the pool. Backends that remain keep their status. Turning off health checks makes every
+ * backend healthy, and turning off ejection ends all ejections.
  */
 export const reconfigureBackendPool = (pool: BackendPool, config: BackendPoolConfig): void => {
   const { statusByBackend } = pool
@@ -101,9 +103,9 @@ export const availableBackends = (
 ): readonly NodeId[] => backends.filter(backend => isAvailable(lookup(statusByBackend, backend)))
 
 /**
- * Chooses the backend for a request, and advances the round robin past it. With the policy `least-outstanding`, the
- * round robin only breaks ties. A backend that this call has already `tried` is the last resort. Returns undefined if
- * all backends are unhealthy or ejected.
+ * Chooses the backend for a request, and advances the round robin past that backend. With the policy
+ * `least-outstanding`, the round robin only breaks ties. A backend listed in `tried` is chosen only if no other is
+ * available. Returns undefined if all backends are unhealthy or ejected.
  */
 export const chooseBackend = (
   pool: BackendPool,
@@ -135,7 +137,10 @@ const recordHealthCheck = (status: BackendStatus, backend: string, passed: boole
   out.note(passed ? NOTES.trust : NOTES.suspect, { node: backend })
 }
 
-/** Counts a miss for each backend that has not replied to the last health check. Returns the next round's number. */
+/**
+ * Starts a new round of health checks, and returns its number. Each backend that has not replied to the previous round
+ * is counted as having failed a check.
+ */
 export const startHealthCheckRound = (pool: BackendPool, out: Out): number => {
   const { checkRound, statusByBackend } = pool
   for (const [backend, status] of Object.entries(statusByBackend))

@@ -69,8 +69,8 @@ export const balancerOptions = defineOptions({
 type BalancerConfig = ConfigOf<typeof balancerOptions>
 
 /**
- * A request that the balancer has sent to one backend on behalf of a client's call. If it has timed out, a late reply
- * can still make it `ok` or `refused`.
+ * A request that the balancer has sent to one backend on behalf of a client's call. After a timeout, a late reply can
+ * still change `status` to `ok` or `refused`.
  */
 type BackendRequest = {
   readonly to: NodeId
@@ -88,8 +88,9 @@ type PendingCall = {
 }
 
 /**
- * The calls that the balancer has accepted or refused, so that it ignores a duplicate made by the network. A refusal
- * promises that the call has no effect, so the balancer must not forget it in a crash and then forward a duplicate.
+ * The balancer's record of the calls that it has accepted or refused, by which it recognises and ignores a duplicate
+ * made by the network. A refusal tells the client that the call will never take effect. The record is on disk so that
+ * the balancer does not forward a duplicate of a refused call after a crash.
  */
 type BalancerDisk = { admissions: AdmissionRecord }
 type BalancerMemory = {
@@ -128,7 +129,8 @@ const refuse = ({ disk, memory }: BalancerState, from: NodeId, call: Call, reaso
 const sendToBackend = ({ config, pool }: BalancerMemory, pending: PendingCall, to: NodeId, out: Out): void => {
   const { op, kind, key, input, session, attempt: callerAttempt } = pending.call
   // Number the request so that its reply can be matched to it. With `retries: 2`, the client's first attempt uses the
-  // numbers 1 to 3, and its second 4 to 6. The requests of a fan-out share a number, as their backends differ.
+  // numbers 1 to 3, and its second attempt uses 4 to 6. The requests of a fan-out can share a number, because they go
+  // to different backends.
   const attempt =
     (callerAttempt - 1) * (config.retries + 1) + 1 + (config.fanOut === 'one' ? pending.backendRequests.length : 0)
   pending.backendRequests.push({ to, attempt, status: 'pending', output: null })
@@ -138,9 +140,9 @@ const sendToBackend = ({ config, pool }: BalancerMemory, pending: PendingCall, t
 }
 
 /**
- * Ends a call. If enough backends have succeeded, the client gets the output of the first. If not, the client gets a
- * failure only where nothing can have changed: the call is a read, or every backend refused it. Otherwise a write may
- * have taken effect, so the client gets no reply.
+ * Ends a call. If enough backends have succeeded, the client gets the output of the first successful backend. Otherwise
+ * the client gets a failure, provided that the call is a read or every backend refused it. In the remaining case a
+ * write may have taken effect, so the client gets no reply.
  */
 const finishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { memory } = state
@@ -169,7 +171,7 @@ const finishCall = (state: BalancerState, id: string, pending: PendingCall, out:
 
 /**
  * Decides what follows a backend's reply or timeout. The call ends once it has enough successes or can no longer get
- * them. Until then it waits for its pending requests, or is retried on another backend if there are none.
+ * them. Until then it waits for its pending requests. If no request is pending, the call is retried on another backend.
  */
 const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { config, pool } = state.memory
@@ -193,8 +195,8 @@ const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCal
 const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): void => {
   const { disk, memory } = state
   const { config, pool, pendingCalls } = memory
-  // Ignore a duplicate made by the network. It must not be refused if the original may succeed, and it must not be
-  // forwarded if the original was refused.
+  // Ignore a duplicate made by the network. The duplicate must not be refused if the original may succeed, and must not
+  // be forwarded if the original was refused.
   if (wasAttemptAccepted(disk.admissions, call) || wasAttemptRefused(disk.admissions, call)) {
     out.note('copy ignored', { op: call.op })
     return

@@ -1,7 +1,10 @@
 /**
- * A circuit breaker for each of a service's dependencies: the other services that add a part to its reply to a read.
- * The breakers are separate so that one dependency's replies do not mask another's timeouts. Each is the `circuit` of a
- * `RetryState`, so that it can share the functions of `retry-policy.ts`. The other fields are unused.
+ * The circuit breakers of a service, one for each dependency. A dependency is a node in the `extras` option, such as a
+ * recommendation service, which is called beside the backend on every read. The breakers are separate so that one
+ * dependency's replies do not mask another's timeouts.
+ *
+ * Each breaker is stored as a whole `RetryState`, because the breaker functions in `retry-policy.ts` take that type.
+ * Only its `circuit` field is used.
  */
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -22,8 +25,8 @@ type Service = {
 }
 
 /**
- * Asks a dependency's circuit breaker to let a call through, and returns whether it does. If so, the call must be sent,
- * because the breaker may have turned half-open and be waiting for this call as its probe.
+ * Asks a dependency's circuit breaker to let a call through. If this returns true, the call must be sent, because the
+ * breaker may have turned half-open and be waiting for this call as its probe.
  */
 export const tryPassDependencyBreaker = (
   { config, dependencyBreakers }: Service,
@@ -36,8 +39,8 @@ export const tryPassDependencyBreaker = (
 
 /**
  * Updates a dependency's circuit breaker with the outcome of a call. A call is `abandoned` if the client's request
- * ended before the dependency replied. That is no evidence of failure, but an abandoned probe must reopen the circuit,
- * which would otherwise stay half-open for ever.
+ * ended before the dependency replied. An abandoned call is no evidence of failure, and is normally ignored. But if it
+ * was the probe of a half-open circuit, it reopens the circuit, which would otherwise stay half-open for ever.
  */
 export const recordDependencyOutcome = (
   { config, dependencyBreakers }: Service,
@@ -67,8 +70,8 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
       }))
 
 /**
- * The story's sentences for the trace events `circuit open` and `circuit closed`. `{node}` is the calling service, and
- * `{extra}` is the event's field that names the dependency.
+ * The story's sentences for the notes `circuit open` and `circuit closed`. `{node}` is replaced by the calling service,
+ * and `{extra}` by the dependency, which each note carries in a field called `extra`.
  */
 export const breakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',

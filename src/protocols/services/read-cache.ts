@@ -28,8 +28,8 @@ export const cachedResult = (
 }
 
 /**
- * Serves a failed read with the last value seen, however stale. Returns null if there is no such value, if the
- * `fallback` option is off, or if the call is a write.
+ * Returns the last value seen, however stale, as the result of a read that has failed. Returns null if there is no such
+ * value, if the `fallback` option is off, or if the call is a write.
  */
 export const fallbackResult = (
   { config, lastReadValues }: ServiceMemory,

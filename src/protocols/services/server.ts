@@ -67,8 +67,8 @@ export const singleServerOptions = defineOptions({
 type ServerConfig = ConfigOf<typeof singleServerOptions>
 
 /**
- * The data, and the cached replies (`sessions`). They share the disk, as losing only the replies would let duplicates
- * in.
+ * The server's data, and its cached replies (`sessions`). Both are saved in the same sync. If a crash could keep a
+ * write but lose its cached reply, a retry would execute the write again.
  */
 type ServerDisk = UnreplicatedStore &
   KvMachineState & {
@@ -76,7 +76,7 @@ type ServerDisk = UnreplicatedStore &
     expectedSeq: { [client: string]: number }
     /**
      * Which calls were accepted or refused, so that a duplicate made by the network gets the same decision, even after
-     * a crash. Saved only with the `loadShedding` option, without which no call is ever refused.
+     * a crash. It is saved only with the `loadShedding` option, because otherwise no call is ever refused.
      */
     admissions: AdmissionRecord
   }
@@ -136,8 +136,8 @@ const executeAndReply = (state: ServerState, job: Job, out: Out): void => {
 }
 
 /**
- * If the `deduplicate` option is on and the call has been executed before, resends the cached reply and returns true.
- * If that reply has been evicted, the call is dropped without one.
+ * Returns whether the call is a duplicate of one that has been executed, and if so resends the cached reply. A
+ * duplicate whose reply has been evicted gets no reply. Always returns false if the `deduplicate` option is off.
  */
 const handleDuplicate = (state: ServerState, job: Job, out: Out): boolean => {
   const { session, op } = job.call

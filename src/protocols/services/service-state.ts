@@ -13,15 +13,19 @@ import { type BreakersByDependency, dependencyBreakerFacts } from './dependency-
 import type { ServiceConfig } from './service-options.ts'
 
 /**
- * A worker's progress with one call. The worker passes the call on to a backend (the `downstream` option), which
- * produces the result. For a read it also calls the dependencies (the `extras` option): side services that each add a
- * part to the reply, like the recommendations on a web page.
+ * A worker's progress with one call. The worker passes the call on to a backend, which produces the result. For a read,
+ * the worker also calls the dependencies, each of which supplies one part of the reply, like the recommendations on a
+ * web page.
+ *
+ * The `downstream` option lists the backends, and the `extras` option lists the dependencies. A backend does not count
+ * as a dependency.
  */
 export type JobInProgress = {
   readonly job: Job
   /**
-   * The attempt number of the first request to a backend. Each of the caller's attempts has its own range, so that a
-   * reply matches only one job. With `retries: 2`, the caller's first attempt uses 1 to 3, and its second 4 to 6.
+   * The attempt number of this job's first request to a backend. Each of the caller's attempts has its own range of
+   * numbers, so that a reply matches only one job. With `retries: 2`, the caller's first attempt uses 1 to 3, and its
+   * second attempt uses 4 to 6.
    */
   readonly firstAttemptNumber: number
   downstreamAttemptCount: number
@@ -29,13 +33,20 @@ export type JobInProgress = {
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */
   pendingDependencies: readonly NodeId[]
-  /** The side services that were skipped or timed out, so that the reply goes without their contribution. */
+  /** The dependencies that were skipped or timed out. The reply is sent without their contribution. */
   omittedDependencies: readonly NodeId[]
-  /** The result of the main request, to the backend. Null until that succeeds, then held for the dependencies. */
+  /**
+   * The backend's successful result, or null if there is none yet. It is kept here until every dependency has replied
+   * or been given up on.
+   */
   downstreamResult: CallReply['result'] | null
 }
 
-/** Which incoming calls were accepted or refused. A refusal promises no effect, so it must survive a crash. */
+/**
+ * A service's record of the incoming calls that it has accepted or refused, by which it recognises a duplicate made by
+ * the network. The record is on disk so that, even after a crash, the service neither executes a call that it refused
+ * nor refuses one that may still succeed.
+ */
 export type ServiceDisk = { admissions: AdmissionRecord }
 /** The state that a middle-tier service loses in a crash. */
 export type ServiceMemory = {
@@ -45,15 +56,21 @@ export type ServiceMemory = {
   // The retry budget, circuit breaker and timeout estimate for calls to the backends.
   retry: RetryState
   dependencyBreakers: BreakersByDependency
-  /** The backend that gets the calls. It changes after a timeout. Unused if the option `byKey` shards calls by key. */
+  /**
+   * The backend that gets the calls. After a timeout, the next backend takes its place. Unused with the option `byKey`,
+   * which picks a backend for each key.
+   */
   currentBackend: NodeId | null
-  // Counted since the node started, including retries.
+  // How many requests the service has sent to backends since it started, including retries.
   backendRequestCount: number
   /** The last value read for each key. It serves cache hits, and is the stale fallback if the backend fails. */
   lastReadValues: { [key: string]: Json }
   /** With `cacheMs`, when each of `lastReadValues` expires from the cache. */
   freshUntilUs: { [key: string]: number }
-  /** The side services left out of the latest read's reply. Kept only for display, until the next read calls them. */
+  /**
+   * The dependencies (nodes in the `extras` option) that the latest read did without, because they timed out or were
+   * blocked by a circuit breaker or the bulkhead. Kept only for display, and cleared by the next read.
+   */
   omittedDependencies: readonly NodeId[]
 }
 export type ServiceState = ProtocolState<ServiceDisk, ServiceMemory>
@@ -88,8 +105,8 @@ export const serviceView = ({ memory }: ServiceState): NodeView => ({
 })
 
 /**
- * Describes each worker for the panel: null if it is idle, otherwise its caller and the node that it waits for. If it
- * waits for both the backend and a side service (a dependency), the dependency is shown.
+ * Describes the workers and their queue for the panel. An idle worker is null. A busy worker has its caller and the
+ * node that it waits for. If a worker waits for both the backend and a dependency, the dependency is shown.
  */
 const workerPoolOf = ({ config, queue }: ServiceMemory): WorkerPoolDetails => {
   const timeoutUs = config.timeoutMs * 1000

@@ -15,11 +15,11 @@
  * With `fallback`, a read that the backend refuses or does not answer is served with the last value seen. This is
  * graceful degradation ("Site Reliability Engineering", 2016, chapter 22), at the price of staleness.
  *
- * A service may also have dependencies: side services that each add something extra to the reply to a read, like the
- * recommendations on a web page. The `extras` option lists them, and they are called in parallel with the backend. If
- * one times out, the read fails, or with `partialAnswers` the reply lacks that part. Fox and Brewer, "Harvest, Yield,
- * and Scalable Tolerant Systems", HotOS 1999, trade the completeness of a reply (harvest) for the share of requests
- * that get one (yield).
+ * Besides its backends, a service may have dependencies, which the `extras` option lists. Each supplies one part of the
+ * reply to a read, like the recommendations on a web page. They are called in parallel with the backend. If a
+ * dependency times out, the read fails. With `partialAnswers`, the reply is sent without that part instead. This trades
+ * the completeness of a reply (harvest) for the share of requests that get a reply (yield): Fox and Brewer, "Harvest,
+ * Yield, and Scalable Tolerant Systems", HotOS 1999.
  *
  * A `bulkhead` (Nygard, "Release It!", 2007, section 5.3) limits how many workers may wait for any one node, so that a
  * slow node cannot block them all.
@@ -73,8 +73,9 @@ type ServiceTimer = `work:${string}` | `extras:${string}` | RetryTimer
 type Out = Outbox<ServiceMessage, ServiceTimer>
 
 /**
- * Replies to the caller, frees the worker and starts the next job. A null `jobResult` is an unknown outcome, and gets
- * no reply. With the `fallback` option, an unsuccessful read returns the last value read instead.
+ * Replies to the caller, frees the worker and starts the next job. A null `jobResult` means that the outcome is
+ * unknown, and the caller then gets no reply. With the `fallback` option, an unsuccessful read returns the last value
+ * read instead.
  */
 const finishJob = (
   memory: ServiceMemory,
@@ -149,8 +150,8 @@ const receiveDependencyReply = (
 }
 
 /**
- * Finishes the job once it has the backend's result (`downstreamResult`) and no side service is still to reply. If only
- * side services are missing, it cancels the timers that would retry the backend.
+ * Finishes the job if the backend's result has arrived and no dependency is still pending. If the result has arrived
+ * but dependencies are pending, cancels the timers that would retry the backend.
  */
 const finishIfComplete = (
   memory: ServiceMemory,
@@ -214,8 +215,9 @@ const backendForNextAttempt = (
 }
 
 /**
- * Sends the job's next attempt to a backend. If there is no backend, or the bulkhead or the circuit breaker blocks the
- * attempt, the job ends at once: as refused if nothing has been sent yet, and otherwise with an unknown outcome.
+ * Sends the job's next attempt to a backend. The job ends at once if there is no backend, or if the bulkhead or the
+ * circuit breaker blocks the attempt. In that case the call is refused, unless an earlier attempt was sent, which
+ * leaves the outcome unknown.
  */
 const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgress, now: number, out: Out): void => {
   const target = backendForNextAttempt(memory, progress)
@@ -283,7 +285,8 @@ const receiveCall = (memory: ServiceMemory, job: Job, out: Out): void => {
     replyToCall(self, out, job.from, job.call, cached)
     return
   }
-  // Drop a duplicate made by the network. A failure reply to it would be wrong if the original succeeds.
+  // Drop a duplicate made by the network. Replying to it with a failure would be wrong, because the original may
+  // succeed.
   if (wasAttemptAccepted(queue.admissions, job.call)) {
     out.note('copy ignored', { op })
     return
@@ -296,8 +299,8 @@ const receiveCall = (memory: ServiceMemory, job: Job, out: Out): void => {
 
 /**
  * Handles a backend's reply. A success of any attempt, even an earlier one, becomes the job's result. A refusal of the
- * attempt in flight ends the job. The refusal is relayed only if there was no earlier attempt, which might have taken
- * effect. Otherwise the outcome is unknown.
+ * attempt in flight ends the job. The refusal is relayed to the caller only if this was the first attempt. Otherwise an
+ * earlier attempt may have taken effect, so the outcome is unknown.
  */
 const receiveBackendReply = (
   memory: ServiceMemory,

@@ -1,17 +1,18 @@
 import type { Call } from './call.ts'
 
 /**
- * Which recent calls a server has accepted for processing, and which it has refused. Each attempt of a call is listed
- * separately, by an id such as `alice#3/1`.
+ * A server's record of which recent calls it has accepted for processing, and which it has refused. Each attempt of a
+ * call is listed separately, by an id such as `alice#3/1`.
  *
- * A refusal promises that the attempt never takes effect, so a duplicate made by the network must get the same decision
- * as the original. The record belongs on disk, to keep the promise after a crash. It is replaced, never mutated.
+ * A refusal tells the client that the attempt will never take effect, so a duplicate made by the network must get the
+ * same decision as the original. The record belongs on disk, so that this still holds after a crash. The record is
+ * replaced, never mutated.
  */
 export type AdmissionRecord = { readonly accepted: readonly string[]; readonly refused: readonly string[] }
 
 export const emptyAdmissionRecord: AdmissionRecord = { accepted: [], refused: [] }
 
-/** How many accepted and how many refused attempts a record keeps. A duplicate of an older one is not recognised. */
+/** How many attempts a record keeps in each of its two lists. A duplicate of an older attempt is not recognised. */
 const MAX_ATTEMPT_IDS = 64
 
 export const attemptIdOf = ({ op, attempt }: Call): string => `${op}/${attempt}`
@@ -19,19 +20,30 @@ export const attemptIdOf = ({ op, attempt }: Call): string => `${op}/${attempt}`
 const withId = (ids: readonly string[], id: string): readonly string[] =>
   ids.includes(id) ? ids : [...ids, id].slice(-MAX_ATTEMPT_IDS)
 
-/** Whether the server has admitted this attempt for processing, finished or not. A retry is a different attempt. */
+/**
+ * Whether the server has accepted this attempt for processing, whether or not it has finished. A retry is a different
+ * attempt.
+ */
 export const wasAttemptAccepted = ({ accepted }: AdmissionRecord, call: Call): boolean =>
   accepted.includes(attemptIdOf(call))
 
 export const wasAttemptRefused = ({ refused }: AdmissionRecord, call: Call): boolean =>
   refused.includes(attemptIdOf(call))
 
+/**
+ * Returns a copy of the record that lists this attempt as accepted for processing, so that the server can recognise a
+ * later duplicate and avoid refusing it.
+ */
 export const withAcceptedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted: withId(accepted, attemptIdOf(call)),
   refused,
 })
 
-/** Adds a refusal. An attempt that was admitted and later failed without effect is listed as accepted and refused. */
+/**
+ * Returns a copy of the record that lists this attempt as refused, so that the server does not execute a later
+ * duplicate. The `accepted` list is left as it is, so an attempt that is refused after being accepted appears in both
+ * lists.
+ */
 export const withRefusedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted,
   refused: withId(refused, attemptIdOf(call)),

@@ -16,7 +16,10 @@ export type KeysWithVersions = readonly { readonly key: string; readonly item: V
 
 /** Starts a round of anti-entropy, with a digest of the sender's versions of each key. */
 export type DigestsMessage = { readonly t: 'digests'; readonly digests: DigestsByKey }
-/** The sender's versions of the keys that differ. `want` lists the keys whose versions it asks for in return. */
+/**
+ * An anti-entropy message with the sender's versions of the keys on which two nodes differ. `want` lists the keys for
+ * which the sender wants the receiver's versions in return.
+ */
 export type AntiEntropyExchange = {
   readonly t: 'exchange'
   readonly items: KeysWithVersions
@@ -35,8 +38,9 @@ export const versionsOfKeys = (items: ItemsByKey, keys: readonly string[]): Keys
   })
 
 /**
- * The reply to a peer's digests: this node's versions of the keys that differ, and a request for the peer's. Null if no
- * key differs. `localDigests` covers the keys of `items` that are to be compared.
+ * Builds the reply to a peer's digests, or returns null if no key differs. The reply has this node's versions of the
+ * keys that differ, and asks for the peer's versions in return. `localDigests` has this node's digests of the keys to
+ * be compared, which may be only some of the keys in `items`.
  */
 export const createExchange = (
   items: ItemsByKey,
@@ -61,7 +65,7 @@ const jitteredInterval = (intervalMs: number): TimerRange => ({
 
 const VERSION_HEADER_BYTES = 24
 
-/** The size of a key's versions on the wire: a value and a fixed header for each. */
+/** The size of a key's versions on the wire. Each version counts as its value plus a fixed header. */
 export const itemBytes = (item: VersionedItem | null): number =>
   (item?.versions ?? []).reduce((sum, { value }) => sum + VERSION_HEADER_BYTES + jsonBytes(value), 0)
 

@@ -5,17 +5,20 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import { REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from './call.ts'
 
-/** The size of the IP, TCP and framing headers, plus a message's fixed fields. */
+/**
+ * The overhead that is added to the simulated size of every message. It is one rough figure for everything but the
+ * payload, such as the IP and TCP headers.
+ */
 export const MESSAGE_HEADER_BYTES = 60
 
 /** The simulated size of a JSON value on the wire: 8 bytes for a number, and otherwise the length of its JSON text. */
 export const jsonBytes = (value: Json): number => (typeof value === 'number' ? 8 : JSON.stringify(value).length)
 
-/** `write x=2`, or `read x` where there is no input. */
+/** Formats a call as `write x=2`, or as `read x` if it has no input. */
 export const formatCall = ({ kind, key, input }: Pick<Call, 'kind' | 'key' | 'input'>): string =>
   `${kind} ${key}${input === null ? '' : `=${JSON.stringify(input)}`}`
 
-/** `ok`, followed by the output if there is one: `ok 5`. */
+/** Formats a successful result as `ok`, followed by the output if there is one, as in `ok 5`. */
 export const formatOk = (output: Json): string => (output === null ? 'ok' : REPLY_PREFIXES.ok + JSON.stringify(output))
 
 /** A value as the map shows it next to a message. Empty for null, arrays and objects. */
@@ -59,7 +62,8 @@ export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
 
 /**
  * Builds a message's description for the simulated network and the screen. `label` is the full text, such as
- * `RequestVote t3`, and the map shows `word`, such as `vote?`. `op` is the client operation served, if any.
+ * `RequestVote t3`, and the map shows `shortLabel`, such as `vote?`. `op` is the client operation to which the message
+ * belongs, if any.
  *
  * Nearly every message passes through here. Absent fields are set to `undefined` so that all results have the same
  * hidden class in V8, which makes runs a third faster.

@@ -15,13 +15,19 @@ export interface Call {
   readonly key: string
   readonly input: Json
   /**
-   * The call's place in its client's session: `seq` counts the client's operations from 1. All attempts of an operation
-   * carry the same pair, so it serves as the idempotency key. Null if the client uses no idempotency keys.
+   * The call's idempotency key, which is the same in all attempts of an operation. `seq` counts the client's operations
+   * from 1. Null if the client uses no idempotency keys.
    */
   readonly session: { readonly client: NodeId; readonly seq: number } | null
-  /** The opaque context from the client's last reply for this key, as in Dynamo's `put` (section 4.3). */
+  /**
+   * The causal context from the last reply that the client got for this key. The client passes it back unchanged, as in
+   * Dynamo's `put` (section 4.3).
+   */
   readonly context?: Json
-  /** How many copies (replicas) must reply, if the client overrides R or W, as with Cassandra's consistency levels. */
+  /**
+   * How many replicas must reply to this call, as with Cassandra's consistency levels. Undefined if the store's own R
+   * or W applies.
+   */
   readonly copies?: number
 }
 

@@ -5,19 +5,20 @@
  */
 export type Dot = { readonly node: string; readonly n: number }
 /**
- * The exact set of writes that have been seen. The version `vector` holds each writer's writes up to the first gap, and
- * the dot `cloud` lists the writes beyond it. Having seen writes 1, 2 and 5 of n1 gives the vector `{n1: 2}` and a
- * cloud with the dot `n1.5` (Almeida, Shoker and Baquero, "Delta State Replicated Data Types", 2018, section 4).
- * Contexts are replaced, never mutated.
+ * The exact set of writes that a replica or a client has seen. `vector` is a version vector, which covers each writer's
+ * writes up to the first gap. `cloud` is the dot cloud, which lists the writes seen beyond that gap (Almeida, Shoker
+ * and Baquero, "Delta State Replicated Data Types", 2018, section 4). For example, writes 1, 2 and 5 of n1 give the
+ * vector `{n1: 2}` and a cloud with the dot `n1.5`. Contexts are replaced, never mutated.
  *
- * A plain version vector, as in the Dynamo paper, claims "all up to n" when only the n-th write was seen. It then drops
- * writes that nobody overwrote, or keeps writes that were overwritten.
+ * A plain version vector, as in the Dynamo paper, claims "all up to n" when only the n-th write was seen. A store that
+ * relies on such a vector drops writes that nobody overwrote, or keeps writes that were overwritten.
  */
 export type CausalContext = { readonly vector: { readonly [node: string]: number }; readonly cloud: readonly Dot[] }
 
+/** The context that has seen no writes. Both its version vector and its dot cloud are empty. */
 export const emptyCausalContext: CausalContext = { vector: {}, cloud: [] }
 
-/** `n2.5` for the fifth write of n2. */
+/** Formats a dot, such as `n2.5` for the fifth write of n2. */
 export const formatDot = ({ node, n }: Dot): string => `${node}.${n}`
 
 export const isSameDot = (a: Dot, b: Dot): boolean => a.node === b.node && a.n === b.n

@@ -2,8 +2,7 @@ import { canonicalJson, type Json } from '../../kernel/json.ts'
 
 /**
  * A digest of a JSON value in twelve hexadecimal digits, standing in for a cryptographic hash. Equal values have equal
- * digests, and no node in a run searches for collisions, so a fast hash is enough: two 32-bit words, each multiplied
- * and rotated for every character of the canonical JSON.
+ * digests. No node in a run searches for collisions, so a fast hash is enough.
  */
 export const digestOf = (value: Json): string => {
   const text = canonicalJson(value)

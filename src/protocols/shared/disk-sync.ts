@@ -3,8 +3,8 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import { booleanOption } from '../options.ts'
 
 /**
- * The option `awaitSync`. Off, a node neither waits for a sync nor requests one, which suits a disk without latency. A
- * lab turns it on for every node with a slow disk, unless the author has set it.
+ * The option `awaitSync`. If it is off, a node neither requests a sync nor waits for one, which suits a disk without
+ * latency. A lab turns the option on for every node with a slow disk, unless the lab's author has set it.
  */
 export const awaitSyncOption = booleanOption({
   default: false,
@@ -68,8 +68,11 @@ export const sendWhenDurable = <Message>(
 }
 
 /**
- * Call at the end of every event. If the disk has changed and no sync is running, starts one that makes the log durable
- * up to `logEnd`. If the `awaitSync` option is off, it never syncs, as a disk without latency needs no sync.
+ * Starts a sync that makes the log durable up to `logEnd`, if the disk has changed and no sync is running. Call it at
+ * the end of every event.
+ *
+ * If the `awaitSync` option is off, no sync is ever started. That setting is meant for a simulated disk without
+ * latency, on which every write is durable at once.
  */
 export const syncIfDirty = <Message, LogPosition>(
   { config, diskSync }: SyncingNode<Message, LogPosition>,
@@ -86,7 +89,10 @@ export const syncIfDirty = <Message, LogPosition>(
   out.sync()
 }
 
-/** Call when a sync has finished. Sends the messages that waited for it, and asks for another sync if more wait. */
+/**
+ * Sends the messages that waited for the sync that has just finished. If other messages wait for a later sync, sets
+ * `dirty` so that `syncIfDirty` starts one.
+ */
 export const releaseSyncedMessages = <Message, LogPosition>(
   { diskSync }: SyncingNode<Message, LogPosition>,
   out: Sender<Message>,

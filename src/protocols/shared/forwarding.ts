@@ -21,7 +21,7 @@ type Server = {
 
 type Out = Pick<Outbox<Call | CallReply, never>, 'send' | 'complete'>
 
-/** The limit on forwarded calls at one server. Beyond it, the oldest is dropped. */
+/** How many forwarded calls one server remembers. Beyond this limit, the oldest call is dropped. */
 const MAX_FORWARDED_CALLS = 256
 
 /**
@@ -56,8 +56,8 @@ export const forwardCalls = ({ self, forwarded }: Server, leader: NodeId | null,
 }
 
 /**
- * Relays the leader's reply to the original caller. A redirected call was not executed, so it is queued again for the
- * next leader.
+ * Relays the leader's reply to the original caller. If the reply is a redirect, the call was not executed, so it is
+ * queued again for the next leader instead.
  */
 export const relayReply = ({ self, forwarded }: Server, from: NodeId, reply: CallReply, out: Out): void => {
   const index = forwarded.findIndex(

@@ -27,7 +27,10 @@ export type StoredValue = {
 
 /**
  * The latest responses to one client, which may have several operations in flight. `through` is the highest sequence
- * number whose response has been evicted. A command with that number or a lower one is dropped without a reply.
+ * number whose response has been evicted to make room.
+ *
+ * A command with that number or a lower one may have been executed already, so it must not run. Its output is no longer
+ * known either, so it gets no reply.
  */
 export type ClientSession = { through: number; responses: Response[] }
 type Response = { readonly seq: number; readonly output: Json }
@@ -50,7 +53,10 @@ export const commandOf = ({ op, kind, key, input, session }: Call): KvCommand =>
   session,
 })
 
-/** Called for every write to a key. `overwrittenOp` wrote the previous value, and is null if there was none. */
+/**
+ * A callback for every write to a key. `overwrittenOp` is the operation that wrote the previous value, or null if the
+ * key had no value.
+ */
 export type WriteListener = (key: string, op: RequestId, overwrittenOp: RequestId | null) => void
 
 /**
@@ -70,8 +76,9 @@ const sessionOf = (machine: KvMachineState, client: NodeId): ClientSession | und
 export const readValue = (machine: KvMachineState, key: string): Json => storedAt(machine, key)?.value ?? null
 
 /**
- * Looks up a command's idempotency key (client and sequence number) in the session table. Returns the cached output,
- * `expired` if responses that old have been evicted, or undefined if the command is new or has no such key.
+ * Looks up a command's idempotency key (client and sequence number) in the session table, and returns the cached
+ * output. Returns `expired` if responses that old have been evicted. Returns undefined if the command is new or
+ * `idempotencyKey` is null.
  */
 export const findCachedResult = (
   machine: KvMachineState,
@@ -88,7 +95,10 @@ export const findCachedResult = (
   return undefined
 }
 
-/** Stores an operation's output in the session table, which keeps each client's last `maxResponses`. */
+/**
+ * Stores an operation's output in the session table. If the client then has more than `maxResponses` outputs there, the
+ * oldest are evicted.
+ */
 export const cacheResponse = (
   machine: KvMachineState,
   { client, seq }: { client: NodeId; seq: number },
@@ -108,8 +118,8 @@ export const cacheResponse = (
 }
 
 /**
- * The value after `add`: a number (1 for null) increments a counter. Anything else is added to a set, and so is a
- * number if the old value is a set already.
+ * The value of a key after an `add`. A numeric input is added to a counter, and a null input adds 1. Any other input is
+ * added to a set. If the old value is a set already, every input is added to that set.
  */
 const valueAfterAdd = (old: Json, input: Json): Json => {
   const amount = input ?? 1

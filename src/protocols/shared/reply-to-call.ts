@@ -3,8 +3,8 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from './call.ts'
 
 /**
- * Replies to a call. If the operation was submitted to this node itself, there is no caller to send to, so it is
- * completed directly, and a redirect is dropped.
+ * Replies to a call. If the lab started the operation directly on this node (`to` is `self`), there is no client to
+ * send a message to. The operation is then completed directly, unless the result is a redirect, which is dropped.
  */
 export const replyToCall = (
   self: NodeId,

@@ -72,8 +72,8 @@ export const createRetryState = ({ timeoutMs }: RetryPolicy): RetryState => ({
 })
 
 /**
- * Whether a caller with this policy never reads its clock, so that the search of the state space can ignore when things
- * happened. Adaptive timeouts and circuit breakers do read it.
+ * Whether a caller with this policy never reads its clock, so that an exhaustive search of a lab's states can ignore
+ * when things happened. Adaptive timeouts and circuit breakers do read the clock.
  */
 export const retryPolicyIgnoresClock = ({ timeout, breakerFailures = 0 }: Partial<RetryPolicy>): boolean =>
   timeout !== 'adaptive' && breakerFailures === 0
@@ -101,8 +101,9 @@ export type RetryTimer = `timeout:${string}` | `pause:${string}`
 type Timers = Pick<Outbox<never, RetryTimer>, 'setTimer'>
 
 /**
- * Adds `retryBudget` tokens to the bucket. Call it for each new request, but not for a retry. A retry costs one token,
- * so 0.1 allows one retry for every ten requests. The bucket holds at most three tokens.
+ * Adds `config.retryBudget` tokens to the caller's retry budget, up to its capacity (`FULL_BUDGET_MILLITOKENS`), which
+ * limits a burst of retries. Call it for each new request, but not for a retry. A retry costs one token, so a
+ * `retryBudget` of 0.1 allows one retry for every ten requests.
  */
 export const refillRetryBudget = ({ config, retry }: Caller): void => {
   retry.budgetMillitokens = Math.min(
@@ -124,8 +125,8 @@ export const tryPassBreaker = ({ config, retry }: Caller, now: number): boolean 
 }
 
 /**
- * Call after sending an attempt. Starts its timeout, and returns the record of the attempt. `name` identifies the
- * request in the timer's name.
+ * Starts the timeout of an attempt that has just been sent, and returns the record of the attempt. `name` identifies
+ * the request, and the timer is called `timeout:<name>`.
  */
 export const startAttemptTimer = (
   { config, retry }: Caller,
@@ -142,7 +143,7 @@ export const startAttemptTimer = (
 /** Counts a failure. The circuit breaker opens after `breakerFailures` in a row, or after a failed probe. */
 export const countBreakerFailure = ({ config, retry }: Caller, now: number): void => {
   const { circuit } = retry
-  // An open circuit lets no calls through, so a failure now is of a call sent before it opened, and is ignored.
+  // An open circuit lets no calls through, so this call was sent before the circuit opened. Ignore its failure.
   if (config.breakerFailures === 0 || circuit.is === 'open') return
   const failures = circuit.is === 'closed' ? circuit.failures + 1 : config.breakerFailures
   retry.circuit =
@@ -158,14 +159,16 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
 }
 
 /**
- * Updates the circuit breaker and the adaptive timeout with a reply to attempt number `repliedTo`. A reply to
- * `attempt`, the one in flight, closes the circuit whatever its result, because the other side is alive.
+ * Updates the circuit breaker and the adaptive timeout after a reply. `attempt` is the attempt in flight, and
+ * `repliedTo` is the attempt number in the reply. If the two match, the circuit closes whatever the result, because the
+ * other side is alive.
  */
 export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, repliedTo: number, now: number): void => {
   const { config, retry } = caller
   if (repliedTo !== attempt.number) {
-    // A late reply to an earlier attempt may end the operation, and then nobody waits for the probe in flight. Any late
-    // reply therefore reopens a half-open circuit, which could otherwise stay half-open for ever.
+    // This is a late reply to an earlier attempt. If the circuit is half-open, the attempt in flight is its probe. The
+    // late reply may end the operation, so that the probe's outcome is never recorded. Reopen the circuit, because it
+    // could otherwise stay half-open for ever.
     if (retry.circuit.is === 'half-open') countBreakerFailure(caller, now)
     return
   }
@@ -196,8 +199,9 @@ export const scheduleRetry = (
 }
 
 /**
- * The server to call after `failed` has timed out: the one after it in `servers`, wrapping round. If the caller has
- * already moved on, it stays with `current`, so several timeouts at one server cause a single failover.
+ * The server to call after `failed` has timed out. This is the next one in `servers`, wrapping round. If the caller has
+ * already left `failed` for another server, the result is `current`. So several timeouts at one server cause a single
+ * failover.
  */
 export const serverAfterTimeout = (
   failed: NodeId,
@@ -206,7 +210,10 @@ export const serverAfterTimeout = (
 ): NodeId | null =>
   current === failed ? (servers[(servers.indexOf(failed) + 1) % servers.length] ?? current) : current
 
-/** The labelled values on the caller's card: its adaptive timeout, circuit breaker and retry budget, where enabled. */
+/**
+ * The facts on a caller's card that show its adaptive timeout, circuit breaker and retry budget. Each appears only if
+ * it is enabled.
+ */
 export const retryFacts = ({ config, retry }: Caller): readonly Fact[] => [
   ...(config.timeout === 'adaptive' ? [numberFact('timeout', Math.round(retry.rtt.rtoUs / 1000), ' ms')] : []),
   ...(config.breakerFailures > 0 ? [{ label: 'circuit', value: retry.circuit.is }] : []),

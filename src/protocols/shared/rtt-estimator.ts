@@ -2,8 +2,8 @@ import { msToUs } from '../../kernel/time.ts'
 
 /**
  * A timeout that adapts to measured round-trip times: Jacobson and Karels, "Congestion Avoidance and Control", SIGCOMM
- * 1988, as specified in RFC 6298. It is the smoothed round-trip time plus four times its smoothed deviation. Each
- * expiry doubles it, until the next measurement. All times are integer microseconds.
+ * 1988, as specified in RFC 6298. The timeout (`rtoUs`) is the smoothed round-trip time plus four times the smoothed
+ * deviation. Each expiry doubles the timeout, until the next measurement. All times are integer microseconds.
  *
  * Replies carry their attempt number, so every timely reply is a valid sample, even for a retry. Karn's rule, which
  * excludes retransmissions, is only needed for ambiguous replies.
@@ -42,8 +42,8 @@ export const recordRoundTrip = (estimator: RttEstimator, sampleUs: number): void
 }
 
 /**
- * Backs off after a call has timed out, having waited for `waitedUs` (RFC 6298, section 5.5). The timeout rises to
- * twice that wait, within its bounds, unless it is longer already.
+ * Raises the timeout to twice `waitedUs`, the time after which a call has just timed out (RFC 6298, section 5.5). The
+ * new timeout is clamped to the allowed range. A timeout that is longer already stays as it is.
  */
 export const doubleTimeout = (estimator: RttEstimator, waitedUs: number): void => {
   estimator.rtoUs = Math.max(estimator.rtoUs, clampRto(2 * waitedUs))

@@ -8,9 +8,11 @@ import type { Signed } from '../../kernel/signature.ts'
 export type IdentityProof = { readonly name: string; readonly nonce: number; readonly session: string }
 
 /**
- * Checks a server's signed name and nonce against the expected service (RFC 9525). Returns the mismatch, or null.
- * `trustedSigners` may sign for the service, in place of a certificate authority. With `trustedSigners: null`, any name
- * and signer pass, as long as the signature and the nonce are valid.
+ * Checks a server's signed name and nonce against the expected service (RFC 9525). Returns a message that says what is
+ * wrong, or null if the proof is valid.
+ *
+ * `trustedSigners` lists the nodes that may sign for the service, and takes the place of a certificate authority. If it
+ * is null, any name and signer pass, as long as the signature and the nonce are valid.
  */
 export const identityError = (
   proof: Signed<IdentityProof>,

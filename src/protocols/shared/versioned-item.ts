@@ -13,8 +13,8 @@ import {
 } from './causal-context.ts'
 
 /**
- * One written value. `op` is the client operation that wrote it, if any, and `atUs` its timestamp, on the clock of the
- * node that stamped the write. `dot` is the write's unique id: its writer and a counter.
+ * One written value of a key. `op` is the client operation that wrote it, if any. `atUs` is the write's timestamp, on
+ * the clock of the node that stamped it. `dot` is the write's unique id, made of its writer and a counter.
  */
 export type ItemVersion = {
   readonly value: Json
@@ -25,16 +25,18 @@ export type ItemVersion = {
 
 /**
  * A replica's state for one key (a "data item" in Dynamo): a single version, or concurrent siblings. `context` is a
- * dotted version vector of all the writes to the key that the replica has seen. With last write wins, it stays empty.
+ * dotted version vector of all the writes to the key that the replica has seen. With last write wins, `context` stays
+ * empty.
  */
 export type VersionedItem = { readonly versions: readonly ItemVersion[]; readonly context: CausalContext }
 
 /**
- * How two versions of a key are reconciled. `lww`: the last write wins, by timestamp and then by node name, and the
- * other is silently lost. `siblings`: a version is dropped only in favour of one whose writer had seen it, and
- * concurrent versions are all kept (DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007,
- * section 4.4). `union`: the same, but a reader gets one list with the elements of all siblings, as when that paper's
- * shop merges two carts. An element that one sibling had removed then reappears.
+ * How two versions of a key are reconciled:
+ * - `lww`: the last write wins, by timestamp and then by node name. The other write is silently lost.
+ * - `siblings`: a version is dropped only if the writer of another version had seen it. Concurrent versions are all
+ *   kept (DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", SOSP 2007, section 4.4).
+ * - `union`: like `siblings`, but a reader gets one list with the elements of all siblings, as when that paper's shop
+ *   merges two carts. An element that one sibling had removed then reappears.
  */
 export type ConflictRule = 'lww' | 'siblings' | 'union'
 
@@ -57,7 +59,10 @@ const hasVersion = (item: VersionedItem, version: ItemVersion): boolean =>
 const survivors = (local: VersionedItem, remote: VersionedItem): readonly ItemVersion[] =>
   local.versions.filter(version => hasVersion(remote, version) || !containsDot(remote.context, version.dot))
 
-/** Merges two replicas' versions of a key (null for none). The merge is commutative, associative and idempotent. */
+/**
+ * Merges two replicas' versions of a key. Null stands for a replica that has no version. The merge is commutative,
+ * associative and idempotent.
+ */
 export const mergeVersionedItems = (
   rule: ConflictRule,
   a: VersionedItem | null,
@@ -71,8 +76,8 @@ export const mergeVersionedItems = (
 }
 
 /**
- * The item for a new write. When merged, it replaces exactly the versions in `seen`, the context that its writer had
- * read. With `lww`, `seen` is ignored and the timestamp decides.
+ * Builds the item that carries a new write. `seen` is the causal context that the writer had read. Merging the item
+ * into a replica replaces exactly the versions in `seen`. With `lww`, `seen` is ignored and the timestamp decides.
  */
 export const itemForWrite = (rule: ConflictRule, version: ItemVersion, seen: CausalContext): VersionedItem => ({
   versions: [version],
@@ -80,13 +85,16 @@ export const itemForWrite = (rule: ConflictRule, version: ItemVersion, seen: Cau
 })
 
 /**
- * A short label for a version: `1402.0@n2` (its timestamp in milliseconds) with last write wins, otherwise its dot,
- * `n2.5`.
+ * A short label for a version. With last write wins, the label is the timestamp in milliseconds and the writer, as in
+ * `1402.0@n2`. Otherwise it is the dot, as in `n2.5`.
  */
 export const formatItemVersion = (rule: ConflictRule, { atUs, dot }: ItemVersion): string =>
   rule === 'lww' ? `${(atUs / 1000).toFixed(1)}@${dot.node}` : formatDot(dot)
 
-/** A digest of a key's versions and causal context. Two digests are equal exactly when a merge would change neither. */
+/**
+ * A digest of a key's versions and causal context. Two items have equal digests exactly when merging them would change
+ * neither item.
+ */
 export const itemDigest = (item: VersionedItem | null): string =>
   item === null
     ? ''
@@ -97,8 +105,9 @@ const distinct = (values: readonly Json[]): readonly Json[] => [
 ]
 
 /**
- * What a read returns: null if there is no value, or the value if all versions agree. Otherwise a list of the siblings'
- * distinct values or, with `union`, of their distinct elements.
+ * The value that a read of this item returns, or null if there is none. If the siblings have different values, the
+ * result is a list of the distinct values. With `union`, it is instead one list of the distinct elements of those
+ * values.
  */
 export const visibleValue = (item: VersionedItem | null, rule: ConflictRule = 'siblings'): Json => {
   const values = distinct((item?.versions ?? []).map(({ value }) => value))

@@ -83,16 +83,19 @@ export const markRefused = (queue: WorkQueue<unknown>, call: Call): void => {
 }
 
 /**
- * Queues a job, unless the queue is full and no worker is idle. The result is then `lost` (the caller is to get no
- * reply) or, with `loadShedding`, `refused`. A refusal promises no effect, so a duplicate of a refused attempt is
- * always refused. This function sends no reply itself.
+ * Queues a job and returns `queued`, unless the queue is full and no worker is idle. The result is then `lost`, meaning
+ * that the client should get no reply, or `refused` if `loadShedding` is on. This function sends no reply itself.
+ *
+ * A refusal tells the client that the attempt will never take effect. So a duplicate of a refused attempt is refused
+ * again, even if the queue now has room.
  */
 export const enqueueJob = (queue: WorkQueue<unknown>, config: QueueConfig, job: Job): 'queued' | 'lost' | 'refused' => {
   const { admissions, waiting, working } = queue
   if (wasAttemptRefused(admissions, job.call)) return 'refused'
   const isFull = config.queueLimit > 0 && waiting.length >= config.queueLimit
   if (isFull && findIdleWorker(working, config.workers) === undefined) {
-    // A duplicate of an accepted call is dropped as if lost. Refusing it would deny that the original can take effect.
+    // If the job duplicates an accepted attempt, drop it silently even with load shedding. A refusal would tell the
+    // client that the attempt will never take effect, but the original still can.
     if (!config.loadShedding || wasAttemptAccepted(admissions, job.call)) return 'lost'
     markRefused(queue, job.call)
     return 'refused'
@@ -116,8 +119,9 @@ export const findIdleWorker = (
 }
 
 /**
- * Pairs an idle worker with the next job, or returns undefined if either is lacking. Jobs that have waited longer than
- * `expireMs` are dropped. It does not mark the worker as busy in `working`.
+ * Removes the next job from the queue, and returns it with an idle worker. Returns undefined if no job is waiting or no
+ * worker is idle. Jobs that have waited longer than `expireMs` are dropped. This function does not mark the worker as
+ * busy in `working`.
  */
 export const takeNextJob = (
   { waiting, working }: WorkQueue<unknown>,
@@ -137,7 +141,10 @@ export const processingTimeRange = ({ processingMs, processingMaxMs }: QueueConf
   maxUs: Math.round(Math.max(processingMs, processingMaxMs) * 1000),
 })
 
-/** The labelled values on a server's card for its queue length and busy workers, if it can be busy at all. */
+/**
+ * The facts on a server's card that show its queue length and busy workers. A server with unlimited workers and no
+ * processing time has none.
+ */
 export const queueFacts = (queue: WorkQueue<unknown>, config: QueueConfig): readonly Fact[] => {
   if (config.workers === 0 && config.processingMs === 0) return []
   const busy = Object.keys(queue.working).length

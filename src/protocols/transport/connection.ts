@@ -71,8 +71,8 @@ type ConnectionDisk = {
   connectionId: number
   /** The messages that have not been acknowledged yet, in order. */
   unacked: AppMessage[]
-  // The messages delivered to the receiving application, in order. Operations have keys, as in a store, so the messages
-  // that were sent with the key `x` show as a list under `x`.
+  // The messages delivered to the receiving application, in order. Each message is sent by an operation such as `write
+  // x=1`, and is listed under that operation's key (`x`). The receiver's card shows each list as the value of its key.
   delivered: { [key: string]: { readonly body: Json; readonly op: RequestId }[] }
 }
 type ConnectionMemory = {
@@ -82,8 +82,9 @@ type ConnectionMemory = {
   /** The sequence number of `unacked[0]`. */
   firstSeq: number
   /**
-   * The start of the current wait for the receiver: the latest step in opening the connection, the latest
-   * acknowledgement, or the first message after an idle period. The sender gives up `giveUpMs` after this.
+   * When the sender's current wait for the receiver began. It is reset when the sender starts opening a connection,
+   * when the connection opens, when an acknowledgement arrives, and when a message is sent after an idle period. The
+   * sender gives up `giveUpMs` after this time.
    */
   lastProgressUs: number
   incoming: { [peer: string]: Incoming }
@@ -105,8 +106,8 @@ const openConnection = ({ disk, memory }: ConnectionState, now: number, out: Out
 }
 
 /**
- * Sends the unacknowledged messages from index `first` of `unacked` on, and restarts the retransmission timer. `again`
- * marks them as retransmissions.
+ * Sends the unacknowledged messages, starting at `unacked[first]`, and restarts the retransmission timer. `again` marks
+ * the messages as retransmissions.
  */
 const sendFrom = ({ disk, memory }: ConnectionState, first: number, again: boolean, out: Out): void => {
   const { to, retransmitMs } = memory.config
@@ -301,8 +302,8 @@ const describe = (m: ConnectionMessage): MessageInfo => {
 }
 
 /**
- * Either end of a connection that delivers each message once and in order for as long as it lasts. `connectionOptions`
- * has the details.
+ * Either end of a TCP-like connection. For as long as the connection lasts, each message is delivered once and in
+ * order. `connectionOptions` has the details.
  */
 export const tcpLikeConnection: Protocol<
   ConnectionDisk,

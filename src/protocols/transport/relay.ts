@@ -22,7 +22,9 @@ import type { Fact } from '../../kernel/view.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import { afterMs } from '../shared/timer.ts'
 
-/** How often a node sends its peers an OSPF-style hello, by which they tell that the link from it still works. */
+/**
+ * How often a node sends each peer an OSPF-style hello, which shows the peer that the link from this node still works.
+ */
 const HELLO_INTERVAL_MS = 40
 /**
  * The link from a peer counts as down after this long without a message from it. One lost hello leaves a gap of 80 ms
@@ -34,7 +36,10 @@ const DEAD_INTERVAL_US = 110_000
 type LinkAnnouncement = { readonly number: number; readonly hears: readonly NodeId[] }
 type AnnouncementsByNode = { readonly [node: string]: LinkAnnouncement }
 
-/** The periodic hello, as in OSPF. `hearings` says who hears whom: the latest announcement known from each node. */
+/**
+ * The periodic hello, as in OSPF. `hearings` is the sender's link-state database. It holds the latest known
+ * announcement of each node, and each announcement lists the peers that its author hears directly.
+ */
 type LinkStateHello = { readonly t: 'relay-hello'; readonly hearings: AnnouncementsByNode }
 type Relayed<Message> = {
   readonly t: 'relayed'
@@ -65,7 +70,10 @@ const firstHop = ({ self, peers, announcements }: RoutingState, target: NodeId):
     : (peers.find(via => via !== target && hears(announcements, via, self) && hears(announcements, target, via)) ??
       target)
 
-/** Renews this node's announcement: the peers that it has heard from within the dead interval, and the next number. */
+/**
+ * Replaces this node's announcement with one that has the next sequence number. The new announcement lists the peers
+ * that this node has heard from within `DEAD_INTERVAL_US`.
+ */
 const updateOwnAnnouncement = (routing: RoutingState, now: number): void => {
   const { self, peers, heardUs, announcements } = routing
   const heard = peers.filter(peer => {
@@ -99,8 +107,10 @@ const mergeAnnouncements = (routing: RoutingState, from: NodeId, received: Annou
   let changed = false
   for (const [node, { number, hears: heard }] of Object.entries(received)) {
     const known = announcements[node]
-    // A restarted node numbers its announcements from 1 again. So if a peer knows a higher number for this node,
-    // continue from there. And accept a peer's announcement about itself even if its number has dropped.
+    // A restarted node numbers its announcements from 1 again, which has two consequences:
+    // - If the received announcement is this node's own and has a higher number, this node continues from that number.
+    // - An announcement that comes directly from its author (`node === from`) is accepted even if its number has
+    //   dropped.
     if (node === self) {
       if (known !== undefined && number > known.number) announcements[self] = { number, hears: [...known.hears] }
     } else if (number > (known?.number ?? 0) || (node === from && number !== known?.number)) {
@@ -116,7 +126,10 @@ const isRelayMessage = <Message extends object>(
 ): message is LinkStateHello | Relayed<Message> =>
   't' in message && (message.t === 'relay-hello' || message.t === 'relayed')
 
-/** The line on this node's box on the map that lists the peers it reaches indirectly, if any: `n3 via n2`. */
+/**
+ * The fact on this node's card that lists the peers that it reaches through a third node, such as `n3 via n2`. The
+ * result is empty if there are no such peers.
+ */
 const detourFacts = (routing: RoutingState): readonly Fact[] => {
   const detours = routing.peers.flatMap(peer => {
     const hop = firstHop(routing, peer)

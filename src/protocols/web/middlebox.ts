@@ -102,7 +102,7 @@ const sendBack = (memory: MiddleboxMemory, packet: Packet, segment: PacketSegmen
 
 /**
  * Forwards a packet to its next hop. If the packet exceeds the link's MTU, this middlebox also reports `too-big` to the
- * packet's sender. It still sends the packet, because the simulated link has the same MTU and does the dropping.
+ * packet's sender. The oversized packet is still sent, because the simulated link has the same MTU and drops it.
  */
 const forward = (memory: MiddleboxMemory, packet: Packet, out: Out): void => {
   const { config } = memory
@@ -118,8 +118,8 @@ const forward = (memory: MiddleboxMemory, packet: Packet, out: Out): void => {
 
 /**
  * Looks up the packet's server in the flow table, adding an entry for a new connection. Returns the packet with
- * `server` filled in, or null if it is not to be forwarded, as when its flow is unknown. A ping belongs to no
- * connection, so it bypasses the table and simply goes to the first server.
+ * `server` filled in. Returns null if the packet is not to be forwarded, for example because its flow is unknown. A
+ * ping belongs to no connection, so it bypasses the table and simply goes to the first server.
  */
 const routeToServer = (memory: MiddleboxMemory, packet: Packet, now: number, out: Out): Packet | null => {
   const { config, flows } = memory

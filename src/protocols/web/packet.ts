@@ -10,11 +10,19 @@ export type WebRequest = {
   readonly method: 'GET' | 'PUT'
   readonly key: string
   readonly body: readonly number[] | null
-  /** `Content-Type: text/plain; charset=...`, or null if it is absent. */
+  /**
+   * The encoding of `body`, as in `Content-Type: text/plain; charset=utf-8`. Null if the request does not declare one.
+   */
   readonly charset: TextEncoding | null
-  /** The `Accept-Charset` header, or null. It is deprecated (RFC 9110, section 12.5.2), but simple enough for a lab. */
+  /**
+   * The encodings that the client accepts in a response, or null if it does not say. This is the `Accept-Charset`
+   * header, which is deprecated (RFC 9110, section 12.5.2), but simple enough for a lab.
+   */
   readonly accepts: readonly TextEncoding[] | null
-  /** Whether the request orders gift wrapping, the example of a field that only version 2 of the API knows. */
+  /**
+   * Whether the request includes a field that only version 2 of the API knows. Lessons present the request as an order
+   * in a shop, and the new field as a wish for gift wrapping.
+   */
   readonly newField: boolean
 }
 
@@ -26,7 +34,10 @@ export type WebResponse = {
   readonly reason: string
   readonly body: readonly number[] | null
   readonly charset: TextEncoding | null
-  /** With status 415, the request encodings that the server supports (RFC 9110, section 12.5.1). */
+  /**
+   * The encodings in which the server can read a request. Null unless the status is 415, which rejects the request's
+   * encoding (RFC 9110, section 12.5.1).
+   */
   readonly reads: readonly TextEncoding[] | null
   /** The simulated size of the body in bytes. A large response may have a size but no `body`. */
   readonly size: number
@@ -35,9 +46,11 @@ export type WebResponse = {
 export type WebMessage = WebRequest | WebResponse
 
 /**
- * A packet's payload, modelled on TCP (RFC 9293) and ICMP (RFC 792, 1191). `k` is its kind, and `m` numbers the HTTP
- * messages that one end sends. A data segment carries `length` of a message's `total` bytes, starting at the offset
- * `from`. It holds the whole `message` to simplify the simulation, but only `length` counts towards its size.
+ * A packet's payload, modelled on TCP (RFC 9293) and ICMP (RFC 792, 1191). `k` is the kind of segment. `m` is the
+ * sequence number of an HTTP message, which each end of a connection counts separately.
+ *
+ * A data segment carries `length` of a message's `total` bytes, starting at the offset `from`. To simplify the
+ * simulation, the segment holds the whole `message`, but only `length` counts towards the packet's size.
  */
 export type PacketSegment =
   | { readonly k: 'syn'; readonly mss: number }
@@ -58,8 +71,9 @@ export type PacketSegment =
   | { readonly k: 'too-big'; readonly mtu: number }
 
 /**
- * A source-routed packet: its path leads from the client through the middleboxes in `via` to the server, which the last
- * of them chooses (`server` is null until then). It is never fragmented, as if IP's "don't fragment" flag were set.
+ * A source-routed packet. Its path leads from the client through the middleboxes in `via` to a server. The last
+ * middlebox chooses the server, and `server` is null until then. A packet is never fragmented, as if IP's "don't
+ * fragment" flag were set.
  */
 export type Packet = {
   readonly t: 'packet'

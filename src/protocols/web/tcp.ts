@@ -15,7 +15,10 @@ import { type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
 import { PACKET_HEADER_BYTES, type Packet, type PacketSegment, type WebMessage } from './packet.ts'
 
-/** The smallest MTU that a node or a link can be given. */
+/**
+ * The smallest MTU that a node or a link can be given. This limit is the simulation's own, and not that of IPv4 or
+ * IPv6.
+ */
 export const MIN_MTU_BYTES = 100
 
 export const tcpOptions = defineOptions({
@@ -33,7 +36,10 @@ const INITIAL_RTO_MS = 300
 /** The connection is abandoned if this many consecutive retransmissions all time out. */
 const MAX_RETRANSMISSIONS = 5
 
-/** The HTTP message being sent: its number `m`, its `total` and `acked` bytes, and its consecutive timeouts. */
+/**
+ * An HTTP message that is being sent. `m` is its sequence number, `total` its size in bytes, and `acked` the number of
+ * bytes acknowledged so far. `timeouts` counts consecutive retransmission timeouts.
+ */
 type OutgoingMessage = {
   readonly m: number
   readonly total: number
@@ -82,8 +88,8 @@ export const newTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpConn
 })
 
 /**
- * Sends a segment in a packet to the next node on the way to the other end. A client needs at least one middlebox in
- * `via`, because the last middlebox chooses the server. Without one, its packets go nowhere.
+ * Wraps a segment in a packet, and sends it to the next node on the way to the other end. A client's packets go nowhere
+ * if `via` is empty, because it takes a middlebox to choose the server.
  */
 export const sendSegment = (
   { flow, client, via, server, isClientSide }: Endpoint,
@@ -138,7 +144,10 @@ export const sendWebMessage = (connection: TcpConnection, message: WebMessage, t
   startNext(connection, out)
 }
 
-/** Handles a cumulative acknowledgement. After a timeout, it also resends the rest of the message (go-back-N). */
+/**
+ * Handles a cumulative acknowledgement. If it is the first since a timeout, the rest of the message is resent
+ * (go-back-N).
+ */
 const receiveAck = (connection: TcpConnection, messageNumber: number, nextOffset: number, out: Out): void => {
   const { sending, flow } = connection
   if (sending === null || messageNumber !== sending.m || nextOffset <= sending.acked) return
@@ -163,7 +172,7 @@ const receiveData = (
   out: Out,
 ): WebMessage | null => {
   const { m, from, length, total, message } = segment
-  // `m` numbers the peer's HTTP messages. The peer starts the next only once the previous one has fully arrived.
+  // `m` numbers the peer's HTTP messages. The peer starts a new message only once the previous one has fully arrived.
   if (m === connection.receiving.m + 1) connection.receiving = { m, next: 0 }
   const { receiving } = connection
   if (m > receiving.m) return null
@@ -185,7 +194,10 @@ const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void =
   sendUnacked(connection, 'all', out)
 }
 
-/** Handles data, an acknowledgement or a "packet too big". Returns the HTTP message that it completes, if any. */
+/**
+ * Handles a data segment, an acknowledgement or an ICMP "packet too big". Returns the HTTP message that the segment
+ * completes, if any.
+ */
 export const receiveSegment = (connection: TcpConnection, segment: PacketSegment, out: Out): WebMessage | null => {
   if (segment.k === 'data') return receiveData(connection, segment, out)
   if (segment.k === 'ack') receiveAck(connection, segment.m, segment.next, out)
@@ -194,9 +206,9 @@ export const receiveSegment = (connection: TcpConnection, segment: PacketSegment
 }
 
 /**
- * Call when the `rto:` timer fires. Resends the first unacknowledged segment, if any, and counts the timeout, which
- * doubles the next one (`armRetransmitTimer`). Returns false once `MAX_RETRANSMISSIONS` resends have timed out, and the
- * caller should then abandon the connection.
+ * Handles the expiry of the `rto:` timer: resends the first unacknowledged segment, if any, and restarts the timer with
+ * twice the delay. Returns false once `MAX_RETRANSMISSIONS` resends have timed out. The caller should then abandon the
+ * connection.
  */
 export const handleRetransmitTimeout = (connection: TcpConnection, out: Out): boolean => {
   const { sending } = connection

@@ -21,8 +21,8 @@ export const encodeText = (text: string, encoding: TextEncoding): number[] =>
   codePoints(text).flatMap(code => (encoding === 'utf-8' ? utf8Bytes(code) : [code < 256 ? code : 63]))
 
 /**
- * Parses a UTF-8 lead byte into the number of continuation bytes and its own bits of the code point. Null if it is not
- * a valid lead byte.
+ * Parses a UTF-8 lead byte. Returns the number of continuation bytes that follow it, and the bits that it contributes
+ * to the code point. Returns null if the byte cannot start a character.
  */
 const parseLeadByte = (byte: number): readonly [more: number, bits: number] | null => {
   if (byte < 0x80) return [0, byte]

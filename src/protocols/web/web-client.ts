@@ -1,11 +1,11 @@
 /**
  * A web client, such as an app, a browser or an HTTP library in a service. It opens a connection, sends a request, and
- * keeps the connection alive for the next one (RFC 9112, section 9.3). A middlebox does not know how long the client
- * will keep an idle connection, and may forget it sooner.
+ * keeps the connection alive for the next request (RFC 9112, section 9.3). A middlebox does not know how long the
+ * client will keep an idle connection, and may forget the connection sooner.
  *
- * A request that gets no response ends as unknown, because the server may have executed it. A reset on a reused
- * connection is different: most clients then retry once if the method is idempotent (RFC 9110, section 9.2.2), and so
- * does this one, which sends only GET and PUT.
+ * A request that gets no response ends with an unknown outcome, because the server may have executed it. A reset on a
+ * reused connection is different: most clients then retry once if the method is idempotent (RFC 9110, section 9.2.2).
+ * This client sends only GET and PUT, which both are idempotent.
  *
  * The client sends text as bytes. Options control whether it declares the charset (`declares`), whether it switches to
  * an encoding that the server names in a 415 response (`negotiates`; content negotiation, RFC 9110, section 12), and
@@ -58,7 +58,10 @@ export const webClientOptions = defineOptions({
 
 type WebClientConfig = ConfigOf<typeof webClientOptions>
 
-/** The client's end of a connection. `op` is its current operation (null while idle), and `uses` counts requests. */
+/**
+ * The client's end of a connection. `op` is the request that is using the connection, or null while it is idle. `uses`
+ * counts the requests that have been sent on it.
+ */
 type PooledConnection = TcpConnection & {
   phase: 'opening' | 'open'
   op: RequestId | null
@@ -66,17 +69,23 @@ type PooledConnection = TcpConnection & {
   idleSinceUs: number
 }
 
-/** A request that awaits its response. It gets one retry in all, after a reset or a rejected `charset` (415). */
+/**
+ * A request that awaits its response. It is retried at most once, whether the cause is a connection reset or a rejected
+ * `charset` (status 415).
+ */
 type PendingRequest = { readonly request: ClientRequest; charset: TextEncoding; retried: boolean }
 
-/** `flows` counts the connections opened, and supplies their ids. It is on disk so that a crash reuses no id. */
+/**
+ * `flows` counts the connections that the client has opened, and supplies their ids. It is kept on disk so that no id
+ * is reused after a crash.
+ */
 type WebClientDisk = { flows: number }
 type WebClientMemory = {
   readonly self: NodeId
   config: WebClientConfig
   connections: { [flow: string]: PooledConnection }
   pending: { [op: string]: PendingRequest }
-  /** The request encodings that a server listed in its latest 415 response. Null until then. */
+  /** The request encodings that a server listed in the latest 415 response. Null if no such response has arrived. */
   serverEncodings: readonly TextEncoding[] | null
 }
 type WebClientTimer = `rto:${string}` | `timeout:${string}`
@@ -129,7 +138,10 @@ const openConnection = (state: WebClientState, op: RequestId, out: Out): void =>
   sendSyn(end, config, out)
 }
 
-/** Sends the request on an idle connection or a new one. Closes any that it finds to have been idle too long. */
+/**
+ * Sends the request on an idle connection, or else opens a new one. Expired idle connections that it comes across are
+ * closed.
+ */
 const startRequest = (state: WebClientState, pending: PendingRequest, now: number, out: Out): void => {
   const { memory } = state
   for (const connection of Object.values(memory.connections)) {
@@ -203,8 +215,8 @@ const handleResponse = (
 }
 
 /**
- * Handles a lost connection. A reused one may just have expired while idle, so its request is retried, unless it has
- * had its one retry. Any other request ends as unknown.
+ * Handles a lost connection. A reused connection may simply have expired while idle, so its request is retried, but
+ * only once. Otherwise the request ends with an unknown outcome.
  */
 const handleReset = (state: WebClientState, connection: PooledConnection, now: number, out: Out): void => {
   const { memory } = state

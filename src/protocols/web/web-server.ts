@@ -60,10 +60,16 @@ export const webServerOptions = defineOptions({
 
 type WebServerConfig = ConfigOf<typeof webServerOptions>
 
-/** A stored text, with the operation that wrote it. The server's n-th PUT writes version `n`. */
+/**
+ * A stored text. `op` is the request that wrote it. `n` is its version number: the server's n-th stored PUT writes
+ * version `n`.
+ */
 type StoredText = { readonly text: string; readonly op: RequestId; readonly n: number }
 
-/** `gifts` counts the stored PUTs whose `newField` (a shop order's "gift-wrap it") the server understood. */
+/**
+ * `puts` counts the PUTs that the server has stored. `gifts` counts those in which it also understood `newField`, the
+ * field that version 2 of the API adds. Lessons present that field as a customer's wish for gift wrapping.
+ */
 type WebServerDisk = { texts: { [key: string]: StoredText }; puts: number; gifts: number }
 type WebServerMemory = {
   readonly self: NodeId
@@ -114,9 +120,10 @@ const put = ({ disk, memory }: WebServerState, request: WebRequest, out: Out): W
 }
 
 /**
- * Responds in the server's own encoding if the client accepts it or states no preference, else in one that both
- * support, else with 406. The key `report` is special: its response has `largeBytes` bytes and no content, so that a
- * lab can send large packets.
+ * Handles a GET. The response uses the server's own encoding if the client accepts it or states no preference.
+ * Otherwise it uses an encoding that both sides support. If there is none, the status is 406.
+ *
+ * The key `report` lets a lab send large packets: its response has `largeBytes` bytes and no content.
  */
 const get = ({ disk, memory }: WebServerState, { op, key, accepts }: WebRequest): WebResponse => {
   const { config } = memory
@@ -140,8 +147,9 @@ const handleRequest = (state: WebServerState, end: TcpConnection, request: WebRe
 }
 
 /**
- * The server's end of the packet's connection, which a SYN creates. Null for an unknown connection, whose packet gets a
- * reset (RFC 9293, section 3.10.7.1) unless it is itself a reset, a FIN or an ICMP message.
+ * Returns the server's end of the packet's connection, and creates it if the packet is a SYN. For any other packet on
+ * an unknown connection, returns null and replies with a reset (RFC 9293, section 3.10.7.1). A reset, a FIN or an ICMP
+ * message gets no such reply.
  */
 const connectionFor = ({ memory }: WebServerState, packet: Packet, out: Out): TcpConnection | null => {
   const { flow, client, via, segment } = packet
@@ -244,7 +252,10 @@ const view = ({ disk, memory }: WebServerState): NodeView => {
   }
 }
 
-/** An HTTP server that stores texts by key, and may not understand a newer client. See `webServerOptions`. */
+/**
+ * An HTTP server that stores texts by key. A client may use an API version or a text encoding that the server does not
+ * support. `webServerOptions` has the details.
+ */
 export const webServer: Protocol<WebServerDisk, WebServerMemory, Packet, WebServerTimer, Partial<WebServerConfig>> = {
   name: 'web-server',
   revision: 1,

@@ -23,7 +23,10 @@ import type { AppModel } from './model.ts'
 
 /** Every input to `update`: terminal events, ticks, and the results of effects and background work. */
 export type AppMessage =
-  /** `id` is the key's name, such as `p` or `enter`, and `text` is what it types into a text field, if anything. */
+  /**
+   * A key was pressed. `id` is its name, such as `p` or `enter`. `text` is what it would type into a text field, if
+   * anything.
+   */
   | { readonly type: 'key'; readonly id: string; readonly text?: string }
   | { readonly type: 'paste'; readonly text: string }
   | { readonly type: 'click'; readonly column: number; readonly row: number }
@@ -31,7 +34,10 @@ export type AppMessage =
   /** Real time has passed while something is playing. */
   | { readonly type: 'tick'; readonly elapsedMs: number }
   | MenuMessage
-  /** Saving `events` has ended. If the write failed, `notice` says why, and `progress` includes the events anyway. */
+  /**
+   * An attempt to save `events` has finished. If the write failed, `notice` says why, and `progress` includes the
+   * events anyway.
+   */
   | {
       readonly type: 'recorded'
       readonly events: readonly NewProgressEvent[]
@@ -39,8 +45,10 @@ export type AppMessage =
       readonly notice: string | null
     }
   /**
-   * A lesson has been loaded. It opens if `shouldOpen` is true, and is otherwise only for the home screen's preview.
-   * `page` counts from 1. `route` is set if only the lesson's pages on that route are to be shown.
+   * A lesson has been loaded.
+   * - `shouldOpen` is false if the lesson is needed only for the home screen's preview.
+   * - `page` is the page to open, counting from 1.
+   * - `route` is set if the lesson is part of a route. Only the route's pages are then shown.
    */
   | {
       readonly type: 'lesson-loaded'
@@ -68,7 +76,6 @@ export type AppMessage =
       readonly schedule: readonly ScheduledQuestion[]
       readonly startsReview: boolean
     }
-  /** The recap of a finished track is ready to open. */
   | { readonly type: 'track-recap-ready'; readonly state: TrackRecapState }
   /** The course's files have changed on disk. `lessons` has the new versions of the lessons that have been opened. */
   | {
@@ -79,25 +86,33 @@ export type AppMessage =
     }
   /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */
   | { readonly type: 'sweep-progress'; readonly runs: LabRunResults }
-  /** Progress of the search through seeds and faults for a run with a given finding, such as a stale read. */
+  /** Reports how far the sandbox has got in its search for a run with a given finding, such as a stale read. */
   | { readonly type: 'search-progress'; readonly soFar: FindingSearchProgress }
   | { readonly type: 'gallery-run-opened'; readonly entry: GalleryEntry; readonly lab: Lab; readonly run: RunInputs }
-  /** An exercise is ready. With `hasExplicitPath` the learner named a file, so it opens on the verdict. */
+  /**
+   * An exercise is ready to be shown. `hasExplicitPath` is true if the learner named the solution file on the command
+   * line. That file then counts as work on this exercise, even if the exercise continues an earlier one.
+   */
   | {
       readonly type: 'exercise-opened'
       readonly judgingSetup: JudgingSetup
       readonly notice?: string
       readonly hasExplicitPath?: boolean
     }
-  /** The learner began this exercise in another folder, and must choose between that file and a fresh one. */
+  /**
+   * The learner began this exercise in another folder, and must choose between the existing solution file and a fresh
+   * one.
+   */
   | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionState }
-  /** The judge has started on a saved version of the learner's file, or has updated its verdict on it. */
+  /**
+   * The judge has started checking a saved version of the learner's file, or has updated the verdict for that version.
+   */
   | { readonly type: 'judging-progress'; readonly judgingSetup: JudgingSetup; readonly attempt: ExerciseAttempt }
   /** The learner has added a fault, and the run has been recorded again. `text` is the source code that ran. */
   | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: Replay }
-  /** Sets the one-sentence notice on the screen, or clears it with null. */
   | { readonly type: 'notice'; readonly sentence: string | null }
 
 export type AppMessageOf<Type extends AppMessage['type']> = Extract<AppMessage, { readonly type: Type }>
 
+/** The next model, and the effects to perform. */
 export type UpdateResult = readonly [AppModel, readonly AppEffect[]]

@@ -4,7 +4,10 @@ import { goBack } from './go-back.ts'
 import type { AppModel, AppScreen, StateByScreen } from './model.ts'
 import { pushScreen, replaceCurrentScreen } from './model.ts'
 
-/** Applies what the current screen's key or tick handler has returned. `kind` must be that screen's kind. */
+/**
+ * Applies the `Transition` that the current screen's key or tick handler has returned. `kind` must be that screen's
+ * kind.
+ */
 export const applyTransition = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,

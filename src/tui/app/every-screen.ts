@@ -36,7 +36,10 @@ const updateScreen = <Kind extends keyof StateByScreen>(
   return { ...model, screens: [home, ...others.map(change)] }
 }
 
-/** Stores the new progress. An open lesson or quiz may be waiting for this save before it reveals an answer. */
+/**
+ * Updates the model after progress events have been saved. An open lesson or quiz is told too, because it may be
+ * waiting for the save before it reveals an answer.
+ */
 export const onEventsRecorded = (model: AppModel, { events, progress, notice }: AppMessageOf<'recorded'>): AppModel => {
   const next = updateScreen(model, 'lesson', state => onLessonEventsRecorded(state, events))
   return {
@@ -58,8 +61,8 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
   )
 
 /**
- * Handles progress of the sandbox's search for a run with the finding that the learner picked. A run that is found
- * replaces the run on the stage. If the search fails, the notice says why.
+ * Handles a progress report from the sandbox's search for a run with a chosen finding. If the search succeeds, its
+ * result replaces the run on the stage. If it fails, the notice says why.
  */
 export const onSearchProgress = (
   model: AppModel,

@@ -5,11 +5,12 @@ import { stopLabIfPlaying } from '../stage/running-lab.ts'
 import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /**
- * Whether escape goes to the screen's own key handler rather than to `goBack`. Such a screen has inner levels to leave
- * first: an incident, for example, returns from a list of choices to the evidence.
+ * Whether the screen handles the escape key itself. If not, escape calls `goBack`. A screen handles the key when it has
+ * an inner view to close first: an incident, for example, returns from a list of choices to the evidence.
  */
 export const handlesEscape = (screen: AppScreen): boolean => {
-  // The instructions (the `task` view) are the outermost level until the learner has edited the starter file.
+  // While the learner's file is still the unedited starter code, escape on the instructions (the `task` view) leaves
+  // the exercise. Otherwise, escape closes a text view and returns to the run.
   if (screen.kind === 'exercise')
     return screen.state.view === 'task' ? !screen.state.attempt.isStarter : isTextView(screen.state)
   if (screen.kind === 'incident') return screen.state.step.kind !== 'evidence'

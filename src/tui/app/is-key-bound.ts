@@ -11,8 +11,8 @@ const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
   CERTAINTY_KEYS.some(({ key }) => key === id) || (id === '-' && quiz?.question.form === 'number')
 
 /**
- * Whether the keymap or the current screen has a use for this letter or symbol. An unbound key may be reinterpreted as
- * one typed with caps lock or another keyboard layout (see `resolveIntendedKey`).
+ * Whether the keymap or the current screen has a use for this letter or symbol. If not, `resolveIntendedKey` may treat
+ * the key as a slip caused by caps lock or by another keyboard layout.
  */
 export const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)

@@ -49,8 +49,9 @@ const navigateOutOfLesson = (
 }
 
 /**
- * Leaves a finished lesson. A puzzle returns to the list from which it was opened. Otherwise the lesson's optional
- * pages are offered, unless it has none or this was one of them.
+ * Leaves a lesson after its last page. A puzzle that was opened from the menu of puzzles returns to that menu.
+ * Otherwise a menu offers the lesson's optional pages. That menu is skipped if there are none, or if the last page was
+ * itself optional.
  */
 const afterLastPage = (model: AppModel, state: LessonState): UpdateResult => {
   if (model.screens.at(-2)?.kind === 'puzzles') return [popScreen(model), []]
@@ -60,7 +61,10 @@ const afterLastPage = (model: AppModel, state: LessonState): UpdateResult => {
   return [pushScreen(model, { kind: 'optional-pages', lesson, highlighted: MOVE_ON_ENTRY }), []]
 }
 
-/** Applies the result of an exercise's key handler, which may advance to whatever a workshop's plan has next. */
+/**
+ * Applies the result of an exercise's key handler. If the learner has asked to move on and a workshop's agenda is being
+ * followed, this opens the next lesson or exercise on that agenda.
+ */
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): UpdateResult => {
   const { id } = transition.state.judgingSetup.exercise
   const lesson = transition.advancesInPlan ? lessonBeforeExercise(model, id) : undefined
@@ -70,8 +74,9 @@ export const applyExerciseTransition = (model: AppModel, transition: ExerciseTra
 }
 
 /**
- * Opens what follows a lesson: its next exercise in a workshop's plan, the track recap, or the next lesson. If nothing
- * follows, it closes the current screen. `finishedExercise` is the id of an exercise that has just ended.
+ * Opens whatever follows a lesson: an exercise that a workshop has scheduled after it, the track recap, or the next
+ * lesson. If nothing follows, the current screen is closed. To continue after one of the lesson's exercises, pass its
+ * id as `finishedExercise`.
  */
 export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExercise?: string): UpdateResult => {
   const exercise = nextPlannedExercise(model, lesson, finishedExercise)
@@ -86,8 +91,8 @@ export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExer
 }
 
 /**
- * The index of the page with this 1-based number. If a workshop or a route skips that page, the next page that is shown
- * stands in for it, or else the last page that is shown.
+ * The index of the page with this 1-based number. If a workshop or a route skips that page, the result is the next page
+ * that is not skipped. If there is none, it is the last page that is not skipped.
  */
 const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
   const next = pages.findIndex(({ skipped }, index) => !skipped && index >= number - 1)
@@ -95,16 +100,18 @@ const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
 }
 
 /**
- * Opens a lesson that has been loaded, at the requested page or else where the learner left off. A lesson that was
- * loaded only for the home screen's preview just becomes `lastLesson`.
+ * Opens a lesson that has been loaded, at the requested page or else where the learner left off. If `shouldOpen` is
+ * false, no screen opens. The lesson is then only stored in `lastLesson`, from which the home screen draws its preview.
  */
 export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): UpdateResult => {
   const { lab, shouldOpen, route } = message
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
-  // Some pages continue the run in which the earlier goals were reached. Rebuilding that run can take a second or two,
-  // so a learner who merely resumes a lesson gets a run without the goals' solutions instead.
+  // Some pages continue the run in which the earlier pages' goals were reached. Rebuilding that run can take a second
+  // or two, so it is done only if a particular page was requested, in a workshop, or if the previous page is skipped
+  // (the learner then had no chance to reach its goal). In all other cases the page gets a run in which those goals are
+  // unsolved.
   const shouldSolveEarlierGoals =
     message.page !== undefined || model.workshop.role !== 'alone' || lesson.pages[pageIndex - 1]?.skipped
   const state = withSavedInput(

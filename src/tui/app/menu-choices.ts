@@ -21,7 +21,10 @@ export const onMenuHighlighted = (model: AppModel, value: string): AppModel => {
   return 'highlighted' in screen ? replaceCurrentScreen(model, { ...screen, highlighted: value }) : model
 }
 
-/** Acts on the menu entry with this `value`: an id, or in a mixed menu a kind and an id, as in `route <id>`. */
+/**
+ * Acts on the menu entry that the learner has chosen. `value` is usually an id. In a menu with several kinds of entry,
+ * it is a kind followed by an id, as in `route <id>`.
+ */
 export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
   const screen = currentScreen(model)
   switch (screen.kind) {
@@ -111,8 +114,8 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
 }
 
 /**
- * Handles a choice in the help menu (`?`). Some entries stand for a letter that the lab binds, and choosing one has the
- * same effect as pressing that letter in the lesson or sandbox below.
+ * Handles a choice in the help menu (`?`). Some entries stand for one of the lab's letter keys. Choosing such an entry
+ * presses that key in the lesson or sandbox from which the menu was opened.
  */
 const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): UpdateResult => {
   if (value === 'about' || value === 'sources')

@@ -31,7 +31,7 @@ export interface StateByScreen {
   readonly comparison: ComparisonState
   readonly quiz: TopicQuiz
   readonly 'track-recap': TrackRecapState
-  /** The introduction to a route, or its closing summary. */
+  /** The introduction to a route, or the route's closing summary. */
   readonly overview: RouteOverviewState
   /** The text typed so far on the screen that jumps to a lesson and page. */
   readonly 'go-to': string
@@ -42,11 +42,17 @@ export type AppScreen =
   | MenuState
   | { [Kind in keyof StateByScreen]: { readonly kind: Kind; readonly state: StateByScreen[Kind] } }[keyof StateByScreen]
 
-/** The complete state of the UI. */
+/**
+ * The complete state of the UI: the `ScreenContext` that every screen can read, the stack of open screens, and the
+ * state of closed screens that the learner may resume.
+ */
 export interface AppModel extends ScreenContext {
   /** The stack of open screens, with the home screen first and the current one last. */
   readonly screens: readonly [AppScreen, ...AppScreen[]]
-  /** The lesson that the learner visited last, which the home screen previews. Null until it is loaded. */
+  /**
+   * The lesson that the learner visited last. The home screen previews it, and "Continue" resumes it. Null until it is
+   * loaded.
+   */
   readonly lastLesson: LessonState | null
   /** The sandboxes that the learner has left, by name, kept so that they can be resumed. */
   readonly sandboxes: { readonly [name: string]: SandboxState }
@@ -121,7 +127,10 @@ export const withWorkshopRole = (model: AppModel, role: WorkshopRole): AppModel 
     size.isProjected = role === 'instructor'
   })
 
-/** The groups of key bindings that are active on a screen. A page of questions has no run to control. */
+/**
+ * The groups of key bindings that are active on a screen. A lesson's page of questions lacks the `lab` group, because
+ * it has no run to control.
+ */
 export const keyScopesOf = (screen: AppScreen): readonly KeyScope[] => {
   if (screen.kind === 'exercise') return ['everywhere', 'exercise']
   if (screen.kind === 'incident') return ['everywhere', 'incident']
@@ -130,7 +139,10 @@ export const keyScopesOf = (screen: AppScreen): readonly KeyScope[] => {
   return screen.state.task.kind === 'questions' ? ['everywhere', 'lesson'] : ['everywhere', 'lab', 'lesson']
 }
 
-/** What help and search need to know about the screen directly below the current one. */
+/**
+ * Describes the screen directly below the current one in the stack. The help and search menus use this to learn where
+ * they were opened.
+ */
 export const underlyingScreenOf = ({ screens }: AppModel): UnderlyingScreen => {
   const screen = screens.at(-2) ?? HOME_SCREEN
   return {
@@ -140,7 +152,10 @@ export const underlyingScreenOf = ({ screens }: AppModel): UnderlyingScreen => {
   }
 }
 
-/** The run on the stage of a lesson or a sandbox, whether or not it is playing. Undefined for other screens. */
+/**
+ * The screen's `RunningLab`, which holds the run on its stage together with the playback state. The run may be stopped.
+ * Undefined unless the screen is a lesson or a sandbox.
+ */
 export const runningLabOf = (screen: AppScreen): RunningLab | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
 
@@ -162,7 +177,10 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
   return screen.kind === 'sandbox' && 'task' in screen.state.mode ? [screen.state.mode] : []
 }
 
-/** The work to run now: that of the topmost screen that has any, even if another screen covers it. */
+/**
+ * The background work that should be running now. It belongs to the topmost screen that has such work, even if another
+ * screen covers that one.
+ */
 export const backgroundWork = (model: AppModel): BackgroundWork | undefined => model.screens.flatMap(workOf).at(-1)
 
 /**

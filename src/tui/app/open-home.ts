@@ -5,8 +5,8 @@ import type { AppModel } from './model.ts'
 import { openRoutePageEffect } from './route-transitions.ts'
 
 /**
- * Starts the app on the home screen, and loads the page that "Continue" leads to, for a preview of its stage. A
- * first-time user is taken straight into the first lesson.
+ * Chooses what to load at start-up. Normally the app stays on the home screen, and loads the page that "Continue" leads
+ * to in order to preview it. A first-time user is taken straight into the first lesson.
  */
 export const openInitialScreen = (model: AppModel): UpdateResult => {
   const { course, progress } = model

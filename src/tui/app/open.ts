@@ -44,8 +44,8 @@ const showQuiz = (model: AppModel, state: TopicQuiz): UpdateResult => {
 }
 
 /**
- * Opens a quiz on the topic. Given `sources`, it starts a new quiz of those questions. Otherwise the topic supplies the
- * questions, and an unfinished quiz is resumed.
+ * Opens a quiz on the topic. If `sources` is given, a new quiz of those questions starts. Otherwise the topic supplies
+ * the questions, and an unfinished quiz is resumed.
  */
 export const openQuiz = (model: AppModel, topic: QuizTopic, sources?: readonly QuestionSource[]): UpdateResult =>
   showQuiz(

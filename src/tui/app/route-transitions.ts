@@ -21,7 +21,10 @@ export const openRoutePageEffect = ({ id }: Route, { lesson, page }: RoutePage, 
   shouldShow: shouldOpen,
 })
 
-/** Opens the menu of where to go after a route. If the route's quiz is unfinished, it opens on top of the menu. */
+/**
+ * Opens the menu of where to go after a route. If the learner has not finished the route's quiz, the quiz is opened on
+ * top of that menu.
+ */
 const openRouteEnd = (model: AppModel, route: Route): UpdateResult => {
   const highlighted = routeEndEntries(model, route.id)[0]?.value ?? ''
   const end = pushScreen(
@@ -37,8 +40,10 @@ const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['p
 ]
 
 /**
- * Opens a route at `startPage`. Without one, a new route opens at its overview, a started route where the learner left
- * off, and a fully read route at its end.
+ * Opens a route at `startPage`. Without `startPage`, the learner's progress decides:
+ * - A new route opens at its introduction.
+ * - A started route opens where the learner left off.
+ * - A fully read route opens at its quiz or its closing menu.
  */
 export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): UpdateResult => {
   const route = findRoute(model.course, id)
@@ -52,8 +57,9 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): U
 }
 
 /**
- * Moves past the edge of a route's stop (its excerpt of one lesson), to the route's next or previous page. After the
- * last page comes the route's summary, if it has one, and then its quiz and the menu of where to go next.
+ * Turns to the route's next or previous page when that page lies outside the current stop. A stop is the route's
+ * excerpt of one lesson. The route's last page is followed by its summary (if any), its quiz, and the menu of where to
+ * go next.
  */
 export const leaveRouteStop = (model: AppModel, route: Route, state: LessonState, direction: 1 | -1): UpdateResult => {
   const page =
@@ -82,8 +88,8 @@ export const onRouteOverviewKey = (
 }
 
 /**
- * Acts on the entry that was chosen in the menu at the end of a route (see `routeEndEntries`). `value` is a kind of
- * destination and its id, if it needs one: `quiz` or `lesson <id>`, for example.
+ * Acts on the entry that was chosen in the menu at the end of a route (see `routeEndEntries`). `value` names the kind
+ * of destination, followed by an id where one is needed. Examples are `quiz` and `lesson <id>`.
  */
 export const onRouteEndChoice = (model: AppModel, routeId: string, value: string): UpdateResult => {
   const route = findRoute(model.course, routeId)

@@ -26,7 +26,7 @@ export interface AppPorts {
   /** Saves the events durably and returns the new progress. `notice` is set if they could not be saved. */
   record(events: readonly NewProgressEvent[]): Promise<{ readonly progress: Progress; readonly notice: string | null }>
   saveSettings(settings: Settings): Promise<void>
-  /** Copies text to the clipboard, and returns whether that is known to have worked. */
+  /** Copies text to the clipboard. Resolves to true only if the copy is known to have worked. */
   copy(text: string): Promise<boolean>
   /** Writes a run to a file in the effect's format, and returns a notice that names the file. */
   exportRun(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
@@ -51,7 +51,10 @@ export interface RunningApp {
   paste(text: string): void
   click(column: number, row: number): void
   resize(): void
-  /** Called when the process continues after it was suspended, so that playback does not count the time in between. */
+  /**
+   * Call this when the process continues after being suspended, so that playback does not count the time spent
+   * suspended.
+   */
   resumed(): void
   send(message: AppMessage): void
 }
@@ -99,7 +102,8 @@ export const runApp = (
       // The clipboard can be slow. If a later key press has shown a notice in the meantime, keep that notice.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // Spaced repetition loads more code. Draw the first frame before that, unless the learner has asked for a review.
+    // Scheduling reviews lazily imports the spaced-repetition code, so let the first frame be drawn before that. A
+    // review that the learner has asked for cannot wait, because its screen may be the first frame.
     if (effect.type === 'schedule-review' && !effect.startsReview)
       await typeAheadGuard.firstFrame.then(() => nextTurn())
     try {
@@ -135,7 +139,8 @@ export const runApp = (
     if (typeAheadGuard.phase === 'loading' ? message.type !== 'resize' : changed) draw(isNewPage)
     syncTickTimer()
     syncBackgroundWork().catch(crash)
-    // Only the sandbox uses the mouse. Reporting is off while a run code is shown, so that the user can select it.
+    // Only the sandbox uses the mouse. Mouse reporting is off while a run code is shown, so that the user can select
+    // the code in the terminal.
     terminal.setMouseReporting(currentScreen(model).kind === 'sandbox' && model.sharedRunCode === null)
     enqueue(effects)
   }
@@ -171,7 +176,7 @@ export const runApp = (
   }
   const tick = (): void => {
     const nowMs = performance.now()
-    // The step is capped, so that the run does not leap after a stall such as a sleeping laptop.
+    // Cap the elapsed time, so that the run does not leap ahead after a stall, such as when a laptop has been asleep.
     const elapsedMs = Math.min(nowMs - lastTickMs, 250)
     lastTickMs = nowMs
     dispatch({ type: 'tick', elapsedMs })
@@ -181,7 +186,8 @@ export const runApp = (
     clearInterval(tickTimer)
     work.stop.abort()
   })
-  // If the initial effects open a screen, wait for it, so that the home screen does not flash up first.
+  // If an initial effect opens a screen, draw nothing until that screen is open, so that the home screen does not flash
+  // up first.
   if (!initialEffects.some(opensScreen)) draw(false)
   syncTickTimer()
   enqueue(initialEffects)

@@ -1,7 +1,7 @@
 import type { UpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
 
-/** Multiples of the default speed. */
+/** The playback speeds on offer, as multiples of the default speed. */
 const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8]
 
 /** Changes the playback speed by one step, and saves the setting. */

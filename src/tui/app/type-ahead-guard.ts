@@ -17,9 +17,11 @@ export class TypeAheadGuard {
   })
 
   /**
-   * Calls `draw`, first discarding type-ahead if this is the first frame or a new page. To discard it, this waits while
-   * Node.js reads the pending keys and `allows` rejects them. It takes two turns of the event loop to be sure that
-   * input has been polled. A call during the wait is dropped, so `draw` must draw the latest state.
+   * Calls `draw`. Before the first frame or a new page, it first waits while Node.js reads any keys that were typed
+   * ahead, so that `allows` can reject them. The wait lasts two turns of the event loop, which ensures that input has
+   * been polled.
+   *
+   * Further calls during the wait are ignored, so `draw` must always draw the latest state.
    */
   async drawWhenReady(draw: () => void, isNewPage: boolean): Promise<void> {
     if (this.phase === 'opening' || this.phase === 'changing-page') return
@@ -33,7 +35,10 @@ export class TypeAheadGuard {
     this.#resolveFirstFrame()
   }
 
-  /** Whether a key may pass. Before the first frame only `quit` does, and during a page change all but `next`. */
+  /**
+   * Whether a key with this action should be handled rather than dropped. Before the first frame, only `quit` is
+   * handled. During a page change, only `next` is dropped, because it would skip a page that the learner has not seen.
+   */
   allows(action: KeyAction | undefined): boolean {
     return this.phase === 'open' || (this.phase === 'changing-page' ? action !== 'next' : action === 'quit')
   }

@@ -1,11 +1,15 @@
 import { type AppModel, currentScreen, isScreenPlaying, runningLabOf } from './model.ts'
 
-/** The `proseIdOf` of any puzzle's explanation. The wording is arbitrary. */
+/**
+ * What `proseIdOf` returns while the text pane shows a puzzle's explanation. It is a fixed, arbitrary string, so that
+ * `updateFocus` can recognise this case for any puzzle.
+ */
 const PUZZLE_EXPLANATION_ID = 'the reasons of a puzzle'
 
 /**
- * Identifies the content of the text pane, so that `updateFocus` can tell when there is something new to read. The id
- * changes with the page, and within a page with each question or reached goal.
+ * Returns an id for the current content of the text pane. When the id changes, there is something new to read, and
+ * `updateFocus` switches a small screen to that pane. In a lesson, the id changes with each page, question and reached
+ * goal.
  */
 const proseIdOf = (model: AppModel): string => {
   const screen = currentScreen(model)
@@ -17,7 +21,8 @@ const proseIdOf = (model: AppModel): string => {
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // A new id would switch a projector, which shows one pane, from the stage to the prose. Reaching a goal must not.
+  // A projector shows one pane at a time, and should stay on the stage when a goal is reached. So leave the number of
+  // reached goals out of the id.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
   const step = task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.itemIndex : ''
@@ -30,11 +35,13 @@ const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')
 
 /**
- * Chooses the pane that a small screen shows after an update. New prose takes priority. Otherwise the stage is shown if
- * the learner has changed the run, played it or started a seed sweep, but never after a mere timer tick.
+ * Chooses the pane that a small screen shows after an update. If there is new text to read, it is the prose. Otherwise
+ * it is the stage if the learner has changed the run, played it or started a seed sweep. A timer tick never switches to
+ * the stage.
  */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
-  // Playing a solved puzzle's run changes the prose id, but the learner wants to watch, so the prose gets no focus.
+  // A puzzle's explanation counts as the text pane's content only while the run is stopped, so playing the run again
+  // looks like a change of text. The learner wants to watch, so do not switch to the prose in that case.
   const resumesPuzzle = proseIdOf(before) === PUZZLE_EXPLANATION_ID && isScreenPlaying(next)
   if (proseIdOf(before) !== proseIdOf(next) && !resumesPuzzle) return { ...next, focus: 'prose' }
   const actsOnRun =

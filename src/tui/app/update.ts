@@ -139,8 +139,9 @@ const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): UpdateResul
   if (isTyping) return [onSearchInput(model, screen, key), []]
   const intended = resolveIntendedKey(key.id, id => isKeyBound(model, id))
   if ('id' in intended) return offerKeyToQuitAndOverlays(model, screen, intended)
-  // The key seems to come from another keyboard layout, and its meaning is unknown, so show a hint. The exception is an
-  // open share dialogue or workshop banner, which needs the key press in order to close.
+  // `resolveIntendedKey` could not tell which key was meant, and has returned advice about the keyboard layout instead.
+  // Show that advice, unless the share dialogue or a workshop banner is open: those need the key press in order to
+  // close.
   const isCovered = model.sharedRunCode !== null || model.workshop.banner !== null
   return isCovered ? offerKeyToQuitAndOverlays(model, screen, key) : [{ ...model, notice: intended.hint }, []]
 }
@@ -220,8 +221,8 @@ const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): U
       return [replaceCurrentScreen({ ...model, focus: 'prose' }, { ...screen, scrolled }), []]
     }
     default:
-      // The rest are menus, whose cursor keys Ink handles. Any other key focuses the prose pane, where the menu is
-      // drawn.
+      // The remaining screens are menus. Ink handles their cursor keys, and any other key focuses the prose pane, where
+      // the menu is drawn.
       return [{ ...model, focus: 'prose' }, []]
   }
 }
@@ -269,8 +270,8 @@ const onTick = (model: AppModel, realMs: number): UpdateResult => {
 }
 
 /**
- * Whether a menu is visible, in which case Ink handles its cursor keys. The help menu is hidden while a text that was
- * opened from it is shown. On a small screen, any menu is hidden while the stage has the focus.
+ * Whether a menu is visible, in which case Ink handles its cursor keys. The help menu is hidden while one of its texts,
+ * such as the lesson's sources, is open. On a small screen, every menu is hidden while the stage has the focus.
  */
 export const isMenuVisible = (model: AppModel): boolean => {
   const screen = currentScreen(model)

@@ -21,7 +21,7 @@ const STEP_BY_ACTION: { readonly [action: string]: number } = {
 const moveIndex = (from: number, count: number, { id }: PressedKey): number =>
   (from + count + (STEP_BY_ACTION[keyActionOf(id, ['everywhere', 'lab']) ?? ''] ?? 0)) % count
 
-/** Opens a sandbox that plays the experiment in which this configuration of the system suffers a partition. */
+/** Opens a sandbox that plays this preset's partition experiment. */
 const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments): SandboxState =>
   openDemo(
     {
@@ -58,8 +58,8 @@ export const onAtlasSystemKey = (
 }
 
 /**
- * `1` and `2` switch the left and the right system to its next preset (configuration). Enter, backspace and the arrows
- * choose the row.
+ * Handles a key on the screen that compares two systems. `1` switches the left system to its next preset configuration,
+ * and `2` switches the right one. Enter, backspace and the arrows choose the row.
  */
 export const onComparisonKey = (
   { leftAndRight, row }: ComparisonState,

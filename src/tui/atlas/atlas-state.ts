@@ -1,7 +1,10 @@
 import { type AtlasExperiment, runFaultFreeExperiment, runPartitionExperiment } from '../../course/atlas/experiment.ts'
 import type { AtlasPreset, AtlasSystem } from '../../course/atlas/system.ts'
 
-/** A real system in one preset configuration, with two simulated experiments: under a partition, and fault-free. */
+/**
+ * A real system in one preset configuration, with the results of two simulated experiments: one with a partition, and
+ * one without faults.
+ */
 export interface PresetExperiments {
   readonly system: AtlasSystem
   readonly preset: AtlasPreset
@@ -9,21 +12,24 @@ export interface PresetExperiments {
   readonly faultFree: AtlasExperiment
 }
 
-/** Simulates the system's preset configuration at `index`, modulo the number of presets. */
+/**
+ * Runs the partition experiment and the fault-free experiment for the system's preset configuration at `index`. An
+ * index past the last preset wraps around.
+ */
 export const runPresetExperiments = (system: AtlasSystem, index: number): PresetExperiments => {
   const preset = system.presets[index % system.presets.length] as AtlasPreset
   return { system, preset, partitioned: runPartitionExperiment(preset), faultFree: runFaultFreeExperiment(preset) }
 }
 
-/** Simulates the same system in its next preset configuration, wrapping around after the last. */
+/** Runs both experiments for the same system's next preset configuration, wrapping around after the last. */
 export const runNextPresetExperiments = ({ system, preset }: PresetExperiments): PresetExperiments =>
   runPresetExperiments(system, system.presets.indexOf(preset) + 1)
 
 const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut', 'comparedWith'] as const
-/** A page of a real system's atlas screen. Each page has the name of the `AtlasSystem` field with its text. */
+/** A page of a real system's atlas screen. Each page is named after the `AtlasSystem` field that holds its text. */
 export type AtlasSystemPage = (typeof PAGES)[number]
 
-/** The pages about a system, in order, without those for which it has no text. */
+/** The pages of a system's atlas screen, in order. Pages for which the system has no text are left out. */
 export const systemPagesOf = (system: AtlasSystem): readonly AtlasSystemPage[] =>
   PAGES.filter(page => system[page] !== null)
 
@@ -46,7 +52,10 @@ export type CompareWithMenu = {
   readonly highlighted: string
 }
 
-/** Starts comparing `first` with `system`. A system is compared with itself in its next preset configuration. */
+/**
+ * Creates the state for comparing `first` with `system`. If both are the same system, `first` is compared with that
+ * system's next preset configuration.
+ */
 export const startComparison = (first: PresetExperiments, system: AtlasSystem): ComparisonState => ({
   leftAndRight: [
     first,

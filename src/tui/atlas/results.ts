@@ -9,8 +9,8 @@ const PHASE_COLUMNS = 7
 export const REQUEST_CELL_COLUMNS = 25
 
 /**
- * The table cell that names a client's request in an atlas experiment, and its phase, such as `cut` or `healed`. The
- * phase is left blank if the row above has the same one, except for a screen reader.
+ * The table cell that shows a client's request and the phase of the atlas experiment, such as `cut` or `healed`. A
+ * phase that repeats the row above is left blank, unless the output is for a screen reader.
  */
 export const experimentRequestCell = (
   { phase, request }: ExperimentResult,
@@ -21,7 +21,6 @@ export const experimentRequestCell = (
   { text: request.padEnd(REQUEST_CELL_COLUMNS - PHASE_COLUMNS) },
 ]
 
-/** The table cell for the outcome of a request of an atlas experiment. */
 export const experimentResultCell = (result: ExperimentResult): Span => ({
   text: formatExperimentResult(result),
   style: result.tone,

@@ -2,10 +2,10 @@ import type { ReactNode } from 'react'
 import {
   ATLAS_HEADINGS,
   type AtlasSystem,
-  COMPARISON_METHOD_NOTE,
-  comparisonHeading,
   explainPresetLabels,
   OVERLAPPING_REQUESTS_NOTE,
+  REAL_SERVER_METHOD_NOTE,
+  realServerComparisonHeading,
   SIMULATION_ASSUMPTIONS_NOTE,
 } from '../../course/atlas/system.ts'
 import type { Block, Inline } from '../../course/lesson/prose.ts'
@@ -30,7 +30,7 @@ const proseOf = (system: AtlasSystem, page: AtlasSystemPage): readonly Block[] =
   const heading = (text: string): Block => paragraph({ text, style: 'strong' })
   if (page === 'comparedWith') {
     const { version = '', says = '' } = system.comparedWith ?? {}
-    return [heading(comparisonHeading(system, version)), paragraph({ text: says })]
+    return [heading(realServerComparisonHeading(system, version)), paragraph({ text: says })]
   }
   const paragraphs =
     page === 'settings'
@@ -42,8 +42,8 @@ const proseOf = (system: AtlasSystem, page: AtlasSystemPage): readonly Block[] =
 }
 
 /**
- * The presets (configurations) to choose from. A small screen has room only for the chosen one. `withLabels` adds each
- * one's classification, such as its PACELC class, and is set only on the page that explains those terms.
+ * Draws the list of a system's preset configurations. A small screen has room only for the chosen preset. `withLabels`
+ * adds each preset's classification, such as its PACELC class. It is set only on the page that explains those terms.
  */
 const presetRows = (
   { system, preset }: PresetExperiments,
@@ -114,14 +114,17 @@ const panelsOf = (
       rowsPanel(presetRows(experiments, layout, theme, true)),
       ...paragraphs(experiments.preset.says, explainPresetLabels([experiments.preset])),
     ]
-  if (page === 'comparedWith') return section('How it was compared', COMPARISON_METHOD_NOTE)
+  if (page === 'comparedWith') return section('How it was compared', REAL_SERVER_METHOD_NOTE)
   if (page === 'leftOut') return section('In every model', SIMULATION_ASSUMPTIONS_NOTE, OVERLAPPING_REQUESTS_NOTE)
   if (page === 'failure')
     return [...section('Source', failure.source), ...section('Sources of the other pages', ...sources)]
   return experimentPanels(experiments, page !== 'withoutPartition', layout, theme)
 }
 
-/** The atlas screen for a real system: what its documentation says, beside how it behaves in simulation. */
+/**
+ * The atlas screen for a real system. It shows what the system's documentation says, beside the system's simulated
+ * behaviour.
+ */
 export const AtlasSystemScreen = ({ context, state }: ViewProps<AtlasSystemScreenState>): ReactNode => {
   const { system, preset } = state.experiments
   const pages = systemPagesOf(system)

@@ -12,7 +12,8 @@ const MAX_LINE_LENGTH = 10_000
 
 /**
  * Draws the learner's code around line `lineNumber`, with the common indentation removed. That line is wrapped rather
- * than truncated: it displaces its neighbours first, and exceeds `height` if that is not enough.
+ * than truncated, and its extra rows replace neighbouring lines. If it needs more than `height` rows by itself, the
+ * result is taller than `height`.
  */
 const drawCode = (text: string, lineNumber: number, width: number, height: number, theme: Theme): Line[] => {
   const first = Math.max(1, lineNumber - Math.floor((height - 1) / 2))
@@ -39,8 +40,8 @@ const drawCode = (text: string, lineNumber: number, width: number, height: numbe
 }
 
 /**
- * A panel with the learner's code (`text`) around line `lineNumber`, which counts from 1. It needs enough rows for all
- * of that line once it is wrapped, up to `rows.max`, and prefers `rows.default`.
+ * A panel with the learner's code (`text`) around line `lineNumber`, which counts from 1. The panel prefers a height of
+ * `rows.default`. It asks for enough rows to show that whole line when wrapped, but never for more than `rows.max`.
  */
 export const codePanel = (
   text: string,
@@ -57,7 +58,8 @@ export const codePanel = (
   },
   draw: (width, height) => {
     const lines = drawCode(text, lineNumber, width, Math.min(height, rows.default), theme)
-    // If the code is too tall, draw the current line alone. It then loses its indentation, and may wrap less.
+    // If the code is too tall, draw only the current line. On its own, the line is drawn without indentation, so it may
+    // need fewer rows.
     return (lines.length > height ? drawCode(text, lineNumber, width, 1, theme) : lines).slice(0, height)
   },
   describe: () => [

@@ -11,7 +11,10 @@ import { isAtReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from '
 import { textViewLines } from './text-views.ts'
 
 export interface ExerciseTransition extends Transition<ExerciseState> {
-  /** Asks the app to open the next lesson or exercise of a workshop's plan. Without a plan it has no effect. */
+  /**
+   * Asks the app to open the next lesson or exercise on a workshop's agenda (its plan). It has no effect unless the
+   * learner is following such a plan.
+   */
   readonly advancesInPlan?: boolean
 }
 
@@ -50,7 +53,10 @@ const onTextViewKey = (state: ExerciseState, { action }: PressedKey, context: Sc
     : leave
 }
 
-/** Handles a playback key, or one of the keys with which the exercise lets the learner add a fault. */
+/**
+ * Handles a key while a replay is shown. The key either controls playback, or is one that the exercise defines for
+ * injecting a fault.
+ */
 const onReplayKey = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,

@@ -15,7 +15,9 @@ import { VerdictProse } from './verdict-prose.tsx'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
 
-/** Raises a hint's priority, so that a full footer drops the ordinary hints first. */
+/**
+ * Raises a key hint's priority from the default 0 to 1, so that a full footer drops other key hints before this one.
+ */
 const withPriority = (key: KeyHint): KeyHint => ({ ...key, priority: 1 })
 
 const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
@@ -27,7 +29,10 @@ const nextInPlanLabel = (context: ScreenContext, exercise: string): string | nul
   return following === null ? null : shortNextLabel(context, following)
 }
 
-/** The screen of a coding exercise: the verdict beside a replay, or a full-width text such as the instructions. */
+/**
+ * The screen of a coding exercise. It shows either the verdict beside a replay, or a full-width text such as the
+ * instructions.
+ */
 export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): ReactNode => {
   const { judgingSetup, attempt, playback, view, scroll, undoStack } = state
   const { id, title, keys } = judgingSetup.exercise

@@ -20,12 +20,15 @@ import { lanesOfReplay, mapOfReplay } from './replay-views.ts'
 import { hasStateToShow, machineStatePanel } from './state-panel.ts'
 
 const MIN_STORY_ROWS = 4
-/** The height at which the stage fits two of the map, variables and list panels above the story and the code. */
+/**
+ * From this stage height upwards, two panels of the cluster's state (see `StatePanelKind`) fit above the story and the
+ * code.
+ */
 const MIN_ROWS_FOR_TWO_STATE_PANELS = 30
 
 /**
  * Draws the map, truncating text that is too wide for its card. `drawMap` would omit such a line, but learners should
- * see at least the start of what their code shows.
+ * see at least the start of the text that their code puts on a card.
  */
 const drawMapWithTruncatedCards = (view: MapView, width: number, height: number, theme: Theme): Line[] => {
   const boxes = layOutMap(view, { width, height }).cards
@@ -54,12 +57,18 @@ const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => 
   }
 }
 
-/** The panels that can show the cluster's state. `list` shows the variable that `Exercise.panel` names: a log, say. */
+/**
+ * The kinds of panel that show the cluster's state above the story:
+ * - `map`: the machines and the messages between them
+ * - `variables`: each machine's variables and disk
+ * - `list`: one list variable, such as a log, compared across the machines. `Exercise.panel` says which variable.
+ */
 type StatePanelKind = 'list' | 'map' | 'variables'
 
 /**
- * The groups of state panels that `tab` cycles through. A group has one panel on a small stage, and two on a large one.
- * A replay without variables or disk contents has only the map.
+ * Arranges the map, variables and list panels into the groups that `tab` cycles through. One group is shown at a time.
+ * It has one panel on a small stage, and two on a large one. A replay without variables or disk contents has only the
+ * map.
  */
 const statePanelGroupsOf = (
   { panel }: Exercise,
@@ -104,8 +113,8 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   const { exercise } = state.judgingSetup
   const { rows, stageColumns: width, isWide } = layout
   const groups = statePanelGroupsOf(exercise, playback.replay, layout)
-  // While the run is playing, a screen reader gets only the map and the story. The variables and the code follow once
-  // it stops.
+  // While the run is playing, a screen reader gets only the map and the story. The variables and the code are added
+  // once the run stops.
   const isMapOnly = theme.screenReader && playback.playing
   const visible: readonly StatePanelKind[] = isMapOnly ? ['map'] : groups[viewIndexOf(state, groups.length)]!
   const statePanels = visible.map((kind): Panel => {
@@ -117,8 +126,9 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   const lineNumber = isMapOnly ? null : latestVisibleStep(playback, step => step.line !== null)?.line
   const codeRows = { default: isWide ? 7 : 3, max: rows - MIN_STORY_ROWS }
   const code = lineNumber ? [codePanel(state.attempt.text, lineNumber, codeRows, theme)] : []
-  // A long story may take every row that the code's current line does not need. A wide screen is also tall, so there
-  // three rows are reserved for code, and a blank row between panels.
+  // A long story may take every row that is not reserved for the code. The code always keeps enough rows for its
+  // current line. A large screen (`isWide`) reserves at least three rows of code, plus a blank row between every two
+  // panels.
   const maxStoryRows =
     rowsForStoryAndCode - Math.max(isWide ? 3 + statePanels.length + 1 : 1, stackHeightRange(code, width).min)
   return [...statePanels, replayStoryPanel(state, playback, null, { min: MIN_STORY_ROWS, max: maxStoryRows }), ...code]
@@ -141,7 +151,10 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
   return [replayStoryPanel(state, playback, lanesOfReplay(exercise, playback.replay), rows)]
 }
 
-/** Draws an exercise's replay. Without one, it draws the code around an error in the learner's file, or nothing. */
+/**
+ * Draws the stage of an exercise, which normally shows the replay. If there is no replay, it shows the code around an
+ * error in the learner's file. If there is no such error either, it is empty.
+ */
 export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenContext): Line[] => {
   const layout = layoutOf(size)
   const width = state.view === 'timeline' && state.playback !== null ? size.columns - 2 : layout.stageColumns

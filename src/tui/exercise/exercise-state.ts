@@ -11,9 +11,11 @@ export interface ExerciseState {
   readonly attempt: ExerciseAttempt
   /**
    * What the screen shows:
-   * - `task` and `solution`: the exercise's instructions, and the reference solution.
-   * - `run`, `run-2` and `run-3`: the replay, each with different panels (such as the map or the variables) above its
-   *   story.
+   * - `task`: the exercise's instructions.
+   * - `solution`: the reference solution.
+   * - `run`, `run-2` and `run-3`: the same replay, with the first, second or third group of panels above its story.
+   *   `tab` cycles through the groups. Which panels (map, variables or list) each group has depends on the exercise and
+   *   the screen size: see `statePanelGroupsOf`.
    * - `timeline`: the replay as a space-time diagram.
    * - `step`: the details of the replay's current step.
    */
@@ -24,14 +26,20 @@ export interface ExerciseState {
   readonly playback: Playback<ReplayCursor> | null
   /** The index into `attempt.verdict.replays` of the replay that is on the stage. */
   readonly replayIndex: number
-  /** The playback before each fault that the learner has added to the run by pressing a key. */
+  /**
+   * Earlier values of `playback`. One is pushed whenever the learner injects a fault into the run, so that undo can
+   * restore it.
+   */
   readonly undoStack: readonly Playback<ReplayCursor>[]
   /** The 1-based number of the tip that is shown, or 0 for none. */
   readonly tip: number
   readonly awaitsResetConfirmation: boolean
   /**
-   * Whether the learner is just starting a later exercise of a project (a series of exercises on one file). The file
-   * then holds earlier work, so the instructions stay open although the file is not the unedited starter code.
+   * Whether the learner is starting an exercise with the file from the previous exercise of the same project (a series
+   * of exercises on one file).
+   *
+   * An exercise normally skips its instructions if the file differs from the starter code. An inherited file always
+   * differs, so this flag keeps the instructions open until the learner first edits it.
    */
   readonly inheritsPreviousFile: boolean
 }
@@ -51,8 +59,9 @@ export const startExercise = (judgingSetup: JudgingSetup, inheritsPreviousFile: 
 })
 
 /**
- * The tips for the invariant (`rule`) that the current replay violates. The general tips apply instead if it violates
- * none, or if the learner has not edited the file since starting this exercise.
+ * The tips to offer now. These are normally the tips for the invariant (`rule`) that the current replay violates. The
+ * exercise's general tips are used if no invariant is violated, or if the learner has yet to edit the file for this
+ * exercise.
  */
 export const currentExerciseTips = ({
   judgingSetup,
@@ -73,12 +82,15 @@ export const isExerciseReplayPlaying = (state: ExerciseState): boolean =>
   !isTextView(state) && state.playback?.playing === true
 
 /**
- * Whether the judge tries at least as many runs as the exercise asks for. With `--runs` it may try fewer, and so miss
- * every run that breaks the code.
+ * Whether the judge tries at least as many runs as the exercise asks for. With the `--runs` flag, the judge may try
+ * fewer, and so miss every run that breaks the code.
  */
 export const hasEnoughRuns = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
 
-/** Whether the current file has passed at least `Exercise.runs` runs, or the learner has passed before. */
+/**
+ * Whether the learner has passed the exercise, either earlier or with the current file. The current file counts only if
+ * it was judged on at least `Exercise.runs` runs.
+ */
 export const hasPassedExercise = ({ judgingSetup, attempt }: ExerciseState, { exercises }: Progress): boolean =>
   (attempt.verdict.status === 'passed' && hasEnoughRuns(judgingSetup)) ||
   exercises.get(judgingSetup.exercise.id)?.passed === true
@@ -90,8 +102,9 @@ export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseS
 })
 
 /**
- * Plays one of the runs that the judge recorded, with the story folded to a summary, and discards the learner's own
- * faults. If the learner's code failed with an error, the replay opens at its end, where the error happens.
+ * Starts playing the judge's recorded run at `replayIndex`, with its story shortened to a summary. Any faults that the
+ * learner has injected into the previous replay are discarded. If the learner's code failed with an error, the replay
+ * opens at its end, where the error happens.
  */
 export const withReplay = (state: ExerciseState, replayIndex: number): ExerciseState => {
   const replay = state.attempt.verdict.replays[replayIndex]
@@ -104,8 +117,10 @@ export const withReplay = (state: ExerciseState, replayIndex: number): ExerciseS
 }
 
 /**
- * Stores a saved version of the learner's file (`attempt`) with the judge's verdict so far. A new version switches to
- * the `run` view, unless the learner has not edited the file since starting this exercise.
+ * Stores a saved version of the learner's file (`attempt`), with the judge's verdict so far.
+ *
+ * A new version switches the screen to the verdict and its replay (the `run` view). If that version is still the file
+ * with which the exercise began, the view normally stays as it is, so that the instructions remain open.
  */
 export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
@@ -119,8 +134,9 @@ export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): Exe
 }
 
 /**
- * Starts playback just before the fault that the learner has added. `sourceCode` is what the replay ran; if the file
- * has changed since, the replay is ignored.
+ * Switches to a replay that includes the fault that the learner has just injected, and plays it from just before that
+ * fault. `sourceCode` is the code from which the replay was recorded. If the learner's file has changed since, the
+ * replay is ignored.
  */
 export const playReplayWithAddedFault = (state: ExerciseState, sourceCode: string, replay: Replay): ExerciseState => {
   if (sourceCode !== state.attempt.text || state.playback === null) return state
@@ -134,8 +150,9 @@ export const playReplayWithAddedFault = (state: ExerciseState, sourceCode: strin
 }
 
 /**
- * The progress events to record for a verdict: at most one. Only two verdicts are news: the first pass that
- * `hasEnoughRuns`, and a failure, before any pass, that violates a different invariant (`rule`) from last time.
+ * The progress events to record for a verdict. There is at most one event, and none once the exercise has been passed.
+ * - A pass is recorded if the judge tried as many runs as the exercise asks for.
+ * - A failure is recorded if it violates a different invariant (`rule`) from the last recorded failure.
  */
 export const progressEventsOfAttempt = (
   judgingSetup: JudgingSetup,

@@ -13,7 +13,7 @@ import { machinesRunningLearnerCode } from './state-panel.ts'
 type PanelSpec = NonNullable<Exercise['panel']>
 
 const MAX_TEXT_LENGTH = 9
-/** Caps the number of list items to lay out. The widest screen shows fewer. */
+/** The most list items that are laid out. Even the widest screen has room for fewer than this. */
 const MAX_LIST_ITEMS = 30
 
 /** Finds the field with this name at any depth, because the learner's code decides how its data is nested. */
@@ -37,8 +37,8 @@ const fillTemplate = (template: string, value: unknown): string =>
   })
 
 /**
- * The lines on a machine's card: the exercise's templates, filled in with the variables that `machine.inspect`
- * returned. Empty if there are no variables.
+ * The lines on a machine's card. They come from the exercise's `card` templates, filled in with the variables that the
+ * learner's code exposes through `machine.inspect`. Empty if there are no variables.
  */
 export const exerciseCardLines = ({ card }: Exercise, variables: InspectedVariables): readonly string[] =>
   Object.keys(variables).length === 0 ? [] : card.map(template => fillTemplate(template, variables))
@@ -143,7 +143,8 @@ export const inspectedListPanel = (exercise: Exercise, spec: PanelSpec, cursor: 
     marked,
   })
   const panel = picturePanel({ title: spec.title, aside: spec.legend, shapes: [grid] })
-  // The height stays the same at every step: a title, a row of list positions, and two rows for each machine.
+  // Keep the height the same at every step. The title and the list positions take a row each. Each machine takes two
+  // rows, because a cell has a line of detail below its text.
   const height = 2 + 2 * grid.rows.length
   return { ...panel, heightRange: () => ({ min: height, max: height }) }
 }

@@ -3,22 +3,37 @@ import type { ClusterState, RecordedEnvelope, ReplayStep } from '../../exercise/
 import { memoizeLast } from '../memoize-last.ts'
 import { type Playback, type PlaybackDriver, startPlayback, stopPlayback } from '../stage/playback.ts'
 
-/** A position in a recorded run. The run is a list of steps: events that the story can tell in a sentence each. */
+/**
+ * A position in a recorded run, with the settings that affect how the story up to that position is told. A recording is
+ * a list of steps, each of which is an event with one sentence in the story.
+ */
 export interface ReplayCursor {
   readonly replay: Replay
-  /** The index of the latest step that has happened, shown or not. Several steps can have the same time. */
+  /**
+   * The index of the latest step that has happened, even if the story hides that step. Several steps can have the same
+   * time.
+   */
   readonly step: number
   readonly nowUs: number
   /** Whether the story is folded to a summary: minor steps are hidden, and one sentence may sum up many steps. */
   readonly isFolded: boolean
-  /** Whether the last move was backwards. A screen reader reads only new lines, so it must then be told the step. */
+  /**
+   * Whether the last move was backwards. A screen reader reads only new lines, and a step back adds none, so the story
+   * then has to announce the current step.
+   */
   readonly hasSteppedBack: boolean
 }
 
-/** Playback skips the middle of a long stretch without steps, and plays only this much at each end. */
+/**
+ * Playback skips the middle of a long stretch without steps, and plays only this much simulated time at each end of the
+ * stretch.
+ */
 const IDLE_EDGE_US = 1e6
 
-/** The indexes of the steps that the story shows: all, unless it is folded. The cursor stops only at these. */
+/**
+ * The indexes of the steps that the story shows. If `isFolded`, the story is shortened to a summary, which hides minor
+ * steps. The cursor stops only at visible steps.
+ */
 export const visibleStepsOf = memoizeLast(({ steps }: Replay, isFolded: boolean): readonly number[] =>
   steps.flatMap(({ foldedText }, index) => (isFolded && foldedText === null ? [] : index)),
 )
@@ -27,7 +42,7 @@ export const visibleStepsOf = memoizeLast(({ steps }: Replay, isFolded: boolean)
 export const cursorPositionOf = ({ replay, isFolded, step }: ReplayCursor): number =>
   visibleStepsOf(replay, isFolded).findLastIndex(stepIndex => stepIndex <= step)
 
-/** The latest step up to the cursor that the story shows and that passes `test`. */
+/** Finds the latest visible step, at or before the cursor, that passes `test`. */
 export const latestVisibleStep = (
   cursor: ReplayCursor,
   test: (step: ReplayStep) => boolean = () => true,
@@ -42,15 +57,19 @@ export const latestVisibleStep = (
 
 export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >= replay.steps.length - 1
 
-/** The messages on their way at the cursor's time, except lost ones. Folding also hides background traffic. */
+/**
+ * The messages that are in flight at the cursor's time, except lost ones. While the story is shortened to a summary
+ * (`isFolded`), background traffic is left out too.
+ */
 export const envelopesInFlight = ({ replay, nowUs, isFolded }: ReplayCursor): readonly RecordedEnvelope[] =>
   replay.envelopes.filter(
     ({ sentUs, arrivesUs, isBackground }) => sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(isFolded && isBackground),
   )
 
 /**
- * The cluster's state after the replay's step with this index, at `nowUs` (default: the step's time). Not every change
- * is a step, so the time matters too. Later steps have no effect, even if they happen at the same time.
+ * The cluster's state at `nowUs`, after the step with index `step`. A step is an event that has a sentence in the
+ * story. The state can also change between two steps, so the time matters as well. Later steps have no effect on the
+ * result, even if they happen at the same time.
  */
 export const clusterStateAt = (replay: Replay, step: number, nowUs = replay.steps[step]?.atUs ?? 0): ClusterState =>
   replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= step + 1)!
@@ -83,8 +102,8 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
     const at = (offset: number): ReplayCursor => cursorAt(replay, isFolded, position + offset)
     const isIdle = nowUs - at(0).nowUs >= IDLE_EDGE_US
     const targetUs = Math.max(nowUs + us, isIdle ? at(1).nowUs - IDLE_EDGE_US : 0)
-    // Limit how many story lines one tick adds, so that the learner can see the code of each. The limit is one at
-    // first, and grows as playback speeds up.
+    // Limit how many story lines one tick adds, so that the code panel has time to show the source line behind each of
+    // them. The limit is one at first, and grows as playback speeds up.
     const limit = at(Math.floor(speedup))
     const run =
       limit.nowUs <= targetUs
@@ -97,7 +116,10 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
   stepStoryLine: toStep,
 }
 
-/** Plays from the last step at or before `step` that the story shows. Pass `Infinity` to stop at the end. */
+/**
+ * Starts playback at the last visible step at or before `step`. Passing `Infinity` jumps to the end of the replay
+ * without playing it.
+ */
 export const playReplayFrom = (replay: Replay, step: number, isFolded: boolean): Playback<ReplayCursor> => {
   const position = visibleStepsOf(replay, isFolded).findLastIndex(stepIndex => stepIndex <= step)
   const cursor = cursorAt(replay, isFolded, position)

@@ -17,15 +17,21 @@ import { wrapText } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
 
-/** A narrower story does not cite lines of the learner's code. The code panel below it shows their numbers. */
+/**
+ * The story needs at least this many columns for its sentences to include line numbers of the learner's code. In less
+ * space they are omitted, because the code panel below shows the current line's number anyway.
+ */
 const MIN_WIDTH_FOR_CODE_LINE_NUMBERS = 60
 const MAX_SENTENCE_ROWS = 3
-/** The columns of a story row that hold no text: the cursor, the timestamp and what word wrapping leaves over. */
+/**
+ * An estimate of the columns in a story row that a sentence cannot use. It allows for the cursor, the timestamp, and
+ * the ragged right edge of wrapped text.
+ */
 const RESERVED_COLUMNS = 16
 
 /**
- * For a screen reader, the story is cut into blocks of this many lines, and the latest two are shown. A window that
- * slid line by line would be read out again on every step.
+ * For a screen reader, the story is cut into blocks of this many lines, and the latest two blocks are shown. A window
+ * that slid line by line would be read out again on every step.
  */
 const SCREEN_READER_BLOCK_LINES = 50
 
@@ -55,8 +61,11 @@ const STORY_KIND_BY_STEP_KIND = {
 } as const
 
 /**
- * The story of a replay: a line for each recorded step or, if `isFolded`, for each step of its summary. A line's
- * `index` is that of its step. A line such as "5 s pass" takes the index of the next step.
+ * Builds the lines of a replay's story. The full story has a line for every recorded step. If `isFolded`, the story is
+ * shortened to a summary that hides minor steps.
+ *
+ * A line's `index` is the index of its step. A line without a step, such as "5 s pass", takes the index of the next
+ * step.
  */
 const storyLinesOf = memoizeLast(
   (replay: Replay, isFolded: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
@@ -66,8 +75,8 @@ const storyLinesOf = memoizeLast(
     return narrated.map((entry, position) => {
       const step = replay.steps[entry.step ?? -1]
       const index = entry.step ?? narrated[position + 1]!.step!
-      // A state change refers to the message that caused it. The unfolded story also has a step for that message, so
-      // leave the arrow to that step rather than draw it twice.
+      // A state change refers to the message that caused it. In the full story (unlike the summary), that message has a
+      // step of its own, so leave the arrow to that step rather than draw it twice.
       const envelope = step?.kind === 'change' && !isFolded ? null : step?.envelope
       return {
         atUs: entry.atUs,
@@ -83,8 +92,8 @@ const storyLinesOf = memoizeLast(
 )
 
 /**
- * Shortens overlong lines, because the story panel drops a sentence that does not fit. An overlong explanation of the
- * failure, which the prose pane shows in full, is replaced by `shortFailureText`.
+ * Shortens overlong lines, because the story panel drops a sentence that does not fit. If the line that explains the
+ * failure is too long, it is replaced by `shortFailureText`. The prose pane still shows that explanation in full.
  */
 const shortenLines = memoizeLast(
   (lines: readonly StoryLine[], maxLength: number, shortFailureText: string): readonly StoryLine[] =>
@@ -103,9 +112,13 @@ const countRows = (lines: readonly StoryLine[], width: number): number => {
 }
 
 /**
- * Fits a long story into `rows` without losing the faults, which usually caused the failure. It keeps the last lines,
- * and gives up to a third of the rows to the latest faults before them. A line that counts the hidden lines goes
- * between the two, so hiding a single line would gain nothing.
+ * Fits a long story into `rows` without losing the faults, which usually caused the failure. The result has three
+ * parts:
+ * - the latest faults from the earlier part of the story, in at most a third of the rows
+ * - a line that says how many steps are hidden
+ * - the last lines of the story
+ *
+ * The story is returned unchanged if there is no earlier fault to show, or if only one step would be hidden.
  */
 const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number, rows: number) => {
   const fits = (selection: readonly StoryLine[], maxRows: number): boolean =>
@@ -137,8 +150,8 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
 }
 
 /**
- * The panel with a replay's story, which becomes a space-time diagram if `lanes` is given. The panel's minimum height
- * is what the story needs, clamped to `rowLimits`.
+ * The panel with a replay's story. If `lanes` is given, the story is drawn as a space-time diagram. The panel's minimum
+ * height is the number of rows that the story needs, clamped to `rowLimits`.
  */
 export const replayStoryPanel = (
   state: ExerciseState,
@@ -173,14 +186,16 @@ export const replayStoryPanel = (
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
-      // An `outline` in exercise.yaml already cuts the summary down to the key events, so it needs no more shortening.
+      // With an `outline` in exercise.yaml, the summary is already limited to the faults and a few key events. There is
+      // then no need for `withFaultsInView` to hide further steps.
       const hasOutline = state.judgingSetup.exercise.outline !== undefined
       const keepsFaultsInView =
         !hasOutline && lanes === null && isFolded && isAtReplayEnd(playback) && replay.rule !== null
       const view = viewOf(keepsFaultsInView ? withFaultsInView(lines, width, height - 1) : lines)
       return storyPanel(view, lanes).draw(width, height, theme)
     },
-    // A screen reader only reads out new lines, so after a step back an extra line names the current step.
+    // A screen reader gets the most recent lines of the story, but reads out only those that are new. Stepping back
+    // adds no new line, so in that case a final "back at …" line repeats the current step.
     describe: theme => {
       const { lines, current, ...rest } = viewOf(storyLinesOf(replay, isFolded, true))
       const first = Math.max(0, Math.floor(current / SCREEN_READER_BLOCK_LINES) - 1) * SCREEN_READER_BLOCK_LINES

@@ -12,7 +12,10 @@ import { clusterStateAt, envelopesInFlight, latestVisibleStep, type ReplayCursor
 /** Nothing on the map of a replay can be selected, so nothing has a shortcut letter either. */
 const NOT_SELECTABLE = { selected: false, letter: null }
 
-/** The machines of a run, without the clients that send and receive nothing. */
+/**
+ * The machines that take part in a run: every server, and each client that sends or receives a message. Messages are
+ * collected both from the replay's list (`envelopes`) and from its steps.
+ */
 const participantsOf = memoizeLast((exercise: Exercise, { envelopes, steps }: Replay) => {
   const active = new Set(
     [...envelopes, ...steps.flatMap(({ envelope }) => envelope ?? [])].flatMap(({ from, to }) => [from, to]),
@@ -47,8 +50,8 @@ const usedLinksOf = memoizeLast(
 )
 
 /**
- * The lanes (process lines) of a replay's space-time diagram: one for each machine that takes part, in their
- * left-to-right order on the map.
+ * The lanes (process lines) of a replay's space-time diagram. There is one for each machine that takes part, ordered
+ * from left to right as on the map.
  */
 export const lanesOfReplay = memoizeLast((exercise: Exercise, replay: Replay): LanesView => {
   const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
@@ -56,7 +59,10 @@ export const lanesOfReplay = memoizeLast((exercise: Exercise, replay: Replay): L
   return { lanes, laneCutsOf: cuts => computeLaneCuts(cuts, lanes, servers, id => exercise.machines[id]?.at ?? id) }
 })
 
-/** The messages in flight, plus the current step's message if it was lost, which is drawn halfway along its link. */
+/**
+ * The messages to draw on the map. These are the messages in flight and, if it was lost, the current step's message. A
+ * lost message is drawn halfway along its link.
+ */
 const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): readonly MapMessage[] => {
   const { nowUs } = cursor
   const current = latestVisibleStep(cursor)?.envelope

@@ -22,9 +22,14 @@ import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCel
 type States = ClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
-/** The cell widths needed to show machines side by side: `min` for short values, and `ample` for any values. */
+/**
+ * The cell widths needed to show machines side by side. `min` is enough for short values, and `ample` is enough for any
+ * value.
+ */
 const CELL_WIDTH = { min: 9, ample: 18 }
-/** How many rows one value may take. These limits are tried in order until the whole panel fits its height. */
+/**
+ * Limits on the number of rows that one value may take. They are tried in order until the whole panel fits its height.
+ */
 const VALUE_ROW_LIMITS = [6, 4, 3, 2, 1]
 /**
  * The panel is sized from this many snapshots of the machines' variables and disks. More samples take longer, but are
@@ -122,8 +127,8 @@ const rowsFor = ({ machines }: PanelContent, states: States, before: States): re
   machineStateRows(machines, states, before, machines.length > 1)
 
 /**
- * Whether the values are legible in cells of this width. Any value is legible from `CELL_WIDTH.ample` upwards. In a
- * narrower cell, it must wrap to three rows at most.
+ * Whether the values are legible in cells of this width. Any value is legible from `CELL_WIDTH.ample` upwards, and none
+ * below `CELL_WIDTH.min`. In between, each value must fit in three rows.
  */
 const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean =>
   width >= CELL_WIDTH.ample ||
@@ -175,7 +180,10 @@ const fittedPicture = memoizeLast(
   (last, args) => last.flat().every((arg, index) => arg === args.flat()[index]),
 )
 
-/** Whether the replay ever has a variable, a disk key or a problem with `machine.inspect` to show. */
+/**
+ * Whether the panel of variables and disks has anything to show at any point of the replay: a variable, a disk key, or
+ * a problem with `machine.inspect`.
+ */
 export const hasStateToShow = memoizeLast(
   ({ clusterStates, inspectProblem }: Replay): boolean =>
     inspectProblem !== null ||
@@ -185,8 +193,8 @@ export const hasStateToShow = memoizeLast(
 )
 
 /**
- * The panel with the variables and disks at the cursor. It shows all machines that run the learner's code or, if they
- * do not fit side by side, the one that acted last. Its height is the same at every step.
+ * The panel with the machines' variables and disks at the cursor. It shows all machines that run the learner's code. If
+ * they do not fit side by side, it shows only the machine that acted last. Its height is the same at every step.
  */
 export const machineStatePanel = (exercise: Exercise, cursor: ReplayCursor, maxRows: number): Panel => {
   const { replay } = cursor
@@ -207,7 +215,7 @@ export const machineStatePanel = (exercise: Exercise, cursor: ReplayCursor, maxR
       )
       return picture.draw(width, Math.min(height, picture.heightRange(width).min), theme)
     },
-    // Each value has its own line, so that a screen reader only repeats those that have changed.
+    // Each value has its own line, so that a screen reader reads out only the values that have changed.
     describe: () => [
       ...(replay.inspectProblem === null ? [] : [line(replay.inspectProblem)]),
       ...machineStateRows(all, ...currentAndPreviousStates(cursor), false).flatMap(({ name, cells }) =>

@@ -7,10 +7,15 @@ import type { Label } from '../../lab/panels/label.ts'
 /** One machine's value of a variable or of a disk key. */
 export interface MachineStateCell {
   readonly value: unknown
+  /** Text to show instead of `value`, such as "nothing" for a disk key that is absent. */
   readonly placeholder?: string | undefined
-  /** Whether it has changed since the previous step, which highlights it. */
+  /** Whether the value has changed since the previous step. A changed value is highlighted. */
   readonly isChanged: boolean
-  /** An annotation. Its `value` is what a crash destroyed or, for an unsynced write, what is still durable. */
+  /**
+   * A label that is shown with the cell's value, such as "not synced" or "crash wiped". The remark's own `value` is
+   * printed after its text. After a crash, it is the value that was lost. After an unsynced write, it is the older
+   * value that is still durable.
+   */
   readonly remark?: (Label & { readonly value?: unknown }) | undefined
 }
 
@@ -81,8 +86,9 @@ const diskCells = ({ disk, omittedKeyCount }: MachineState, before: MachineState
 type States = Readonly<Record<string, MachineState>>
 
 /**
- * The table rows for some machines: their variables, then their disk keys. Values that differ from `before` are marked.
- * `isNarrow` gives each field of a small object its own row, and omits the durable value of unsynced keys.
+ * Builds the table rows for some machines: first their variables, then their disk keys. Values that differ from
+ * `before` are marked as changed. If `isNarrow`, each field of a small object gets its own row, and unsynced keys are
+ * shown without their durable value.
  */
 export const machineStateRows = (
   machines: readonly string[],

@@ -46,7 +46,10 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
   ])
 }
 
-/** The details of the replay's current event, which the stage abbreviates: its message, variables and disk keys. */
+/**
+ * The full details of the replay's current step: its message, and the machines' variables and disk keys. The stage
+ * shows these only in abbreviated form.
+ */
 export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
   const text = formatReplayStep({ ...step, text: (cursor.isFolded && step.foldedText) || step.text })

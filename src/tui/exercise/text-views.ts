@@ -48,8 +48,8 @@ const codeLines = (code: string, columns: number): Line[] =>
     })
 
 /**
- * Tells a learner who is stuck in a project (a series of exercises on one file) how to adopt a reference solution and
- * carry on. Empty for a stand-alone exercise.
+ * The advice for a learner who is stuck in a project (a series of exercises on one file). It explains how to adopt a
+ * reference solution and carry on, and calls each exercise a "stage". Empty for a stand-alone exercise.
  */
 const stuckHint = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>
   [
@@ -58,7 +58,10 @@ const stuckHint = ({ id, continues }: Exercise, exercises: readonly ExerciseSumm
       ' If you are stuck here, press > for the next stage, which can start from our solution to this one.',
   ].join('')
 
-/** The current full-width text: the instructions, a replay step's details, or the explained reference solution. */
+/**
+ * The lines of the full-width text that the exercise screen is showing. This is the instructions, a replay step's
+ * details, or the reference solution with its explanation.
+ */
 export const textViewLines = (
   { judgingSetup: { exercise, file }, view, playback }: ExerciseState,
   { size, course }: ScreenContext,

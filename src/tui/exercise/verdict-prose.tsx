@@ -15,12 +15,15 @@ interface Props {
 }
 
 const BAR_COLUMNS = 16
-/** If the text from `remarkOf` is longer, a small screen lists only the rule that the current replay breaks. */
+/**
+ * The longest that the pane's last paragraph (a tip or an error, say) can be while leaving room for a list of rules on
+ * a small screen. With a longer paragraph, only the rule that the current replay breaks is listed.
+ */
 const MAX_SHORT_REMARK_LENGTH = 110
 
 /**
- * The most rules (the exercise's invariants) that a small screen lists in full. Beyond that, it lists only the first
- * two broken rules, and the rule that the current replay breaks.
+ * The most rules (the exercise's invariants) that a small screen lists in full. If an exercise has more, the screen
+ * lists only the first two broken rules, and the rule that the current replay breaks.
  */
 const MAX_LISTED_RULES = 5
 
@@ -86,8 +89,8 @@ const remarkOf = (state: ExerciseState): readonly [Style, string] => {
 }
 
 /**
- * The prose pane of an exercise: the judge's progress, the rules that it checks, and a tip or what went wrong. Unless
- * the terminal is large (`isRoomy`), it may list only some of the rules.
+ * The prose pane of an exercise. It shows the judge's progress, the rules that are checked, and a tip or an explanation
+ * of what went wrong. Unless the terminal is large (`isRoomy`), some rules may be left out.
  */
 export const VerdictProse = ({ state, isRoomy }: Props & { readonly isRoomy: boolean }): ReactNode => {
   const [style, remark] = remarkOf(state)

@@ -6,7 +6,10 @@ import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ExistingSolutionState } from './existing-solution.ts'
 
-/** Draws a numbered option above its file's path, which may use the full width so that it rarely wraps. */
+/**
+ * Draws a numbered option, with its file's path on the rows below. The path may use the full width, so that it rarely
+ * wraps.
+ */
 const optionLines = (digit: number, label: string, file: string, columns: number): readonly Line[] => [
   blankLine,
   [{ text: `${digit} `, style: 'key' }, { text: label }],

@@ -4,7 +4,6 @@ import type { Transition } from '../screen/transition.ts'
 
 /** The state of the screen that asks whether to continue an exercise that was started in another folder. */
 export interface ExistingSolutionState {
-  /** The id of the exercise. */
   readonly id: string
   readonly title: string
   /** The solution file that the learner has already worked on, in another folder. */
@@ -13,7 +12,10 @@ export interface ExistingSolutionState {
   readonly freshPath: string
 }
 
-/** `1` opens the exercise with the existing solution, and `2` starts it afresh. */
+/**
+ * Handles a key on the screen that offers an existing solution. `1` continues with that solution, and `2` starts the
+ * exercise afresh.
+ */
 export const onExistingSolutionKey = (
   state: ExistingSolutionState,
   { id }: PressedKey,

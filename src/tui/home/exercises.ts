@@ -19,13 +19,13 @@ export const exerciseEntries = ({ course, progress, theme }: ScreenContext): Men
   })
 
 /**
- * The id of the exercise on which the menu's cursor starts: the first one not yet passed, or else the first. Empty if
- * the course has none.
+ * The id of the exercise on which the menu's cursor starts. It is the first exercise that has not been passed or, if
+ * all have, the very first. Empty if the course has no exercises.
  */
 export const nextExerciseId = ({ course: { exercises }, progress }: ScreenContext): string =>
   (exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0])?.id ?? ''
 
-/** A list with the home screen's entry for the exercises, which is empty if the course has none. */
+/** The home screen's "Exercises" entry, as a list of one. The list is empty if the course has no exercises. */
 export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenContext): MenuEntries => {
   const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
   const label = passed === 0 ? 'Exercises' : `Exercises: ${passed} of ${exercises.length} passed`
@@ -35,10 +35,10 @@ export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenC
 }
 
 /**
- * A home screen entry for each project (a series of exercises on one file). The entry opens the project's first
- * exercise that has not been passed, or else its last.
+ * The home screen's entries for coding projects, one each. A project is a series of exercises on one file. Its entry
+ * opens the first exercise that has not been passed or, if all have, the last.
  */
-export const projectHomeEntries = ({ course: { exercises }, progress }: ScreenContext): MenuEntries =>
+export const codingProjectHomeEntries = ({ course: { exercises }, progress }: ScreenContext): MenuEntries =>
   exercises.flatMap(({ project, continues }) => {
     if (project === undefined || continues !== undefined) return []
     const projectExercises = exercises.filter(exercise => exercise.project === project)

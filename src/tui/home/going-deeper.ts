@@ -10,8 +10,8 @@ import { followingLesson } from './next-lesson.ts'
 export const MOVE_ON_ENTRY = 'move-on'
 
 /**
- * The optional pages that are offered under "Going deeper" at the end of a lesson. Pages that answer a prediction are
- * left out, because their titles would give the answer away.
+ * The optional pages that are offered under "Going deeper" at the end of a lesson. Pages that reveal the answer to a
+ * prediction are left out, because their titles would give it away.
  */
 export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPage[] =>
   allLessons(course)
@@ -20,8 +20,8 @@ export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): rea
 
 /**
  * The footer label for what comes after a lesson: an exercise in the workshop's plan, the recap at the end of a track,
- * or the next lesson. Null if the home screen follows. Pass `finishedExercise` to continue after one of the lesson's
- * exercises.
+ * or the next lesson. Null if the home screen follows. To get the label for what follows one of the lesson's exercises,
+ * pass its id as `finishedExercise`.
  */
 export const nextStepLabel = (context: ScreenContext, lesson: string, finishedExercise?: string): string | null => {
   if (nextPlannedExercise(context, lesson, finishedExercise))
@@ -29,7 +29,10 @@ export const nextStepLabel = (context: ScreenContext, lesson: string, finishedEx
   return trackEndedBy(context, lesson) ? TRACK_RECAP_TITLE : (followingLesson(context, lesson)?.title ?? null)
 }
 
-/** The menu at the end of a lesson, titled "Going deeper": "Move on", and then the lesson's optional pages. */
+/**
+ * The entries of the "Going deeper" menu at the end of a lesson. The first is "Move on", and the rest are the lesson's
+ * optional pages.
+ */
 export const goingDeeperEntries = (context: ScreenContext, lesson: string): MenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
   const next = nextStepLabel(context, lesson) ?? 'all lessons'

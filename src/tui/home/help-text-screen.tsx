@@ -34,7 +34,10 @@ const scrollWindowOf = (
   return scrollWindow(proseLines(blocks, columnsOf(state, context), context.theme.screenReader), context, scrolled)
 }
 
-/** The scroll offset, after a key press, of a page's "More" text or its lesson's sources. 0 if neither is open. */
+/**
+ * Returns the new scroll offset of the open help text after a key press. A help text is a page's "More" section or its
+ * lesson's sources. Returns 0 if no such text is open.
+ */
 export const helpTextScrollAfterKey = (
   helpMenu: HelpMenuState,
   state: LessonState | null,

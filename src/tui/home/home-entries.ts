@@ -12,7 +12,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
-import { exerciseHomeEntries, projectHomeEntries } from './exercises.ts'
+import { codingProjectHomeEntries, exerciseHomeEntries } from './exercises.ts'
 import { lessonToContinue } from './next-lesson.ts'
 import { lessonProgressGlyph, roundUpToFiveMinutes } from './progress-marks.ts'
 import { puzzleHomeEntries } from './puzzles.ts'
@@ -30,8 +30,9 @@ const labelIfFits = (label: string, fallback: string, { size }: ScreenContext): 
   label.length <= layoutOf(size).proseColumns - 2 ? label : fallback
 
 /**
- * The entry that resumes the learner's route or lesson, if there is one. It reads "Continue <title>", or "Next:
- * <title>" for a lesson not yet begun. A lesson's label that is too long falls back to its label in the track.
+ * The entry that resumes the learner's route or lesson, or an empty list if there is nothing to resume. Its label is
+ * "Continue <title>", or "Next: <title>" for a lesson that has not been started. If that is too wide, a lesson is
+ * labelled with just its progress glyph and title.
  */
 const continueEntries = (context: ScreenContext): MenuEntries => {
   const { course, progress, theme } = context
@@ -77,8 +78,8 @@ const FIXED_ACTIVITY_ENTRIES: MenuEntries = [
 const DURATION_COLUMNS = '120 min'.length
 
 /**
- * A track's entry, with its duration and a progress glyph for each lesson. If there is no room for both, it shows the
- * duration until the learner starts the track, and the glyphs from then on.
+ * Creates a track's menu entry, which shows the track's duration and a progress glyph for each lesson. If there is no
+ * room for both, it shows the duration until the learner starts the track, and the glyphs from then on.
  */
 const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Track): MenuEntries[number] => {
   const { id, title, about, lessons } = track
@@ -141,7 +142,7 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
   const activities = [
     QUIZ_ENTRY,
     ...exerciseHomeEntries(context),
-    ...projectHomeEntries(context),
+    ...codingProjectHomeEntries(context),
     todayEntry(context),
     ...FIXED_ACTIVITY_ENTRIES,
   ].filter(({ value }) => value !== 'gallery' || gallery.length > 0)
@@ -154,8 +155,9 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
   const freeRows = rows + 1 - top.flat().length - tracks.length - blanks
   const expanded = tracks.find(({ id }) => id === expandedId)
   if (expanded !== undefined) {
-    // Test whether the longest track (its lessons plus its recap) would fit, so that all tracks expand in the same way.
-    // If not, show only the expanded track and, unless the screen is small, the activities.
+    // Test with the longest track (its lessons plus its recap), so that all tracks expand in the same way. If that
+    // track would not fit, hide the rest of the menu. Unless the screen is small, keep the `activities` (quiz, sandbox
+    // and so on) below the expanded track.
     const longestTrackRows = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
     if (longestTrackRows + activities.length <= freeRows) return menuWithActivities(activities)
     return isSideBySide ? joinGroups(entriesOf(expanded), activities) : entriesOf(expanded)
@@ -168,7 +170,8 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
     about: overflow.map(({ label }) => label).join('\n'),
   }
   if (expandedId === OVERFLOW_GROUP_ID) return [more, ...overflow]
-  // Lessons send the learner to entries "on the home screen". As a clue, name a hidden one: "Quiz and more".
+  // Lessons refer the learner to entries "on the home screen", which may now be hidden under "More". To suggest where
+  // those entries are, name the first hidden one in the label, as in "Quiz and more".
   const label = labelIfFits(`${overflow[0]?.label} and more`, more.label, context)
   return menuWithActivities([...activities.slice(0, -overflow.length), { ...more, label }])
 }

@@ -39,8 +39,8 @@ const describePosition = (lastLesson: LessonState, { course }: ScreenContext): s
 }
 
 /**
- * Draws the pane to the right of a menu: the description of the highlighted entry or, for "Continue", a preview of the
- * page where the learner left off.
+ * Draws the pane to the right of a menu. It describes the highlighted entry. For "Continue", it previews the page where
+ * the learner left off.
  */
 const drawMenuPreview = (
   { context, state, underlying, lastLesson }: MenuScreenProps,

@@ -36,7 +36,10 @@ export type MenuState =
   | {
       readonly kind: 'help'
       readonly highlighted: string
-      /** The text that is shown in place of the menu, if any: the page's "More" section, or the lesson's sources. */
+      /**
+       * The text that is shown in place of the menu, or null. `about` is the page's "More" section, which the menu
+       * entry "More about this" opens. `sources` is the lesson's list of citations.
+       */
       readonly openText: 'about' | 'sources' | null
       /** How many rows `openText` is scrolled down. */
       readonly scrolled?: number
@@ -67,14 +70,18 @@ const searchResultsOf = (context: ScreenContext, query: string, { lesson }: Unde
 }
 
 /**
- * The help menu for the screen from which `?` was pressed: the page's "More" text, the systems that it links to, the
- * lab's key bindings that the page does not show, the sources and the glossary.
+ * Builds the help menu for the screen from which `?` was pressed. Where they apply, it offers:
+ * - the lesson page's "More" section
+ * - the real systems to which the page links
+ * - the lab's keys that the page does not show
+ * - the lesson's citations ("Sources")
+ * - the glossary
  */
 const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScreen): MenuView => {
   const page = lesson === null ? null : currentPageOf(lesson)
   const offered = page?.keys ?? []
-  // Offer no lab keys during a quiz or a prediction, where the learner must answer before acting on the run, nor in a
-  // puzzle, which must be solved with the keys on its page.
+  // Offer no lab keys during a quiz or a prediction, because the learner must answer before acting on the run. Offer
+  // none in a puzzle either, because it must be solved with the keys on its page.
   const isAsking = lesson?.task.kind === 'questions' || lesson?.task.kind === 'predict'
   const letters = [
     ...(lab?.keys ?? []),
@@ -122,8 +129,8 @@ const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScr
 }
 
 /**
- * The help rows for the keymap's keys in these scopes. Keys with the same description share a row, and a binding with
- * several keys shows only its first.
+ * The rows of help for the key bindings in these scopes. Bindings with the same description share a row. If a binding
+ * has several keys, only the first is shown.
  */
 export const keyHelpRows = (
   scopes: readonly KeyScope[],

@@ -22,8 +22,8 @@ const nextUnfinishedLesson = (course: CourseIndex, progress: Progress, id: strin
 }
 
 /**
- * The lesson to continue with: the one where the learner left off, if it is unfinished or they are part-way through an
- * optional page, and otherwise the next unfinished one. Undefined if all are finished.
+ * The lesson that "Continue" opens. It is the lesson where the learner left off, if that is unfinished or they are
+ * part-way through one of its optional pages. Otherwise it is the next unfinished lesson. Undefined if there is none.
  */
 export const lessonToContinue = (course: CourseIndex, progress: Progress): LessonSummary | undefined => {
   const lastLesson = allLessons(course).find(({ id }) => id === progress.position?.lesson)
@@ -34,15 +34,19 @@ export const lessonToContinue = (course: CourseIndex, progress: Progress): Lesso
 }
 
 /**
- * The lesson that comes after this one, or undefined if the home screen comes next. A learner on their own skips
- * finished lessons. In a workshop or a workshop's plan none is skipped, so that the class stays together.
+ * The lesson that comes after this one, or undefined if the home screen comes next.
+ *
+ * For a learner on their own, finished lessons are skipped, and the course's first lesson leads to the home screen. No
+ * lesson is skipped if the user has a role in a workshop, or if the course is limited to a workshop's lessons. That
+ * keeps the class together.
  */
 export const followingLesson = (
   { course, progress, workshop }: ScreenContext,
   id: string,
 ): LessonSummary | undefined => {
   const lessons = allLessons(course)
-  // A newcomer starts straight in the first lesson, so it is followed by the home screen, which they have not seen.
+  // The first lesson leads to the home screen for every learner on their own. This is for the sake of newcomers, who
+  // start straight in that lesson and have not seen the home screen yet.
   if (workshop.role === 'alone' && !course.isWorkshopSelection)
     return id === lessons[0]?.id ? undefined : nextUnfinishedLesson(course, progress, id)
   return lessons[lessons.findIndex(lesson => lesson.id === id) + 1]

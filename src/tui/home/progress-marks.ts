@@ -8,10 +8,12 @@ import type { Theme } from '../theme.ts'
  */
 type ProgressGlyphs = Record<LessonStatus | 'solved' | 'solvedAfterWatching', string>
 
-/** The glyphs for an ASCII theme. */
 const ASCII_GLYPHS: ProgressGlyphs = { new: 'o', started: '-', finished: 'x', solved: '*', solvedAfterWatching: '+' }
 
-/** The glyph for each state of a lesson. ASCII needs a separate set, because its `half` and `open` look alike. */
+/**
+ * The glyph for each state of a lesson. ASCII themes get a separate set, because in ASCII the half-filled circle
+ * (`glyph.half`) and the empty circle (`glyph.open`) are both "o".
+ */
 export const progressGlyphsOf = ({ glyph }: Theme): ProgressGlyphs =>
   glyph.half === glyph.open
     ? ASCII_GLYPHS

@@ -5,8 +5,8 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
 
 /**
- * The puzzles that the menu offers, unsolved ones first. A puzzle is unlocked by finishing its lesson, or by solving it
- * there.
+ * The puzzles that the menu offers, unsolved ones first. A puzzle is unlocked once the learner has finished its lesson,
+ * or has solved the puzzle within that lesson.
  */
 const unlockedPuzzles = ({ course, progress }: ScreenContext) =>
   allLessons(course)

@@ -10,11 +10,14 @@ import { formatKey, keymap } from '../keymap.ts'
 export type SearchHit =
   | { readonly kind: 'lesson'; readonly id: string; readonly title: string; readonly description: string }
   | { readonly kind: 'entry' | 'system'; readonly id: string; readonly title: string; readonly description: string }
-  /** An optional page. `id` is the lesson's id, a space, and the page's 1-based number among all its pages. */
+  /**
+   * An optional page. `id` is the lesson's id, a space, and the page's 1-based position among all of the lesson's
+   * pages.
+   */
   | { readonly kind: 'page'; readonly id: string; readonly title: string; readonly description: string }
   | { readonly kind: 'key'; readonly title: string; readonly description: string }
 
-/** One search result for each key on the keyboard, listing what it does on the different screens. */
+/** One search result for each key in the keymap, listing what the key does on the different screens. */
 const keyBindingHits = (): readonly SearchHit[] => {
   const meanings = new Map<string, Set<string>>()
   for (const { keys, description } of keymap) {
@@ -61,8 +64,8 @@ const rankOf = (hit: SearchHit, words: readonly string[]): number => {
 }
 
 /**
- * The items of the index that contain every word of the query in their title, id or description, title matches first.
- * An empty query gives the items in `preferredIds`, then the lessons.
+ * Finds the items of `searchIndex` that contain every word of the query in their title, id or description. Items that
+ * match in the title come first. An empty query returns the items in `preferredIds`, followed by the lessons.
  */
 export const findSearchHits = (
   searchIndex: readonly SearchHit[],

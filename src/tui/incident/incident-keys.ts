@@ -27,8 +27,8 @@ import {
 type IncidentTransition = Transition<IncidentState>
 
 /**
- * Shows the simulation after the learner has applied a remedy or a mitigation. `guesses` has the cause that they named
- * for a remedy. It is empty for a mitigation, which needs no diagnosis.
+ * Shows the simulation after the learner has applied a remedy or a mitigation. For a remedy, `guesses` holds the one
+ * cause that the learner named. For a mitigation, which needs no diagnosis, `guesses` is empty.
  */
 const showEffectOfAction = (
   before: IncidentState,
@@ -60,7 +60,9 @@ const toStep = (state: IncidentState, step: IncidentStep): IncidentTransition =>
   focus: 'prose',
 })
 
-/** Puts one of the `EVIDENCE_SOURCES`, such as logs or traces, on the stage, or the dashboard for -1. */
+/**
+ * Puts one of the `EVIDENCE_SOURCES`, such as logs or traces, on the stage. An index of -1 shows the dashboard instead.
+ */
 const showEvidence = (state: IncidentState, evidenceIndex: number): IncidentTransition => {
   if (evidenceIndex >= EVIDENCE_SOURCES.length) return { state }
   const seenEvidence =
@@ -78,7 +80,10 @@ const showEvidence = (state: IncidentState, evidenceIndex: number): IncidentTran
   }
 }
 
-/** Chooses the option with this index from the list on display: of evidence, mitigations, causes, remedies or dbs. */
+/**
+ * Chooses the option with this index from the list on display. Depending on the step, the list offers evidence,
+ * mitigations, causes, remedies or databases.
+ */
 const choose = (state: IncidentState, index: number): IncidentTransition => {
   const { step } = state
   const { candidateCauses, dbs } = state.simulation.incident
@@ -125,8 +130,8 @@ const onDebriefKey = (state: IncidentState, { action }: PressedKey): IncidentTra
 }
 
 /**
- * Handles a key in an incident. After each change by the learner, the dashboard is animated to reveal its effect.
- * During that animation only enter works, and skips to the end.
+ * Handles a key in an incident. After each remedy or mitigation, the dashboard is animated to reveal the effect. During
+ * that animation, enter skips to its end and other keys are ignored.
  */
 export const onIncidentKey = (
   state: IncidentState,

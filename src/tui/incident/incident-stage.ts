@@ -12,8 +12,9 @@ const LABEL_COLUMNS = 16
 const ROUND_SECONDS = INCIDENT_ROUND_MS / 1000
 
 /**
- * Draws a chart of the symptoms that customers see, with a column for each second up to `shownMs`. It covers the last
- * two rounds. Time advances only when the learner changes the system, by one round of `INCIDENT_ROUND_MS`.
+ * Draws a chart of the symptoms that customers see, with a column for each second up to `shownMs`. The chart covers the
+ * last two rounds. A round is the simulated time (`INCIDENT_ROUND_MS`) that passes after each remedy or mitigation. The
+ * clock stands still between rounds.
  */
 export const drawDashboard = (
   { requests, nowMs }: IncidentSimulation,
@@ -67,7 +68,7 @@ export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] =>
 
 /**
  * Draws an incident's evidence, such as a log or a table of metrics, with its legend. Rows that do not fit are replaced
- * by a count of them.
+ * by "and N more lines".
  */
 export const drawEvidence = ({ title, headerRow, rows, legend }: IncidentEvidence, layout: Layout): readonly Line[] => {
   const legendLines = wrapText(line(legend, 'dim'), layout.stageColumns)

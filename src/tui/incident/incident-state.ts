@@ -10,8 +10,13 @@ import type { RemedyName } from '../../course/incidents/shop.ts'
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 
 /**
- * Where the learner is in an incident. They look at the `evidence`, name a `cause`, and pick a `remedy` and perhaps the
- * `db` to apply it to. A `mitigation` needs no diagnosis. `review` and `follow-up` end the debrief.
+ * Where the learner is in an incident:
+ * - `evidence`: looking at the dashboard, logs and so on. Once the incident is solved, this step is the first page of
+ *   the debrief, which explains the cause.
+ * - `mitigation`: choosing first aid, which needs no diagnosis.
+ * - `cause`, `remedy`, `db`: naming a cause, picking a remedy and, if the remedy needs one, picking a database.
+ * - `review`: the second page of the debrief, about wrong guesses and false leads.
+ * - `follow-up`: the last page of the debrief, about repairing the damage and preventing a repeat.
  */
 export type IncidentStep =
   | { readonly kind: 'evidence' | 'mitigation' | 'cause' | 'review' | 'follow-up' }
@@ -19,27 +24,37 @@ export type IncidentStep =
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
 
 export interface IncidentState {
+  /** The simulation, including the effects of all the learner's actions so far. */
   readonly simulation: IncidentSimulation
-  /** The simulation as it last was while customers were affected, because a mitigation can hide the clues. */
+  /**
+   * The simulation from which evidence such as logs is built. It is the latest value of `simulation` in which customers
+   * were still affected, because a successful mitigation can hide the clues.
+   */
   readonly simulationForEvidence: IncidentSimulation
   /**
    * The simulated time up to which the dashboard is drawn. The effect of a remedy or a mitigation is simulated all at
-   * once, and this time then catches up to animate it.
+   * once. `shownMs` then gradually catches up with the simulation, which animates the dashboard.
    */
   readonly shownMs: number
   readonly step: IncidentStep
   /** The index into `EVIDENCE_SOURCES` of the evidence on the stage, or -1 for the dashboard. */
   readonly evidenceIndex: number
-  /** How many times in a row the current evidence's key was pressed again. Traces show another request each time. */
+  /**
+   * How many times in a row the learner has chosen the evidence that was already on the stage. The distributed traces
+   * use this count to show a different request each time.
+   */
   readonly repeatCount: number
   /** The indexes into `EVIDENCE_SOURCES` of the evidence that the learner has looked at. */
   readonly seenEvidence: readonly number[]
   readonly tipsShown: number
-  /** The learner must name a cause before each remedy that they try. These are those causes, in order. */
+  /** The causes that the learner has named, in order. The learner must name one before each remedy that they try. */
   readonly guessedCauses: readonly IncidentCause[]
 }
 
-/** The lesson id under which every solved incident is saved, wherever it was opened. No such lesson exists. */
+/**
+ * The lesson id under which every solved incident is saved, regardless of where the learner opened the incident. No
+ * lesson has this id.
+ */
 export const INCIDENTS_LESSON_ID = 'incidents'
 
 /** The shareable summary (see `formatIncidentResult`) that was saved when the learner first solved this incident. */
@@ -67,7 +82,10 @@ export const initialIncidentState = (id: string): IncidentState => {
   }
 }
 
-/** A three-line result to share. It counts the evidence, tips and remedies used, but gives none of them away. */
+/**
+ * Formats a three-line result to share. It says how much evidence and how many tips and remedies the learner used,
+ * without revealing what they were.
+ */
 export const formatIncidentResult = ({
   simulation: { incident },
   seenEvidence,

@@ -17,8 +17,12 @@ const advanceLabTo = (running: RunningLab, untilUs: number): RunningLab =>
   withSession(running, running.session.advanceTo(untilUs))
 
 /**
- * The runs on which a page can end: one for each goal or puzzle scenario, or else a single run. The list is empty for a
- * page that reveals a prediction's answer, because that page opens on the finished run.
+ * The runs with which a page can end:
+ * - On a page with goals, the solution of each goal.
+ * - In a puzzle with test scenarios, the solution's run in each scenario.
+ * - On a page that reveals a prediction's answer, none. That page opens on its finished run, and the caller checks the
+ *   opening run anyway.
+ * - On any other page, a single run.
  */
 const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] => {
   const fresh = { ...running, story: [] }
@@ -64,8 +68,8 @@ const fitError = (running: RunningLab, { views }: Page): string | undefined => {
 }
 
 /**
- * Whether a `[words](stage:NAME)` link has something to highlight: a name that the lab defines, text on the stage, or
- * something in a panel. A panel asks `colourOf` about each name that it draws, so a spy collects those names.
+ * Whether a `[words](stage:NAME)` link has something to highlight. `name` may be defined by the lab, appear as text on
+ * the stage, or name something in a panel.
  */
 const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): boolean => {
   const { session, fromUs: setupEndUs } = running
@@ -75,6 +79,7 @@ const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): 
     ...names.clients,
     ...Object.keys({ ...names.groups, ...definition.colours, ...definition.zones }),
   ])
+  // A panel calls `colourOf` for every name that it draws, so use that callback to collect the names.
   for (const panel of shownNames(views, 'panel'))
     session.picture(panel, { setupEndUs, colourOf: requested => void known.add(requested) })
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
@@ -85,9 +90,11 @@ const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): 
 }
 
 /**
- * The problems with a page's stage, both when the page opens and once its run has been played: a panel that does not
- * fit at 80x24, for which pages are written, or a `[words](stage:NAME)` link with nothing to highlight. `line` is the
- * line of the lesson's file to report.
+ * Checks a page's stage, both when the page opens and after its run has been played. It reports two kinds of problem:
+ * - A panel does not fit in 80x24, the terminal size for which pages are written.
+ * - A `[words](stage:NAME)` link has nothing to highlight.
+ *
+ * Each problem comes with the `line` of the lesson's file at which to report it.
  */
 export const pageStageErrors = (state: LessonState): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)

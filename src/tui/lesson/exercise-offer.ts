@@ -8,8 +8,11 @@ import { currentPageOf, isLastPageOfSection, type LessonState } from './lesson-s
 type ExerciseKeyHint = KeyHint & { readonly id: string }
 
 /**
- * The key hints with which a lesson's last page opens its coding exercise and its project (a series of exercises). Each
- * hint's `id` is the first exercise not yet passed, or the first if all are. Empty during a quiz question.
+ * The footer hints for the keys that open a lesson's coding exercise and its project (a series of exercises). They
+ * appear on the last page of the main path and on the last optional page, but not during a quiz question.
+ *
+ * Each hint also has the `id` of the exercise that its key opens. That is the first exercise not yet passed or, if all
+ * are passed, the very first.
  */
 export const exerciseKeyHints = (
   state: LessonState,
@@ -23,7 +26,7 @@ export const exerciseKeyHints = (
     )
     return exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
   }
-  // If the page already binds the letter, use it with ctrl.
+  // If the page already binds the letter, offer ctrl plus that letter instead.
   const keyFor = (letter: string): string =>
     currentPageOf(state).keys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
   const [exercise, projectStage] = [nextOf(false), nextOf(true)]

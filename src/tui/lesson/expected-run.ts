@@ -7,7 +7,7 @@ import { type RunningLab, withSession } from '../stage/running-lab.ts'
 import { inheritsRun, openPage } from './lesson-state.ts'
 
 /**
- * The run of a goal's solution, at the moment when it reaches the goal. The commands are issued one by one, so that the
+ * Runs a goal's solution up to the moment when the goal is reached. The commands are issued one by one, so that the
  * learner can undo them.
  */
 export const goalSolutionRun = (lab: Lab, goal: Goal): Session => {
@@ -18,8 +18,8 @@ export const goalSolutionRun = (lab: Lab, goal: Goal): Session => {
 }
 
 /**
- * The run that the page with this index inherits once the earlier pages' goals have been solved. Null if the page
- * starts its own run.
+ * Rebuilds the run that the page at index `page` would inherit if the learner had solved the goals of the earlier
+ * pages. Null if the page starts its own run.
  */
 export const runAfterEarlierGoals = (lesson: Lesson, lab: Lab, page: number): RunningLab | null => {
   if (!inheritsRun(lesson, page)) return null

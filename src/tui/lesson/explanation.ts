@@ -2,7 +2,10 @@ import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { repeatsPage } from './prediction-setup.ts'
 
-/** The text that gives the right answer to a prediction. Null unless the learner answered wrongly or skipped it. */
+/**
+ * The text that gives the right answer to a prediction. Null unless the learner answered wrongly or skipped the
+ * prediction.
+ */
 export const describeRightAnswer = ({ task }: LessonState): string | null => {
   const right =
     task.kind === 'answer' && task.chosenIndex !== task.correctIndex

@@ -12,7 +12,10 @@ import type { Transition } from '../screen/transition.ts'
 import { stringWidth } from '../width.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 
-/** The columns and rows for the prose of a page without a stage at 80x24, the size for which pages are written. */
+/**
+ * The columns and rows that are available to a page without a stage in an 80x24 terminal. Pages are written for that
+ * size.
+ */
 const FULL_WIDTH_COLUMNS = 78
 const { rows: FULL_WIDTH_ROWS } = layoutOf({ columns: 80, rows: 24 })
 
@@ -40,9 +43,11 @@ export const fullWidthPageView = (
 const LESSON_ACTIONS: readonly (KeyAction | undefined)[] = ['next', 'previous', 'tip']
 
 /**
- * Handles a key on a page whose prose takes the whole width. Up and down scroll. Other keys are swallowed, so that they
- * do not control the lesson's run while the stage is hidden. Returns null to leave the key to the lesson: on any other
- * page, and for the keys that turn the page or show a tip.
+ * Handles a key on a page whose prose takes the whole width. Up and down scroll. Most other keys are swallowed, so that
+ * they do not control the lesson's run while the stage is hidden.
+ *
+ * Returns null if the lesson should handle the key. That is the case for keys that turn the page or show a tip, and for
+ * all keys on a page that is not full-width.
  */
 export const onFullWidthPageKey = (
   state: LessonState,

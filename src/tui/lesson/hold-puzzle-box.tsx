@@ -22,8 +22,9 @@ interface Props {
 }
 
 /**
- * One condition that the learner's knob settings must meet in every test scenario that includes it. It is shown with
- * its measurement in the scenario on the stage, and is judged once that scenario's run is over.
+ * Shows one of a puzzle's conditions, with its measurement in the test scenario that is on the stage. The learner's
+ * knob settings must meet the condition in every scenario that includes it. The condition is marked as passed or failed
+ * only once the scenario's run is over.
  */
 const RequiredCondition = ({ task, running, step }: Props & { readonly step: GoalStep }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task
@@ -36,8 +37,8 @@ const RequiredCondition = ({ task, running, step }: Props & { readonly step: Goa
       : []
   const isJudged = isScenarioOver(task, running) && (session.ended || canNeverHoldAgain(step.when, session))
   const holdsInAllItsScenarios = scenarioNumbers.every(number => scenarioResults[number - 1]?.isReached)
-  // A scenario's run stops as soon as one condition fails, which leaves the others undecided. A condition that was
-  // still met (`done`) at that point gets a half-filled circle.
+  // A scenario's run stops as soon as one condition fails, which leaves the other conditions undecided. An undecided
+  // condition gets a half-filled circle if it was true when the run stopped. (`done` means "true at this moment".)
   const heldSoFar = !holdsInAllItsScenarios && !isJudged && isScenarioOver(task, running) && conditionState?.done
   const mark = <OutcomeMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.done : undefined)} />
   return (

@@ -9,13 +9,16 @@ import { wronglyAnsweredItems } from '../quiz/result.tsx'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
-import { showsRun } from '../stage/requested-panels.ts'
+import { showsRun } from '../stage/requested-sections.ts'
 import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
 import { shortNextLabel } from '../workshop/plan-order.ts'
 import { currentPageOf, isFirstPage, isLastPageOfSection, type LessonState } from './lesson-state.ts'
 import type { PuzzleTask } from './puzzle-state.ts'
 
-/** The hints for the lab keys and knobs that have these letters, with each knob's current value. */
+/**
+ * The footer hints for the lab's keys and knobs that are bound to these letters. A knob's hint includes its current
+ * value.
+ */
 export const labKeyHints = (
   lab: Lab,
   letters: readonly string[],
@@ -45,7 +48,10 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
   return labKeyHints(running.session.lab, page.keys, running.session.settings)
 }
 
-/** Where `tab` leads next: to another way to draw the run, or to the other pane. Null if it leads nowhere. */
+/**
+ * Where the next press of the `tab` key leads in a lesson. This is either another view of the run, such as the
+ * timeline, or the other pane. Null if the key leads nowhere.
+ */
 export const nextLessonTabDestination = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))
     ? null
@@ -59,8 +65,8 @@ const mentionsSpace = ({ blocks }: Page): boolean =>
   blocks.flatMap(blockTexts).some(spans => spans.some(({ text, style }) => style === 'strong' && text === 'space'))
 
 /**
- * The hints for the keys that leave a page, with and without backspace. Backspace does not turn the page while a
- * question is half answered.
+ * The hints for the keys that leave a page, in two versions: with and without the hint for backspace. The second is for
+ * a half-answered question, where backspace does not turn the page.
  */
 const exitKeyHints = (
   state: LessonState,
@@ -91,8 +97,8 @@ const puzzleKeyHints = ({ puzzle, scenarioResults, best, tip }: PuzzleTask, isPl
 }
 
 /**
- * The footer hints for the general lesson keys, such as enter and space, that work on this page. `labelAfterLesson`
- * names what follows the lesson's last page, and is null for the home screen.
+ * The footer hints for those general lesson keys, such as enter and space, that work on this page. `labelAfterLesson`
+ * names what follows the lesson's last page. It is null if the home screen follows.
  */
 export const lessonCommonKeyHints = (
   state: LessonState,
@@ -112,13 +118,17 @@ export const lessonCommonKeyHints = (
       : nextPage
   const short =
     next === HOME_LABEL ? next : next === nextPage ? 'next' : shortNextLabel(context, labelAfterLesson ?? '')
-  // Offer to play the run if the page has lab keys, has a new run that is still at its start, or tells the learner to
-  // press **space**.
+  // Offer to play the run in three cases:
+  // - The page has lab keys.
+  // - The page begins a new run (it has a `start`, or is the first page), and does not jump ahead in that run with
+  //   `at`.
+  // - The page tells the learner to press **space**.
   const invitesPlaying =
     page.keys.length > 0 || (page.at === null && (page.start !== null || state.page === 0)) || mentionsSpace(page)
   const plays = task.kind === 'goal' || (invitesPlaying && showsRun(page.views, state.lab))
   const canRestart = plays && running.session.commands.length > 0
-  // "more about this" fits in the footer only if `! again` and `t tip` are absent.
+  // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key
+  // (`t`).
   const hasRoomForLongLabel = task.kind !== 'goal' && !canRestart
   const tab = tabHints(nextLessonTabDestination(state, context), view, layoutOf(context.size).isSideBySide)
   const more: KeyHint = {

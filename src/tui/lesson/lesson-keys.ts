@@ -29,7 +29,6 @@ import { type PageTransition, turnPage } from './turn-page.ts'
 
 /** What a lesson returns for a key press or a timer tick: its next state, and what it wants the app to do. */
 export interface LessonTransition extends PageTransition {
-  /** A patch to apply to the workshop's state. */
   readonly workshop?: Partial<WorkshopState>
   /** The id of an incident to open. */
   readonly incident?: string
@@ -59,8 +58,8 @@ const areGoalsUnreachable = ({ task }: LessonState, run: RunView): boolean => {
 }
 
 /**
- * Handles a change in the run. If it has just reached a goal, this records the goal and pauses the run so that the
- * learner can see why. It also pauses a run that has just become unable to reach any open goal.
+ * Handles a change in the run. If the run has just reached a goal, the goal is recorded and playback pauses so that the
+ * learner can see why. Playback also pauses at the moment when all remaining goals become unreachable.
  */
 const onRunChanged = (state: LessonState, running: RunningLab, notice?: string): LessonTransition => {
   const next: LessonState = { ...state, running, hasWarnedAboutSkipping: false }
@@ -86,7 +85,8 @@ const onRunChanged = (state: LessonState, running: RunningLab, notice?: string):
     return { state: isSameRun(running, state.running) ? next : refreshTip(next), ...noticeField }
   const reached = [...task.reached, ...newlyReached.map(({ id }) => id)]
   return {
-    // A goal's explanation (`reason`) shares its row with the notice, which would hide it. So drop any notice.
+    // A goal's explanation (`reason`) is shown in the same row as notices. Drop any notice, because it would hide the
+    // explanation.
     notice: newlyReached.some(({ reason }) => reason !== null) ? null : (noticeField.notice ?? null),
     state: withTask({ ...next, running: stopLabIfPlaying(running) }, task, { reached, tipsShown: 0, tipText: null }),
     events: newlyReached.map(({ id }) => ({
@@ -98,15 +98,18 @@ const onRunChanged = (state: LessonState, running: RunningLab, notice?: string):
   }
 }
 
-/** Advances the lesson by `elapsedMs` of real time. When a prediction's run ends, it turns to the answer page. */
+/**
+ * Advances the lesson by `elapsedMs` of real time. When a prediction's run ends, the lesson turns to the page with the
+ * answer.
+ */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
   const wereUnreachable = areGoalsUnreachable(state, state.running.session)
   const running = tickLab(state.running, elapsedMs, run => !wereUnreachable && areGoalsUnreachable(state, run))
   const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !running.playing
   if (isOver) return turnPage({ ...state, running }, 1, progress)
-  // `onRunChanged` resets `hasWarnedAboutSkipping`, so restore it. Skipping a task takes two presses of enter, and
-  // while the run plays there would always be a tick between them.
+  // `onRunChanged` resets `hasWarnedAboutSkipping`, so restore it. Skipping a task takes two presses of enter. While
+  // the run is playing, a tick always comes between those presses, and would otherwise make skipping impossible.
   const transition = editState(onRunChanged(state, running), draft => {
     draft.state.hasWarnedAboutSkipping = state.hasWarnedAboutSkipping
   })
@@ -139,8 +142,9 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // The learner has answered but the run has not started, so the answer is still being saved: ignore enter. A workshop
-  // vote is different. It never starts the run, so enter can still skip the page.
+  // Ignore enter while the learner's answer is being saved. Saving it starts the run, so a chosen answer at this point
+  // must still be unsaved. The exception is a workshop vote (`task.votes`): saving a vote does not start the run, so
+  // enter can still skip the page.
   if (task.kind === 'predict' && task.chosen !== null && task.votes === undefined) return { state }
   if (
     task.kind === 'incidents' &&
@@ -160,8 +164,9 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
 }
 
 /**
- * Answers the page's prediction with the option that has this digit, unless it is already answered. The stored event
- * needs a certainty, so it gets the default. The run starts once the answer is saved, in `onLessonEventsRecorded`.
+ * Answers the page's prediction with the option that has this digit. Does nothing if the learner has already answered.
+ * The saved event requires a certainty, which the learner is not asked for, so it records "fairly sure".
+ * `onLessonEventsRecorded` starts the run once the answer is saved.
  */
 export const answerPrediction = (state: LessonState, digit: number): LessonTransition => {
   const { task, lesson } = state
@@ -195,7 +200,7 @@ const answerQuestion = (state: LessonState, key: string, progress: Progress): Le
 }
 
 /**
- * Handles a key on a page of questions. No key acts on the run, because it is hidden there. The questions can be
+ * Handles a key on a page of questions. Such a page hides the run, so no key acts on the run. The questions can be
  * skipped only in a lesson that is already finished.
  */
 const onQuestionsKey = (state: LessonState, { id, action }: PressedKey, progress: Progress): LessonTransition => {
@@ -240,8 +245,8 @@ const applyLabTransition = (state: LessonState, transition: LabTransition): Less
   onRunChanged(state, transition.running, transition.notice)
 
 /**
- * Handles a key in a lesson, according to the page's task. The app switches views on `tab` (the `view` action) before
- * it calls this, so that key is ignored here.
+ * Handles a key in a lesson, according to the page's task. `tab` (the `view` action) is ignored here, because the app
+ * handles it before calling this function.
  */
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonTransition => {
   const { action } = key
@@ -283,8 +288,9 @@ export const startPredictionRun = (state: LessonState): LessonState => {
 }
 
 /**
- * Reacts once progress events have been saved. Only then does an incident count as solved, an answer get its feedback,
- * or a prediction's run start. In a workshop, a prediction is put to a vote, and its run starts later.
+ * Updates the lesson after progress events have been saved. Three things wait for that save: marking an incident as
+ * solved, showing the feedback on an answer, and starting a prediction's run. In a workshop, a prediction is put to a
+ * vote, and its run starts later.
  */
 export const onLessonEventsRecorded = (state: LessonState, events: readonly NewProgressEvent[]): LessonState => {
   const { task } = state

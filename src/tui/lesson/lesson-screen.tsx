@@ -43,8 +43,10 @@ import { PuzzleExplanationProse } from './puzzle-explanation-prose.tsx'
 import { PredictionVerdict, TaskBox } from './task.tsx'
 
 /**
- * The progress indicator, with one dot per page. A learner on their own also sees the playback speed, unless it is 1x,
- * or the lesson's duration on its first page. A workshop participant is reminded that `#` signals the instructor.
+ * The progress indicator, with one dot per page. The text before the dots depends on the user:
+ * - A learner on their own sees the playback speed if it is not 1x. At 1x, the first page shows the lesson's duration
+ *   instead.
+ * - A workshop participant is reminded that `#` signals the instructor.
  */
 const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): ReactNode => {
   const { glyph, screenReader } = context.theme
@@ -71,7 +73,10 @@ const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): Re
   )
 }
 
-/** Draws a lesson page's stage: its run or, on a page of questions, the question's figure or the results. */
+/**
+ * Draws the stage of a lesson's page, which normally shows the run. On a page of questions, it shows the current
+ * question's figure or, after the last question, the results.
+ */
 export const drawLessonStage = (
   state: LessonState,
   page: Page,
@@ -88,10 +93,16 @@ export const drawLessonStage = (
   return drawPageStage(state, page, layout, theme)
 }
 
-/** A one-entry cache, emptied when any argument changes. The arguments are only its key, not the inputs to draw. */
+/**
+ * Returns the object in which `cachedStage` keeps the drawn lines of the stage. The arguments are the cache key: the
+ * same object is returned until one of them changes, and then a new, empty one.
+ */
 const stageCacheEntry = memoizeLast((..._inputs: readonly unknown[]): { lines?: readonly Line[] } => ({}))
 
-/** Caches the stage, because it is the most expensive part of a frame and many keys and ticks do not change it. */
+/**
+ * Draws the stage, or reuses the previous drawing. The stage is the most expensive part of a frame, and many keys and
+ * ticks do not change it.
+ */
 const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, rows: number): readonly Line[] => {
   const { session, story, playing, showsBackgroundTraffic, fromUs } = state.running
   const entry = stageCacheEntry(
@@ -116,7 +127,6 @@ const titleOf = (page: Page, task: LessonState['task']): string =>
     ? `Question ${task.quiz.itemIndex + 1} of ${task.quiz.items.length}`
     : page.title
 
-/** The prose pane of a page: its title, its text and its task. */
 export const PageProse = ({
   state,
   isSideBySide,

@@ -11,8 +11,10 @@ import type { Theme } from '../theme.ts'
 import { type LessonState, upcomingPredictionCommands } from './lesson-state.ts'
 
 /**
- * Draws a page's run in the views that the page asks for, or in those selected with `tab`. `title` is the story's
- * heading, except before a prediction, when the story lists upcoming requests under a heading of its own.
+ * Draws a page's run in the views that the page asks for, or in the views that the learner has selected with `tab`.
+ *
+ * `title` is the story's heading. It is ignored before a prediction's run starts, because the story then lists the
+ * upcoming requests under a heading of its own.
  */
 export const drawPageStage = (
   state: LessonState,
@@ -29,7 +31,7 @@ export const drawPageStage = (
     const story = storyForViews(views, storyViewOf(running, title), running.session, theme)
     return drawStage(running, layout, theme, { story, views, highlightedNames: highlighted })
   }
-  // Until the prediction is answered, the story says what the clients will do, but not how it ends.
+  // The prediction's run has not started yet. The story lists what the clients will do, without revealing the outcome.
   const lines = previewStoryLines(lab, upcomingPredictionCommands(lab, task.prediction))
   const canUseRequestedViews = lines.length === 0 || views.includes('lanes') || shownNames(views, 'panel').length > 0
   const story = {

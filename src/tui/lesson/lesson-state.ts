@@ -32,7 +32,9 @@ export type TaskState =
    * open the incident.
    */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[]; readonly solved: readonly string[] }
-  /** A goal stays `reached` for good, even on a later visit. `tipText` is the latest tip shown. */
+  /**
+   * Goals to reach. A goal's id stays in `reached` for good, even on a later visit. `tipText` is the latest tip shown.
+   */
   | {
       readonly kind: 'goal'
       readonly goals: readonly Goal[]
@@ -44,11 +46,13 @@ export type TaskState =
   | {
       readonly kind: 'predict'
       readonly prediction: Prediction
-      /** The knob settings that the learner needs to know to predict (see `describeRelevantKnobs`), or null. */
+      /** Describes the knob settings that matter for the prediction. Null if none do (see `describeRelevantKnobs`). */
       readonly knobSummary: string | null
       /** The indexes of the prediction's options, in the order in which they are displayed. */
       readonly order: readonly number[]
-      /** An index into `prediction.options`, not into `order`. */
+      /**
+       * The learner's answer, as an index into `prediction.options` (not into `order`). Null until they have answered.
+       */
       readonly chosen: number | null
       readonly hasRunStarted: boolean
       /**
@@ -67,7 +71,7 @@ export type TaskState =
       readonly chosenIndex: number
       readonly correctIndex: number
     }
-  /** `quiz` is null once all questions are answered, and `results` then has the outcome. */
+  /** Quiz questions to answer. Once all are answered, `quiz` is null and `results` has the outcome. */
   | {
       readonly kind: 'questions'
       /** Whether these are the lesson's optional questions rather than its main ones. */
@@ -83,13 +87,15 @@ export interface LessonState {
   readonly task: TaskState
   /** The page's run, playing or paused, with its story. */
   readonly running: RunningLab
-  /** The knob settings at the time when the page opened, which a goal's tips take into account. */
+  /** The knob settings with which the page opened. They affect which tip is shown for a goal. */
   readonly openingSettings: KnobSettings
-  /** Whether the stage shows the page's own views, or others that the learner has selected with `tab`. */
+  /**
+   * What the stage shows: the panels that the page asks for, the map, or the timeline. The learner switches with `tab`.
+   */
   readonly view: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolled?: number
-  /** Whether the learner has been told that the task is unfinished. Pressing enter again then skips it. */
+  /** Whether the learner has been warned that the task is unfinished. After the warning, enter skips the task. */
   readonly hasWarnedAboutSkipping: boolean
   /** The state of the questions, kept while the learner goes back to reread a page. */
   readonly savedQuestions: Extract<TaskState, { readonly kind: 'questions' }> | null
@@ -105,8 +111,8 @@ export const withTask = <T extends TaskState>(state: LessonState, task: T, chang
   })
 
 /**
- * Whether this is the last of the required pages, or the last of the optional ones after them. Pages that a workshop or
- * a route leaves out (`skipped`) do not count.
+ * Whether the page ends its section of the lesson. A lesson has up to two sections: the main path, followed by the
+ * optional pages. Pages that a workshop or a route leaves out (`skipped`) do not count.
  */
 export const isLastPageOfSection = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
@@ -115,7 +121,6 @@ export const isLastPageOfSection = ({ lesson, page }: Pick<LessonState, 'lesson'
 export const isFirstPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(0, page).every(({ skipped }) => skipped)
 
-/** The page that the lesson is on. Throws if the index is out of range. */
 export const currentPageOf = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): Page => {
   const found = lesson.pages[page]
   if (found === undefined) throw new Error(`${lesson.id} has no page ${page + 1}`)
@@ -175,13 +180,13 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
 }
 
 /**
- * The commands of a prediction's run that the learner has yet to see. A lab runs its set-up before it is first shown
- * (at `openingUs`), so the stage already shows the result of earlier commands.
+ * The commands of a prediction's run that the learner has yet to see. The stage first shows a run at `openingUs`, so
+ * any command that is scheduled before that time has already taken effect.
  */
 export const upcomingPredictionCommands = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= openingUs(lab))
 
-/** The run that a prediction is about, at its beginning. */
+/** Creates the run that a prediction is about, ready to be played from its beginning. */
 export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgroundTraffic: boolean): RunningLab =>
   createRunningLab(
     lab,
@@ -189,7 +194,10 @@ export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgrou
     showsBackgroundTraffic,
   )
 
-/** Bounds `seekToCondition`, which sets no limit on simulated time, in case its condition never holds. */
+/**
+ * The most events that `seekToCondition` simulates. Without this limit, a condition that never holds could keep it
+ * running for ever.
+ */
 const MAX_SEEK_EVENTS = 200_000
 
 /** Seeks to the moment when the condition first holds. Returns the session unchanged if it never does. */
@@ -223,8 +231,9 @@ const initialDataWrittenAtUs = ({ session }: RunningLab): number =>
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab | null): RunningLab => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
-  // Stop short of the events to predict: play only the lab's set-up, and any faults that the script begins with. A page
-  // that shows the machines' `logs` asks the learner to read them, so it gets the finished run instead.
+  // Stop short of the events to predict. Run only the commands that are due before the learner starts watching
+  // (`openingUs`), and any faults that come first among the rest. A page that shows the machines' `logs` asks the
+  // learner to read the logs, so it gets the finished run instead.
   if (task.kind === 'predict' && !page.views.includes('logs')) {
     const { run } = task.prediction
     const later = upcomingPredictionCommands(lab, task.prediction)
@@ -256,7 +265,7 @@ const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab 
   return withSession(finished, seekToCondition(finished.session, page.at))
 }
 
-/** A puzzle has its own lab, so the page after it cannot continue its run. */
+/** Whether the previous page is a puzzle. A puzzle has its own lab, so the page after it cannot continue its run. */
 const followsPuzzle = ({ pages }: Lesson, page: number): boolean => pages[page - 1]?.task.kind === 'puzzle'
 
 /** Whether a page continues the previous page's run. */
@@ -267,13 +276,18 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
   )
 }
 
-/** The run for a page that is opened directly. Nothing was played before, so it is the previous page's opening run. */
+/**
+ * The run for a page to continue when the learner has not come from the previous page: the run with which the previous
+ * page opens. Null if the page starts its own run.
+ */
 const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): RunningLab | null =>
   inheritsRun(lesson, page) ? openPage(lesson, lab, page - 1, progress, null).running : null
 
 /**
- * Creates the state for the page with this index, which is clamped to the lesson. Only a page that `inheritsRun`
- * continues `previousRun`. If that is null, such a page takes the run with which the previous page opens.
+ * Creates the state for the page with this index, which is clamped to the lesson.
+ *
+ * A page for which `inheritsRun` is true continues `previousRun`. If `previousRun` is null, it continues the previous
+ * page's opening run instead.
  */
 export const openPage = (
   lesson: Lesson,
@@ -306,8 +320,10 @@ export const openPage = (
 
 /**
  * The index of the page where the learner left off. A lesson that a route or a workshop has shortened has its own saved
- * position. The lesson starts again if that page is gone or skipped, or if the full lesson is finished and the learner
- * is not midway through an optional page.
+ * position.
+ *
+ * The lesson starts again if the saved page no longer exists or is skipped. A full lesson that is finished also starts
+ * again, unless the learner is midway through an optional page.
  */
 export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
   const { page, excerptPage, status, pagesRead } = lessonProgress(progress, lesson.id)
@@ -330,8 +346,9 @@ export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
 export const isSameJsonInKeyOrder = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /**
- * Updates the state after the lesson's files have changed, staying on the page with the same id or else position. The
- * run and the answers are kept if the lab, puzzle, quiz and this page's task and set-up are unchanged.
+ * Updates the state after the lesson's files have changed. The learner stays on the page with the same id or, if that
+ * id is gone, at the same position. The run and the answers are kept, unless the change affects the lab, the puzzle,
+ * the quiz, or this page's task or opening run.
  */
 export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab, progress: Progress): LessonState => {
   const before = currentPageOf(state)

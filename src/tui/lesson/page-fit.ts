@@ -34,8 +34,11 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
 }
 
 /**
- * Whether a page's prose and panels are sure to fit into `rows`, which is about the layout's full height. Prose is
- * written to fit 24 terminal rows, so on a tall screen (28 or more) it has rows to spare and is not measured.
+ * Whether a page's prose and panels are sure to fit into `rows` rows. The screen asks this when its footer needs to
+ * take a few rows from `layout.rows`.
+ *
+ * On a tall screen (28 rows or more) only the panels are measured. The prose has rows to spare there, because it is
+ * written to fit a terminal of 24 rows.
  */
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
   if (!layout.isTall && maxPageProseRows(state, layout.proseColumns) > rows) return false

@@ -18,11 +18,14 @@ import { type LessonState, openPage } from './lesson-state.ts'
 import { isSolvableByHand } from './play-solution.ts'
 import { createPuzzleRun, type PuzzleTask, simulateAllScenarios } from './puzzle-state.ts'
 
-/** A problem with a page, such as text that does not fit. `problem` tells the lesson's author how to fix it. */
+/**
+ * A problem with a page, such as text that does not fit. `problem` is a message that tells the lesson's author what to
+ * fix.
+ */
 export interface PageProblem {
   readonly page: Page
   readonly problem: string
-  /** The line of the lesson's file to report (default: that of the page's title). */
+  /** The line number to report in the lesson's file (default: the line of the page's title). */
   readonly line?: number
 }
 
@@ -96,8 +99,8 @@ const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progr
   )
 
 /**
- * A made-up state of the page with its puzzle solved, for checking that it still fits. A solved "break it" puzzle also
- * shows a best score (any number will do), and a "make it hold" puzzle shows a scenario's measurements.
+ * Makes up a state in which the page's puzzle is solved, to check that the page still fits then. Once solved, a "break
+ * it" puzzle shows a best score (any number will do here), and a "make it hold" puzzle shows a scenario's measurements.
  */
 const afterSolving = (state: LessonState, task: PuzzleTask): LessonState => {
   if (task.puzzle.kind === 'break') return { ...state, task: { ...task, best: 2 } }
@@ -108,7 +111,10 @@ const afterSolving = (state: LessonState, task: PuzzleTask): LessonState => {
   return { ...state, task: testedTask, running: { ...start, session } }
 }
 
-/** The states in which a page must fit: the page itself, a puzzle before and after solving, or each question. */
+/**
+ * The states in which a page must fit. A puzzle has two: unsolved and solved. A page of questions has one for each
+ * question.
+ */
 const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   const { task } = state
   if (task.kind === 'puzzle') return [state, afterSolving(state, task)]

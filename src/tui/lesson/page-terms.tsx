@@ -19,12 +19,16 @@ interface Props {
   readonly takenRows: number
 }
 
-/** A page must fit at 80x24, so this bounds the height of a page whose task box is not measured here. */
+/**
+ * The assumed height of a page with a task, such as a goal. Only text-only pages are measured here. No page is taller
+ * than this, because every page must fit at 80x24.
+ */
 const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
 
 /**
- * The glossary entries that a page links to, as many as fit completely below its prose. They appear only on a tall
- * screen without a screen reader. Predictions and questions get none, because they could give away the answer.
+ * Shows the glossary entries that a page links to, as many as fit completely below its prose. They appear only on a
+ * tall screen without a screen reader. Pages with a prediction or questions show none, because a definition could give
+ * away the answer.
  */
 export const PageGlossaryTerms = memo(({ page, glossary, size, takenRows }: Props): ReactNode => {
   const theme = useTheme()

@@ -5,9 +5,15 @@ import { pressPuzzleKey, tickPuzzle } from './puzzle-keys.ts'
 import { createPuzzleRun, type PuzzleTask } from './puzzle-state.ts'
 
 const TICK_MS = 100
-/** How long after the solution's own timing a person presses a key, in real time. */
+/**
+ * The reaction time that `isSolvableByHand` assumes: its simulated player presses a key this much too late, in real
+ * time.
+ */
 const REACTION_MS = 500
-/** The longest that a person watches a run without pressing a key. */
+/**
+ * How long the simulated player in `isSolvableByHand` waits at most for playback to reach the next key press or the
+ * end.
+ */
 const MAX_WATCH_MS = 60_000
 
 /**

@@ -10,8 +10,9 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 const FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
 
 /**
- * The faults that are scheduled for the script's earliest moment, `atUs`. A page can pause its run at that moment, and
- * show the faults without giving away their effect. Null if there are none, or if the first command is untimed.
+ * The faults that `commands` begins with, and the time (`atUs`) at which they are all scheduled. A page can pause its
+ * run at that time, to show the faults without giving away their effect. Null if none of the earliest commands is a
+ * fault, or if the first command has no fixed time.
  */
 export const initialFaults = (
   lab: Lab,
@@ -38,8 +39,11 @@ const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlier: readonly Pag
 
 /**
  * Describes the knob settings that the learner needs to know to make a prediction, or returns null if there are none.
- * Of the knobs that have a key and affect this run, it lists those that are not at their default. It also lists a knob
- * that a goal on the `earlier` pages changed, if assuming that change would lead to a different answer.
+ * Only knobs that have a keyboard key and affect this run are considered.
+ *
+ * A knob is listed if it is not at its default. It is also listed if a goal on the `earlier` pages had the learner
+ * change it, and that changed value would give the prediction a different answer. The learner might otherwise assume
+ * that their change still applies.
  */
 export const describeRelevantKnobs = (lab: Lab, prediction: Prediction, earlier: readonly Page[]): string | null => {
   const { run } = prediction

@@ -50,8 +50,8 @@ export const currentPuzzleMoves = (state: PuzzleState): PuzzleMoves => ({
 })
 
 /**
- * Announces that the puzzle is solved, and records it if it took fewer moves than the learner's best so far. A solution
- * that was only watched does not count.
+ * Announces that the puzzle is solved. The solution is recorded if it took fewer moves than the learner's best so far.
+ * A solution that the learner only watched does not count.
  */
 const recordSolution = (state: PuzzleState): PuzzleTransition => {
   const { task, lesson, running } = state
@@ -121,7 +121,10 @@ const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
   }
 }
 
-/** Stops playback and reports the result once the test scenario ends, or reaches the explanation's stop condition. */
+/**
+ * Stops playback and reports the result once the test scenario has ended. Playback stops earlier if it reaches the
+ * decisive moment that the author picked to illustrate why the solution works (`stopCondition`).
+ */
 const checkScenarioPlayback = (state: PuzzleState): PuzzleTransition => {
   const { task, running } = state
   if (!isScenarioOver(task, running) && !isAtDecisiveMoment(task, running.session)) return { state }
@@ -146,15 +149,18 @@ const checkPuzzleRun = (state: PuzzleState, { running, notice }: LabTransition):
 })
 
 /**
- * Plays one of the scenarios that test the learner's knob settings: `requestedIndex`, or else the selected one. All
- * scenarios are simulated first, so the puzzle can count as solved before playback starts. Settings that pass bring up
- * the author's explanation, and the scenario that illustrates it is played instead.
+ * Plays one of the scenarios that test the learner's knob settings: the one at `requestedIndex`, or else the selected
+ * one. All scenarios are simulated first, so the puzzle can count as solved before playback starts.
+ *
+ * If the settings pass every scenario, the author's explanation of the solution appears, and the scenario that
+ * illustrates it is played. This overrides `requestedIndex` only when the settings are tested for the first time.
  */
 const playScenario = (state: PuzzleState, settings: KnobSettings, requestedIndex?: number): PuzzleTransition => {
   const taskWithResults =
     state.task.scenarioResults.length > 0 ? state.task : simulateAllScenarios(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
-  // Once these settings have been tested, a request for a particular scenario wins over the explanation.
+  // `taskWithResults` is a new object only if the settings have just been tested for the first time. Later on, a
+  // learner who requests a scenario gets that scenario, without the author's explanation.
   const explanation =
     passesAll && (requestedIndex === undefined || taskWithResults !== state.task) ? taskWithResults.puzzle.why : null
   const task = {
@@ -202,7 +208,10 @@ const showNextTip = (state: PuzzleState): PuzzleTransition => {
   }
 }
 
-/** Handles a general key, such as run, undo or tip, on a puzzle's page. */
+/**
+ * Handles one of the keymap's fixed keys, such as run, undo or tip, on a puzzle's page. `pressPuzzleKey` handles the
+ * keys that the puzzle itself defines.
+ */
 export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTransition => {
   const { task, running } = state
   const { session } = running
@@ -228,8 +237,9 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
 }
 
 /**
- * Handles a key that is specific to the puzzle. A key that the page offers acts on the run or changes a knob. Otherwise
- * the digit n plays the n-th of the scenarios that test the knob settings.
+ * Handles a key that the puzzle defines, as opposed to one of the keymap's fixed keys. If the page lists the key in its
+ * `keys`, the key acts on the run or changes a knob. Any other digit plays the test scenario with that number, if there
+ * is one.
  */
 export const pressPuzzleKey = (state: PuzzleState, keyId: string): PuzzleTransition => {
   const { task, running } = state

@@ -6,8 +6,11 @@ import { attemptGoal, type GoalAttempt } from '../../lab/tasks/unreachable-goal.
 import { createRunningLab, type RunningLab } from '../stage/running-lab.ts'
 
 /**
- * The state of a puzzle page. In a `break` puzzle, the learner presses keys to make the system fail in few moves. In a
- * `hold` puzzle, they look for knob settings that pass several test scenarios: scripted runs, each with a goal.
+ * The state of a puzzle page. There are two kinds of puzzle:
+ *
+ * - In "break it" (`break`), the learner presses keys to make the system fail in few moves.
+ * - In "make it hold" (`hold`), the learner looks for knob settings with which the system passes several test
+ *   scenarios. A scenario is a scripted run with a goal.
  */
 export interface PuzzleTask {
   readonly kind: 'puzzle'
@@ -24,11 +27,16 @@ export interface PuzzleTask {
    */
   readonly hasSeenSolution: boolean
   readonly isShowingExplanation: boolean
-  /** In a `hold` puzzle, pauses playback at the decisive moment that the explanation refers to; null for no pause. */
+  /**
+   * The condition on which playback pauses, to show the decisive moment that the author's explanation refers to. Null
+   * for no pause. Only used in a "make it hold" puzzle, where knob settings must pass test scenarios.
+   */
   readonly stopCondition: Condition | null
   /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly GoalAttempt[]
-  /** Which of a `hold` puzzle's test scenarios is on the stage. */
+  /**
+   * The index of the test scenario that is on the stage. Only used if the puzzle tests knob settings against scenarios.
+   */
   readonly scenarioIndex: number
 }
 
@@ -49,7 +57,10 @@ export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonP
   return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasSeenSolution, tip: 0, ...FRESH_PUZZLE_ATTEMPT }
 }
 
-/** Creates the run for the stage, at its start: a `hold` puzzle's current test scenario, or else a new attempt. */
+/**
+ * Creates the run for the stage, at its start. If the puzzle tests the learner's knob settings against scenarios, this
+ * is the current scenario's run. Otherwise it is a fresh run for the learner to break.
+ */
 export const createPuzzleRun = (
   { lab, puzzle, scenarioIndex }: PuzzleTask,
   settings: KnobSettings,
@@ -64,8 +75,8 @@ export const createPuzzleRun = (
 }
 
 /**
- * Simulates all of a `hold` puzzle's test scenarios with these knob settings, and puts the first that fails on the
- * stage. If all pass, it shows the scenario that the puzzle's explanation refers to, or else the last.
+ * Simulates all of the puzzle's test scenarios with these knob settings, and selects the first scenario that fails. If
+ * all pass, it selects the scenario that the puzzle's explanation refers to, or else the last one.
  */
 export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): PuzzleTask => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
@@ -80,7 +91,7 @@ export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): 
 }
 
 /**
- * Whether playback has reached the point at which a `hold` puzzle's current test scenario passed or failed. False until
+ * Whether playback has reached the point at which the puzzle's current test scenario passed or failed. False until
  * `simulateAllScenarios` has found that point.
  */
 export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTask, { session }: RunningLab): boolean => {

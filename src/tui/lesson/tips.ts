@@ -7,7 +7,8 @@ import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 
 /**
- * Whether a text mentions a keyboard key, as in `Press p.` The article "a" and the s in "n1's" or "2 s" do not count.
+ * Whether a text mentions a keyboard key, as in `Press p.` The article "a" does not count as a mention, and neither
+ * does the letter s in "n1's" or "2 s".
  */
 const mentionsKey = (text: string, key: string): boolean =>
   new RegExp(
@@ -15,8 +16,9 @@ const mentionsKey = (text: string, key: string): boolean =>
   ).test(text)
 
 /**
- * Whether the learner has acted on a keyboard key that the tip mentions: they have pressed the key or, if it changes a
- * knob, set that knob to the solution's value.
+ * Whether the learner has already used a keyboard key that the tip mentions. A key counts as used if its press was
+ * carried out in this run. A knob's key also counts if the knob has been changed from its default to the solution's
+ * value.
  */
 const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog }: Session): boolean => {
   const wanted = completeKnobSettings(lab, goal.solution.settings)
@@ -61,8 +63,8 @@ const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
   JSON.stringify(commands.map(scheduled => scheduled.do))
 
 /**
- * The author's explanation of why this run did not reach the goal. The run is looked up among the goal's wrong attempts
- * by its knob settings and commands, ignoring their timing. Null if no attempt matches, or if several do.
+ * The author's explanation of why this run did not reach the goal. The run is compared with the known mistakes in
+ * `goal.wrongAttempts`, by knob settings and commands but not by timing. Null unless exactly one of them matches.
  */
 const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
   const { lab, initialSettings: settings, commands } = session
@@ -74,8 +76,8 @@ const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // The same keys at other times can end differently. The author's explanation does not apply if their version of the
-  // mistake makes the goal unreachable, while the learner can still reach the goal.
+  // The same keys can have a different outcome if they are pressed at other times. If the author's timing makes the
+  // goal unreachable and the learner's timing does not, the author's explanation does not apply.
   const endsDifferently =
     commands.length > 1 &&
     whyGoalIsUnreachable(goal, session) === null &&
@@ -84,13 +86,15 @@ const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
 }
 
 /**
- * Key presses within this simulated time count as simultaneous. Presses during a pause are a microsecond apart each.
+ * Key presses that are at most this far apart in simulated time count as simultaneous. Even while the run is paused,
+ * each press comes a microsecond after the previous one.
  */
 const SAME_MOMENT_US = 100
 
 /**
- * The hint for a learner who has the right knob settings and has just pressed the solution's keys in the right order,
- * but without letting time pass between two of them where the solution does. Null otherwise.
+ * The hint for a learner whose only mistake is not to have waited. They have the right knob settings and have just
+ * pressed the solution's keys in order, but pressed two keys at once where the solution lets time pass. Null in any
+ * other case.
  */
 export const explainMissingWait = ({ solution }: Goal, { commands, settings }: Session): string | null => {
   if (Object.entries(solution.settings).some(([knob, value]) => settings[knob] !== value)) return null
@@ -105,8 +109,8 @@ export const explainMissingWait = ({ solution }: Goal, { commands, settings }: S
 }
 
 /**
- * The notice for when playback stops by itself before the goal is reached, or the goal has just become unreachable.
- * `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
+ * The notice to show when playback stops by itself before the goal is reached, or when the goal has just become
+ * unreachable. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
  */
 export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: readonly string[]): string => {
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
@@ -141,8 +145,9 @@ export const goalTipText = (
 ): string => {
   const tip = goal.tips[tipNumber - 1] ?? ''
   if (hasUsedKeyFromTip(tip, goal, session)) return describeNextStep(goal, session, offeredKeys) ?? tip
-  // A tip before the last may hint at a knob without naming its keyboard key. Once the knobs have the solution's
-  // values, such a tip has nothing to add, so the next step is shown in its place.
+  // A goal's earlier tips (all but its final one) may hint at a knob without naming its key, so `hasUsedKeyFromTip`
+  // cannot tell that the learner has followed them. Once the knobs have the solution's values, such a tip is replaced
+  // with the solution's next step, such as "Press p."
   const wanted = completeKnobSettings(session.lab, goal.solution.settings)
   const knobsToChange = session.lab.knobs.filter(
     ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],

@@ -8,26 +8,31 @@ import { currentPageOf, isLastPageOfSection, type LessonState, openPage } from '
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
 export interface PageTransition extends Transition<LessonState> {
   readonly goesForwardFromLastPage?: boolean
-  /** If this is set and the learner is following a route, the app opens the route's previous lesson. */
+  /**
+   * Set if the learner turned back from the first page. If they are following a route, the app then opens the route's
+   * previous lesson.
+   */
   readonly goesBackFromFirstPage?: boolean
 }
 
 /**
- * The progress event that saves which option of a prediction came true (`truth`), unless that is saved already. The
- * spaced-repetition review can then spot a wrong prediction without simulating its run.
+ * On a page that reveals a prediction's answer, returns the progress event that saves the id of the option that came
+ * true (`truth`). Empty if that id is saved already. With the id saved, the spaced-repetition review can spot a wrong
+ * prediction without simulating its run.
  */
 const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
   if (task.kind !== 'answer') return []
   const { id, options } = task.prediction
   if (lessonProgress(progress, lesson.id).predictions.get(id)?.truth !== null) return []
   const truth = options[task.correctIndex]?.id ?? ''
-  // `option` is what the learner says happened in the run. They are not asked, so it is set to the true option.
+  // The `observed` event requires an `option`, meant for the outcome that the learner reports. The tutor does not ask
+  // for such a report, so it saves the true option there too.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
 /**
- * The index of the page to jump to when the learner turns out of a group of optional pages, forwards or backwards. They
- * rejoin the required pages at the first unread one, or else at the last. Null for an ordinary page turn.
+ * The index of the page to jump to when the learner leaves a group of optional pages, forwards or backwards. This is
+ * the first unread page of the main path or, if all have been read, its last page. Null for an ordinary page turn.
  */
 const pageAfterOptionalGroup = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
@@ -39,6 +44,7 @@ const pageAfterOptionalGroup = (state: LessonState, direction: 1 | -1, progress:
   return unread < 0 ? main.length - 1 : unread
 }
 
+/** The progress event that saves which page the learner is on, so that the lesson can resume there. */
 export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
   kind: 'position',
   lesson: state.lesson.id,
@@ -49,7 +55,8 @@ export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
 
 /**
  * Moves to the next or previous page, and returns the progress events to save. Pages that are left out, as in a short
- * workshop, are passed over. At either end of the lesson the page stays, and a flag of the transition is set.
+ * workshop, are passed over. At either end of the lesson the page does not change, and `goesForwardFromLastPage` or
+ * `goesBackFromFirstPage` is set.
  */
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTransition => {
   const { lesson, lab } = state
@@ -62,8 +69,8 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
   // The new page may continue the previous page's run. If pages were passed over, that run is rebuilt from the
-  // solutions of their goals. After a step back there is no run to continue, so the page cannot show what a later page
-  // did.
+  // solutions of their goals. When turning back, the current run is deliberately not passed on, because it would show
+  // what happened on a later page.
   const runToContinue =
     jumpTarget !== null || lesson.pages[to - 1]?.skipped
       ? runAfterEarlierGoals(lesson, lab, to)
@@ -80,8 +87,8 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
         ? savedQuestions
         : turned.task,
   }
-  // The lesson is finished once no required work remains. Neither the puzzle nor a text-only page that has just opened
-  // counts as work.
+  // The lesson is finished once nothing but the puzzle remains on the main path. A text-only page counts as done as
+  // soon as it opens, so if the new page is one, it is not among the remaining pages.
   const remaining = mainPath(lesson.pages).slice(next.task.kind === 'read' ? to + 1 : to)
   const isOver =
     direction === 1 &&

@@ -10,13 +10,16 @@ interface ChoicesProps {
   readonly chosen: readonly number[]
   /** Leaves out the blank rows between options, which short options do not need. */
   readonly compact?: boolean
-  /** Shows a checkbox on each option, which its digit toggles, for questions with several answers. */
+  /**
+   * Shows a checkbox beside each option, for questions with several answers. The option's digit key toggles the
+   * checkbox.
+   */
   readonly multiSelect?: boolean
   /** The indexes of options to leave out because they are shown elsewhere. The others keep their digits. */
   readonly omitted?: readonly number[]
 }
 
-/** Lists the options that the learner chose, without numbers, because the digit keys no longer select them. */
+/** Lists the options that the learner chose. They are not numbered, because the digit keys no longer select them. */
 export const ChosenOptions = ({ options }: Pick<ChoicesProps, 'options'>): ReactNode => {
   const { glyph } = useTheme()
   return (

@@ -26,7 +26,10 @@ export const inlinesToSpans = (inlines: readonly Inline[]): Line =>
     ...(style && { style: hue === undefined ? STYLES[style] : (['highlight', hue] as const) }),
   }))
 
-/** The bullet or number of the list's item at `index`, after the indent or quote bars of a nested list. */
+/**
+ * The bullet or number of the list item at `index`. In a nested list, it is preceded by the list's indent or quote
+ * bars.
+ */
 export const listMarkerOf = (
   { margin = '', ordered, start = 1 }: Extract<Block, { kind: 'list' }>,
   index: number,
@@ -35,7 +38,10 @@ export const listMarkerOf = (
 /** Splits a line into its code and its comment, at the first `//` outside a string. */
 const CODE_AND_COMMENT = /^((?:[^'"`]|'[^']*'|"[^"]*"|`[^`]*`)*?)((?<!\S)\/\/.*)$/
 
-/** Lays out a line of code. If it is too long, its comment moves above it, and the code wraps with a deeper indent. */
+/**
+ * Lays out a line of code. If the line is too long, a trailing comment moves above the code, and the code wraps with a
+ * deeper indent.
+ */
 const codeLines = (line: string, columns: number): Line[] => {
   const [, code = line, comment = ''] = CODE_AND_COMMENT.exec(line) ?? []
   if (stringWidth(line) <= columns) return [[{ text: code }, { text: comment, style: 'accent' }]]
@@ -69,6 +75,6 @@ const blockLines = (block: Block, columns: number, screenReader: boolean): Line[
   }
 }
 
-/** Prose as lines that can be counted and scrolled, with a blank one between two blocks. */
+/** Lays out prose as lines that can be counted and scrolled, with a blank line between blocks. */
 export const proseLines = (blocks: readonly Block[], columns: number, screenReader = false): Line[] =>
   blocks.flatMap(block => [[], ...blockLines(block, columns, screenReader)]).slice(1)

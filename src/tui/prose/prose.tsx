@@ -16,7 +16,7 @@ const LEADING_BLANK = /^((?:\x1b\[[0-9;]*m)*) /
 /** Removes the space that Ink leaves at the start of a wrapped line, and turns no-break spaces into ordinary ones. */
 const tidyLine = (line: string): string => line.replace(LEADING_BLANK, '$1').replaceAll('\u00a0', ' ')
 
-/** Wrapping text, without the space that Ink's own wrapping leaves at the start of a line. */
+/** Text that wraps like Ink's `Text`, but without the space that Ink leaves at the start of a wrapped line. */
 export const WrappedText = ({ children }: { readonly children: ReactNode }): ReactNode => (
   <Transform transform={tidyLine}>
     <Text wrap="wrap">{children}</Text>
@@ -105,8 +105,8 @@ const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
 }
 
 /**
- * An upper bound on the rows that `Prose` takes, provided that its lines of code fit. Text is measured one column
- * narrower, because Ink may start a wrapped line with the space at which it broke the previous one.
+ * An upper bound on the rows that `Prose` takes, provided that no line of code is too wide. Text is measured as if the
+ * pane were one column narrower, because Ink may carry a space over to the start of a wrapped line.
  */
 export const maxProseRows = (blocks: readonly Block[], columns: number): number => {
   const rowsOf = (inlines: readonly Inline[], indent: number): number =>

@@ -15,7 +15,7 @@ export interface ScrollWindow {
   topAfter(key: string): number
 }
 
-/** Rows that stay visible when the text scrolls by a page. */
+/** How many rows stay visible when the text scrolls by a screenful. */
 const OVERLAP_ROWS = 2
 
 /** The part of `lines` that is visible when scrolled down by `scrolled` rows. A screen reader gets the whole text. */

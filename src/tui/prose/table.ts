@@ -12,7 +12,10 @@ const longestWordWidth = (cell: Line): number =>
       .map(word => stringWidth(word)),
   )
 
-/** Narrows the widest columns until the table fits. Null if that would break a word. */
+/**
+ * The width of each of the table's columns. The widest are narrowed until the table fits. Null if it cannot fit without
+ * breaking a word.
+ */
 const columnWidths = (rows: readonly (readonly Line[])[], columns: number): readonly number[] | null => {
   const widest = (measure: (cell: Line) => number): number[] =>
     (rows[0] ?? []).map((_, index) => Math.max(1, ...rows.map(row => measure(row[index] ?? []))))

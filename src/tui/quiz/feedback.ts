@@ -19,14 +19,15 @@ export const optionMarkOf = ({ right, chosen }: OptionFeedback, { question }: Qu
       : { text: chosen ? `${glyph.bad} ` : '  ', style: 'bad' }
 
 interface GradedOption extends OptionFeedback {
-  /** Its number in the list, and its tick or cross. */
+  /** The option's number in the list, followed by its tick or cross. */
   readonly prefix: Line
   readonly showsExplanation: boolean
 }
 
 /**
- * The graded options in display order. A question that asks to put steps in order shows them in the right order, and
- * explains only one: the first misplaced step, or else the last.
+ * The graded options in display order. An ordering question lists its steps in the right order, and shows the
+ * explanation of only one step. That is the first step that the learner misplaced or, if they misplaced none, the last
+ * step.
  */
 const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[] => {
   const { form, displayOrder, picked } = quiz.question
@@ -76,15 +77,19 @@ const explanationBlocks = (quiz: QuizState, columns: number, theme: Theme): read
     .sort((a, b) => Number(a.right) - Number(b.right))
     .map(option => wrapHanging(option.prefix, explanationOf(option, quiz), columns))
 
-/** Draws only the explanations of an answered question, with blank rows between them if there is room. */
+/**
+ * Draws the explanations of an answered question's options, without repeating the question or the options' texts. A
+ * learner who was sure but wrong also gets a note that the question will come back. Blank rows separate these parts if
+ * there is room.
+ */
 export const drawOptionExplanations = (quiz: QuizState, { columns, rows }: Size, theme: Theme): LineBlock => {
   const blocks = [...explanationBlocks(quiz, columns, theme), drawReviewNote(quiz, columns)]
   return joinWithBlankRows(blocks).length <= rows ? joinWithBlankRows(blocks) : blocks.flat()
 }
 
 /**
- * Draws an answered question, followed by its options, their explanations or both. If rows are short, the blank rows
- * are dropped first, then the options without an explanation, and then the question.
+ * Draws an answered question, followed by its options, their explanations or both. If there are too few rows, the blank
+ * rows are dropped first, then the options without an explanation, and then the question.
  */
 export const drawAnsweredQuestion = (
   quiz: QuizState,

@@ -33,7 +33,7 @@ const historyPanel = (history: History): Panel => {
     label: { text: toDisplayName(client) },
     bars: history.filter(op => op.client === client).map(barOf),
   }))
-  // The question turns on which operations overlap in time, so a screen reader gets the exact times.
+  // The answer depends on which operations overlap in time, so a screen reader gets the exact times.
   return {
     ...spansPanel({ kind: 'spans', axis: { kind: 'order', text: 'time' }, rows }),
     describe: () => history.map(describeTimedOperation),

@@ -7,7 +7,10 @@ export type LineBlock = readonly Line[]
 export const joinWithBlankRows = (blocks: readonly LineBlock[]): LineBlock =>
   blocks.flatMap(block => (block.length === 0 ? [] : [blankLine, ...block])).slice(1)
 
-/** The first block (a heading) and as many of the others as fit in `rows`. Empty if only the heading would fit. */
+/**
+ * Returns the first block, which is a heading, and as many of the following blocks as fit in `rows`. Empty if only the
+ * heading would fit.
+ */
 export const takeBlocksThatFit = (blocks: readonly LineBlock[], rows: number): readonly LineBlock[] => {
   const fitting = blocks.filter((_, index) => blocks.slice(0, index + 1).flat().length <= rows)
   return fitting.length > 1 ? fitting : []

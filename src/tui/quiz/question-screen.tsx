@@ -41,7 +41,10 @@ export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
   return [answerHint, ...marks]
 }
 
-/** The hint for enter, if the question needs it to submit several answers or a typed number. */
+/**
+ * The hint for enter, if the question's answer has to be submitted with that key: several marked options, or a typed
+ * number.
+ */
 export const submitKeyHints = ({ question: { form } }: QuizState): readonly KeyHint[] =>
   form === 'multiple' || form === 'number' ? [{ key: 'enter', label: 'done' }] : []
 
@@ -103,8 +106,8 @@ interface QuestionProseProps {
   /** Whether the stage is playing a prediction's run. The explanations are hidden until the learner leaves the run. */
   readonly isRunOnStage?: boolean
   /**
-   * The rows available. The default is what the smallest terminal for the layout leaves below a lesson's heading: 17
-   * rows at 80x24 (side by side), and 12 at 60x18.
+   * The rows available. The default is the room below a lesson's heading in the smallest terminal: 17 rows at 80x24 if
+   * the panes are side by side, and otherwise 12 rows at 60x18.
    */
   readonly rows?: number
 }
@@ -173,8 +176,8 @@ const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly
 }
 
 /**
- * Draws the current question's figure and code and, once it is answered, the explanations that have no room in the
- * prose. Empty if it has neither a figure nor code.
+ * Draws the current question's figure and code. Once the question is answered, this includes the explanations that have
+ * no room in the prose. Empty if the question has neither a figure nor code.
  */
 export const drawQuestionStage = (quiz: QuizState, layout: Layout, theme: Theme): readonly Line[] =>
   drawStack(questionPanels(quiz, layout, theme), layout.stageColumns, layout.rows, theme)

@@ -13,7 +13,7 @@ export interface QuestionState {
   readonly picked: readonly number[]
   /** The text typed so far, in a question that asks for a number. */
   readonly typed: string
-  /** `CERTAINTY_FAIRLY_SURE`, unless the learner marks the answer as sure or as a guess before submitting it. */
+  /** How sure the learner is. It is `CERTAINTY_FAIRLY_SURE` unless they mark the answer as sure or as a guess. */
   readonly certainty: Certainty
   /** `answer` while the learner is still answering. Once `submitted`, the answer can no longer be changed. */
   readonly phase: 'answer' | 'submitted'

@@ -21,8 +21,8 @@ import {
 import { paginateWeakLessons } from './topic-result.ts'
 
 /**
- * Handles a key press in the current question. Once the question is answered, returns the progress event to save under
- * the lesson id `lesson`. Keys are ignored while an answer is being saved.
+ * Handles a key press in the current question. If the key submits the answer, `events` has the progress event that
+ * saves it under the lesson id `lesson`. Keys are ignored while an answer is being saved.
  */
 export const onQuizItemKey = (
   quiz: QuizState,
@@ -45,9 +45,9 @@ export const onQuizItemKey = (
   }
 }
 
-/** The key that starts or resumes a round: `QUESTIONS_PER_ROUND` questions of a large topic, instead of all of them. */
+/** The key that starts or resumes a round: a short quiz of just `QUESTIONS_PER_ROUND` of a large topic's questions. */
 export const QUIZ_ROUND_KEY = 'r'
-/** The key that asks the wrongly answered questions again, on the result screen. */
+/** The key on the result screen that asks the wrongly answered questions again. */
 export const QUIZ_RETRY_KEY = '!'
 
 const withQuestionRequest = (state: TopicQuiz): Transition<TopicQuiz> => ({ state, effects: requestQuestion(state) })
@@ -63,7 +63,10 @@ const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: Scre
   return { state, effects: page ? [{ type: 'open-lesson', id: page.lesson, page: page.position }] : [] }
 }
 
-/** Handles a key press in a stand-alone quiz, such as `netsplit quiz` or the spaced-repetition review. */
+/**
+ * Handles a key press in a quiz outside a lesson. Every such quiz has a topic, such as a track or a lesson. The
+ * spaced-repetition review is one too, with `REVIEW_TOPIC` as its topic.
+ */
 export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
   const { id, action } = key
   const { course, progress } = context
@@ -86,7 +89,10 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
   return withQuestionRequest(advanceToNextQuestion(state, progress))
 }
 
-/** Reacts to saved progress events. Once the answer is among them, shows its feedback and plays a prediction's run. */
+/**
+ * Reacts to progress events that have just been saved. If they include the submitted answer, shows its feedback and, if
+ * the question is a prediction, plays its run.
+ */
 export const onQuizProgressRecorded = (state: TopicQuiz, events: readonly NewProgressEvent[]): TopicQuiz =>
   state.quiz !== null && isAnswerRecorded(state.quiz, events)
     ? playQuizRun({ ...state, quiz: showFeedback(state.quiz) })

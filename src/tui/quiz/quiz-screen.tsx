@@ -22,7 +22,10 @@ import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from './quiz-keys.ts'
 import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuiz } from './topic-quiz.ts'
 import { drawTopicQuizResult, paginateWeakLessons } from './topic-result.ts'
 
-/** A lesson's title often gives away the answers, so a quiz on one lesson is titled "Quiz" until the result screen. */
+/**
+ * The screen's title. A lesson's title often gives away the answers, so a quiz on one lesson is titled "Quiz" until the
+ * result screen.
+ */
 const titleOf = ({ topic, source, resultsBeforeRetry }: TopicQuiz): string => {
   if (source !== null && resultsBeforeRetry !== undefined) return 'Your mistakes again'
   return source !== null && topic.handWrittenSets.length === 1 ? 'Quiz' : topic.title

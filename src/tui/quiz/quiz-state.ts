@@ -13,13 +13,18 @@ export interface QuizState {
   readonly items: readonly ResolvedQuizItem[]
   readonly itemIndex: number
   /**
-   * How many times each question was asked before (0 if missing), or null until that has been read from the learner's
-   * progress. The count seeds the shuffle of the options, so that a repeated question looks different.
+   * How many times each question was asked before, by its index in `items`. A missing entry means 0. Null until the
+   * counts have been read from the learner's progress. A count seeds the shuffle of the options, so that a repeated
+   * question looks different.
    */
   readonly timesAsked: readonly number[] | null
   /**
-   * Saved with each answer, to tell in which quiz it was given: a topic's id, `review`, or `retry` for a second try at
-   * the mistakes. Round 2 of a large topic is `topic#2`. Absent for a lesson's own questions, except in a retry.
+   * The quiz's id, which is saved with each answer to record where it was given. Undefined for a first attempt at the
+   * questions inside a lesson. Otherwise it is one of:
+   *
+   * - a topic's id, or `review`;
+   * - a topic's id with a suffix such as `#2`, for the second of the short rounds in which a large topic is asked;
+   * - `retry`, for a second try at the mistakes.
    */
   readonly id?: string
   readonly question: QuestionState
@@ -43,9 +48,11 @@ const formOf = (item: ResolvedQuizItem): QuestionState['form'] => {
 }
 
 /**
- * Shuffles a question's options for display, and returns their indexes. The order depends only on the question and on
- * `timesAsked`, so it is the same for everybody. Where possible, it differs from the order that the learner saw last,
- * and does not give away most of an ordering question's answer. Lines of code are not shuffled.
+ * Shuffles a question's options for display, and returns their indexes. Lines of code are not shuffled.
+ *
+ * The order depends only on the question and on `timesAsked`, so all learners see the same sequence of orders. Where
+ * possible, each order differs from the previous one in that sequence, and the steps of an ordering question do not
+ * start out nearly sorted.
  */
 export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly number[] => {
   const count = optionTexts(item).length
@@ -56,7 +63,8 @@ export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly 
       ? shuffledOrder(count, item.sourcePrediction.id)
       : []
   const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(item, timesAsked - 1)
-  // In an ordering question: whether more than half of the neighbouring pairs are as in the right answer.
+  // Whether an ordering question would start out nearly sorted: more than half of the steps that have a successor are
+  // directly followed by it.
   const isNearlySolved = (order: readonly number[]): boolean =>
     item.kind === 'order' && 2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
   const shuffled = shuffledOrder(count, timesAsked === 0 ? item.id : `${timesAsked} ${item.id}`)
@@ -89,7 +97,10 @@ export const isAnswerRecorded = (quiz: QuizState, events: readonly NewProgressEv
   quiz.answerBeingSaved !== null &&
   events.some(event => event.kind === 'answered' && event.item === currentQuizItem(quiz).id)
 
-/** Grades the submitted answer and shows the feedback. The screens call it only once the answer has been saved. */
+/**
+ * Grades the submitted answer and shows the feedback. The screens display the result only once the answer has been
+ * saved.
+ */
 export const showFeedback = (quiz: QuizState): QuizState => {
   if (!quiz.answerBeingSaved) return quiz
   const itemGrade = gradeAnswer(currentQuizItem(quiz), quiz.answerBeingSaved.answer)

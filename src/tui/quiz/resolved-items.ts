@@ -10,14 +10,14 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
  */
 export type ResolvedQuizItem = Exclude<QuizItem, { kind: 'run' }> & {
   readonly figure?: QuestionFigure
-  /** The prediction that this question was made from. Both have their options in the same order. */
+  /** The prediction that this question was made from. It lists its options in the same order as the question. */
   readonly sourcePrediction?: Prediction
   /** Whether to show the options without blank rows between them, to save room. */
   readonly isCompact?: boolean
 }
 
 /**
- * Finds the right option of a question about a run by simulation, and returns it as a single-choice question. Other
+ * Turns a question about a run into a single-choice question, whose right option is found by simulating the run. Other
  * questions already state their answers, and are returned unchanged.
  */
 export const resolveQuizItem = (lesson: Lesson, lab: Lab, item: QuizItem): ResolvedQuizItem => {

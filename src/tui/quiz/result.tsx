@@ -40,8 +40,8 @@ const rightAnswerOf = (item: ResolvedQuizItem): string => {
 }
 
 /**
- * Draws `items`, the questions that were answered correctly, under a heading. If rows are short, their answers are left
- * out first, and then the last questions.
+ * Draws `items`, the questions that were answered correctly, under a heading. If there are too few rows, the answers
+ * are left out first, and then questions from the end of the list.
  */
 export const drawCorrectItems = (
   items: readonly ResolvedQuizItem[],
@@ -62,7 +62,10 @@ export const drawCorrectItems = (
   return fullList ?? takeBlocksThatFit([[line('Some of what you got right', 'dim')], ...items.map(stemOf)], rows).flat()
 }
 
-/** Lists the lesson's questions that were answered wrongly or, if there are none, all of them. */
+/**
+ * Lists the lesson's questions that were answered wrongly. If there were no mistakes, lists the correctly answered
+ * questions instead.
+ */
 export const drawLessonQuizResult = (
   results: readonly ItemResult[],
   { stageColumns: columns, rows }: Layout,

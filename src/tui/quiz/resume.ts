@@ -16,7 +16,8 @@ import { countItemAttempts, startQuiz } from './quiz-state.ts'
  */
 export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { role } }: ScreenContext): LessonState => {
   const { task, lesson } = state
-  // `timesAsked` is null only until this function has run.
+  // Resume each quiz only once. This function sets `timesAsked`, so a quiz in which it is not null has been resumed
+  // already.
   if (task.kind !== 'questions' || task.quiz?.timesAsked !== null) return state
   const { items, id } = task.quiz
   const timesAsked = role === 'alone' ? items.map(item => countItemAttempts(progress, lesson.id, item)) : []

@@ -26,8 +26,9 @@ export type LoadedQuizItem = ResolvedQuizItem & { readonly predictionPage?: Less
 export interface TopicQuiz {
   readonly topic: QuizTopic
   /**
-   * Saved with each answer, to tell in which quiz it was given: the topic's id if all its questions are asked,
-   * `topic#2` in round 2 of a large topic, or `retry` in a second try at the mistakes.
+   * The quiz's id, which is saved with each answer to record where it was given. It is the topic's id if all the
+   * topic's questions are asked. If a large topic is asked in short rounds, the round's number is appended, as in `#2`.
+   * In a second try at the mistakes, the id is `retry`.
    */
   readonly id: string
   /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
@@ -35,19 +36,28 @@ export interface TopicQuiz {
   readonly questionIndex: number
   /** Identifies the current question. Null once the quiz is over and shows its result screen. */
   readonly source: QuestionSource | null
-  /** The current question, as a quiz of one question. Null while it is loading, and on the result screen. */
+  /**
+   * The state of the current question only. It is held as a quiz with a single item. Null while the question is
+   * loading, and on the result screen.
+   */
   readonly quiz: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
-  /** The results of the questions that the learner has moved past. A retry of the mistakes starts them afresh. */
+  /**
+   * The results of the questions that the learner has moved past. The list is emptied when a retry of the mistakes
+   * starts.
+   */
   readonly results: readonly QuestionResult[]
   /** The results from before the learner retried their mistakes. Absent until they start a retry. */
   readonly resultsBeforeRetry?: readonly QuestionResult[]
-  /** The result screen lists the lessons with a mistake a screenful at a time. This is the screenful shown, from 0. */
+  /** The visible page of the result screen's list of lessons with a mistake, counting from 0. */
   readonly weakLessonsPage: number
 }
 
-/** A result that is rebuilt from saved progress, when a quiz is resumed, has no `item` or `misconceptions`. */
+/**
+ * The result of one question. If it was rebuilt from saved progress to resume a quiz, it has no `item` or
+ * `misconceptions`.
+ */
 interface QuestionResult extends ScoredAnswer {
   readonly item?: ResolvedQuizItem
   /** The misconceptions that a wrong answer suggests, by their names in `misconceptions.yaml`. */
@@ -97,7 +107,7 @@ const resumeWithAnswers = (
   return { ...startTopicQuiz(topic, progress, remaining), sources, questionIndex: done.length, results }
 }
 
-/** A quiz of all the topic's questions, as opposed to one round of them. */
+/** Starts or resumes a quiz of all the topic's questions, as opposed to a short round of some of them. */
 export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuiz => {
   const latestAnswers = latestQuizPass(topic.handWrittenSets, topic.id, progress)
   const remaining = remainingTopicQuestions(
@@ -110,15 +120,16 @@ export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): Top
     : resumeWithAnswers(topic, progress, latestAnswers, remaining)
 }
 
-/** A quiz of one round of a large topic, that is, of `QUESTIONS_PER_ROUND` of its questions. */
+/** Starts or resumes a round: a short quiz of `QUESTIONS_PER_ROUND` of a large topic's questions. */
 export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
   const { id, givenAnswers, remainingQuestions } = currentRound(course, topic, progress)
   return { ...resumeWithAnswers(topic, progress, givenAnswers, remainingQuestions), id }
 }
 
 /**
- * Asks a large topic in rounds of a few questions, and a small topic all at once. If the learner asked for all of a
- * large topic's questions and last stopped partway through them, they continue there.
+ * Starts or resumes the default quiz for a topic. A small topic gets a quiz of all its questions, and a large topic
+ * gets a short round. The exception is a learner who last stopped partway through the full quiz of a large topic: they
+ * resume that quiz.
  */
 export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
   const fullQuiz = startOrResumeFullQuiz(topic, progress)
@@ -128,10 +139,13 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
     : startOrResumeQuizRound(topic, course, progress)
 }
 
-/** Whether to offer a round, which is a few questions of a large topic. */
+/**
+ * Whether the learner can start a round now, that is, a short quiz of a few questions. Only a large topic has rounds.
+ */
 export const canStartQuizRound = ({ topic, id, source, quiz }: TopicQuiz): boolean =>
   topic.hasRounds === true &&
-  // Offer it once the quiz is over, or as a way out of the full quiz before the learner starts on the question.
+  // A round is offered on the result screen, where `source` is null. It is also offered during the full quiz, as long
+  // as the learner has not begun to answer the current question.
   (source === null || (id === topic.id && quiz !== null && isQuestionUntouched(quiz.question)))
 
 /** The effect that loads the current question, if there is one. */

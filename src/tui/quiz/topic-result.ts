@@ -35,7 +35,10 @@ export const paginateWeakLessons = (
   return { pages, current: Math.min(state.weakLessonsPage, Math.max(0, pages.length - 1)) }
 }
 
-/** A text such as "marked as sure: 3 of 4" for each level of certainty. Empty if the learner marked no answer. */
+/**
+ * A text such as "marked as sure: 3 of 4" for each level of certainty. Empty if every answer was left at the default
+ * level, `CERTAINTY_FAIRLY_SURE`.
+ */
 const formatScoresByCertainty = (answers: readonly ScoredAnswer[]): readonly string[] =>
   answers.every(({ certainty }) => certainty === CERTAINTY_FAIRLY_SURE)
     ? []
@@ -66,8 +69,8 @@ const drawScore = (state: TopicQuiz, columns: number): LineBlock => {
 }
 
 /**
- * Lays out rows of lesson title, score and remark. No row gets a check mark, because some titles state a fallacy, which
- * the mark would seem to endorse.
+ * Returns functions that draw the heading and the rows of a table of lesson titles, scores and remarks. Even a perfect
+ * score gets no tick, because some lesson titles state a fallacy, which a tick would seem to endorse.
  */
 const createScoreTable = (scores: readonly LessonScore[], { size, theme }: ScreenContext) => {
   const columns = size.columns - 2
@@ -105,8 +108,9 @@ const drawWeakLessons = (state: TopicQuiz, context: ScreenContext, table: Table)
 }
 
 /**
- * Lists the lessons on which every answer was right, and marks those that the learner knows well enough to skip. Only a
- * lesson in `unstartedLessonScores` can get that mark. Those scores also count answers from earlier quizzes.
+ * Lists the lessons on which every answer was right, and suggests skipping those that the learner already knows well
+ * enough. The suggestion is only for lessons that they have not started. `unstartedLessonScores` has the scores for
+ * such lessons' questions, from this and all earlier stand-alone quizzes.
  */
 const drawFlawlessLessons = (
   scores: readonly LessonScore[],

@@ -18,13 +18,17 @@ export const REVIEW_TOPIC: QuizTopic = {
 const hasAnythingToReview = ({ course, progress }: ScreenContext): boolean =>
   questionHistories(questionSets(course.tracks), progress).some(needsReview)
 
-/** Recomputes when each question is next due. Empty if the learner has never answered wrongly or marked a guess. */
+/**
+ * The effect that recomputes when each question is next due for review. Empty if there is nothing to review, because
+ * the learner has never answered wrongly or marked an answer as a guess.
+ */
 export const reviewSchedulingEffects = (context: ScreenContext): readonly AppEffect[] =>
   hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, startsReview: false }] : []
 
 /**
- * The home screen's "Review" entry, or none until the learner has answered wrongly or marked an answer as a guess. The
- * entry does not wait for the review schedule, which is computed after the first frame, so the menu never shifts.
+ * The home screen's "Review" entry. Empty until the learner has answered wrongly or marked an answer as a guess. The
+ * entry appears even before the review schedule has been computed, so that the menu does not shift after the first
+ * frame.
  */
 export const reviewEntries = (context: ScreenContext): MenuEntries => {
   const { schedule, nowMs } = context

@@ -28,12 +28,16 @@ export const describeRoute = (route: Route, { progress }: ScreenContext): string
   ].join('\n\n')
 }
 
-/** Names what enter leads to after a route's pages: the route's quiz or, once that is done, the menu of next steps. */
+/**
+ * The label for the enter key after a route's last page. Enter leads to the route's quiz or, once the quiz is done, to
+ * the menu of next steps.
+ */
 export const enterLabelAfterRoutePages = (route: Route, { progress }: ScreenContext): string =>
   routeStatus(route, progress) === 'finished' ? 'where to go' : 'a short quiz'
 
 const formatShortDuration = (minutes: number): string => (minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`)
 
+/** A menu entry for each route, with its duration and the learner's progress. */
 export const routeEntries = (context: ScreenContext): MenuEntries => {
   const { course, progress, theme } = context
   return course.routes.map(route => {

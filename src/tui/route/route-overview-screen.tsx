@@ -6,7 +6,8 @@ import { enterLabelAfterRoutePages } from './route-entries.ts'
 import { type RouteOverviewState, routeOverviewWindow } from './route-overview.ts'
 
 /**
- * The screen before a route's first page, which lists its lessons, and after its last, which sums up their remedies.
+ * The screen that opens or closes a route. Before the first page it lists the route's lessons. After the last page it
+ * sums up what to do about the problem that each lesson showed.
  */
 export const RouteOverviewScreen = ({ context, state }: ViewProps<RouteOverviewState>): ReactNode => {
   const { route, part } = state

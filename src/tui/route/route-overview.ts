@@ -22,7 +22,8 @@ export interface RouteOverviewState {
 const MAX_COLUMNS = 78
 
 /**
- * Whether the route ends with a summary. The summary only lists its lessons' `remedy` texts, so it needs at least one.
+ * Whether the route ends with a summary screen, which needs at least one lesson with a `remedy`. A remedy is a line of
+ * advice on the problem that the lesson shows, such as "Give each call a timeout".
  */
 export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ remedy }) => remedy !== undefined)
 

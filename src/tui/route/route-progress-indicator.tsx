@@ -9,12 +9,12 @@ import { stringWidth } from '../width.ts'
 import { formatRoutePosition } from './route-entries.ts'
 
 const DOT_COUNT = 10
-/** The columns of the title row that must stay empty: a margin at each end, and two after the lesson's title. */
+/** How many columns of the title row must stay empty: one at each end, and two after the lesson's title. */
 const PADDING_COLUMNS = 4
 
 /**
- * The learner's progress on a route, as ten dots and a page count. Before them, if it fits, comes the route's title, or
- * the playback speed if that is not 1x.
+ * Shows the learner's progress on a route, as ten dots and a page count. If there is room, the route's title precedes
+ * the dots. A playback speed other than 1x is shown in place of the title.
  */
 export const RouteProgressIndicator = ({
   context,

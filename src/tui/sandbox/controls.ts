@@ -20,8 +20,8 @@ const INSTRUCTIONS = 'Press enter to choose a machine, a message or a link.'
 const MAX_FOOTER_KEYS = 4
 
 /**
- * The hints for the first few of the lab's keys, followed by those of its knobs: at most `MAX_FOOTER_KEYS` in all, and
- * only as many as fit in one row.
+ * The footer's hints for the lab's keyboard keys: first the keys that run commands, then those that change knobs. There
+ * are at most `MAX_FOOTER_KEYS` hints, and only as many as fit in one row.
  */
 export const sandboxFooterKeyHints = ({ lab, settings }: Run, { columns }: Size): readonly KeyHint[] => {
   const letters = [...lab.keys.map(key => key.letter), ...lab.knobs.flatMap(knob => knob.key ?? [])]
@@ -46,7 +46,7 @@ const drawLabKeys = (keys: readonly LabKey[], layout: Layout, theme: Theme): rea
   return joinColumns([draw(keys.slice(0, half), width), draw(keys.slice(half), width)], theme)
 }
 
-/** Draws the knobs, each with all its values if that fits in `rows`. A line never breaks inside a value. */
+/** Draws the knobs, each with all its values if `rows` leaves room for them. A line never breaks inside a value. */
 const drawKnobs = ({ lab, settings }: Run, columns: number, rows: number, theme: Theme): readonly Line[] => {
   const nonBreaking = (text = ''): string => sanitizeLine(text).replaceAll(' ', '\u00a0')
   const hints = lab.knobs.map(
@@ -67,7 +67,8 @@ const COMMAND_LOG_ROWS = 3
 
 /**
  * Draws the latest commands that fit in `rows`, such as `0.5 s cut n1 n2 | n3 n4 n5`. A key press is one entry, however
- * many commands it stands for. The log omits all knob changes, and whatever ran before the learner took over.
+ * many commands it stands for. The log omits knob changes, and the set-up commands that ran before the learner started
+ * watching (`lab.openAtMs`).
  */
 const drawCommandLog = ({ lab, commandLog }: Run, layout: Layout, rows: number): readonly Line[] => {
   const entries = commandLog
@@ -84,8 +85,8 @@ const drawCommandLog = ({ lab, commandLog }: Run, layout: Layout, rows: number):
 }
 
 /**
- * Draws the pane to the left of the sandbox's stage: the lab keys that did not fit in the footer, the knobs and, if
- * there is room, the command log.
+ * Draws the pane to the left of the sandbox's stage. It lists the lab's keyboard keys that did not fit in the footer,
+ * the knobs and, if there is room, the command log.
  */
 export const drawSandboxControls = (run: Run, size: Size, theme: Theme): readonly Line[] => {
   const layout = layoutOf(size)

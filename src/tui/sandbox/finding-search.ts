@@ -11,13 +11,16 @@ import { isKnobCommand } from '../stage/lab-keys.ts'
 import { type RunningLab, withSession } from '../stage/running-lab.ts'
 import { createSweepMode } from './sweep.ts'
 
-/** A search for a run in which the learner's chosen finding, such as a stale read, occurs. */
+/**
+ * A search for a run in which the learner's chosen finding, such as a stale read, occurs. It first repeats the run on
+ * the screen with other seeds, and then searches exhaustively.
+ */
 export interface FindingSearchTask {
-  /** The search's first phase: the run on the screen, repeated with other seeds. An exhaustive search follows. */
+  /** The search's first phase, which repeats the run on the screen with other seeds. */
   readonly seedSweep: SeedSweep
   /**
-   * Whether client requests were made up for `seedSweep`, because the learner has sent none. The run that is found is
-   * then shrunk to the commands without which the finding would not occur.
+   * Whether client requests were made up for `seedSweep`, because the learner has sent none. If so, the run that is
+   * found is shrunk to just the commands that are needed to produce the finding.
    */
   readonly usesSyntheticRequests: boolean
   /** The current knob settings. They may have changed since the run on the screen started. */
@@ -44,7 +47,7 @@ export type FindingSearchMode =
 const FINDING_NAMES = Object.keys(FINDING_SUMMARIES) as readonly FindingName[]
 /** How many seeds the search tries on the learner's run, before it searches exhaustively. */
 const SEEDS_TO_TRY = 300
-/** The digits 1 to 9 choose a finding from the menu, and `0` shows its next page. */
+/** How many findings a page of the menu lists: one for each of the digits 1 to 9. The digit 0 turns the page. */
 const FINDINGS_PER_PAGE = 9
 const findingsOnPage = (page: number): readonly FindingName[] => {
   const from = (page * FINDINGS_PER_PAGE) % (Math.ceil(FINDING_NAMES.length / FINDINGS_PER_PAGE) * FINDINGS_PER_PAGE)
@@ -55,7 +58,10 @@ const findingsOnPage = (page: number): readonly FindingName[] => {
 export const findingMenuLabels = (page: number): readonly string[] =>
   findingsOnPage(page).map(name => FINDING_SUMMARIES[name])
 
-/** How many events to simulate ahead at most. The screen does not respond in the meantime. */
+/**
+ * The most events that `seekToFinding` simulates ahead. The limit is needed because the screen does not respond in the
+ * meantime.
+ */
 const MAX_LOOKAHEAD_EVENTS = 3000
 
 /**
@@ -75,13 +81,15 @@ export const seekToFinding = (running: RunningLab, finding: FindingName): Runnin
 }
 
 /**
- * The gap between the requests that the search makes up: short, so that one is sent before the last reaches every node.
+ * The gap between the client requests that the search makes up. It is short, so that each request is sent before the
+ * previous one has reached every node.
  */
 const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
 
 /**
- * Prepares to repeat the run on the screen with other seeds. If the run has no client requests, the sweep presses each
- * of the lab's request keys once, and uses the current knob settings from the start instead of replaying their changes.
+ * Prepares to repeat the run on the screen with other seeds. If the run has no client requests, some are made up by
+ * pressing each of the lab's request keys once. In that case the current knob settings apply from the start, and the
+ * learner's knob changes are not replayed.
  */
 const prepareSeedSweep = (session: Session): Pick<FindingSearchTask, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session

@@ -80,8 +80,9 @@ const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
 }
 
 /**
- * The learner can replay the run without one of its commands. This is the index of the command that is preselected: the
- * latest that is not a client request, which is usually a fault. Falls back to the last command, or -1 if none.
+ * The index of the command to leave out first when the learner asks to see the run without one of its commands. It is
+ * the latest command that is not a client request, and so usually a fault. If all are requests, it is the last one.
+ * Returns -1 if there are no commands.
  */
 const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
   const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
@@ -141,8 +142,9 @@ const hasMenu = ({ mode, selection }: SandboxState): boolean =>
   mode.kind === 'findings' || (mode.kind === 'run' && selection !== null)
 
 /**
- * Handles a key press in the sandbox. The focus moves to the prose when a menu opens, and to the stage when the learner
- * selects by letter. Digits are ignored while a small screen shows the stage and so hides the menu.
+ * Handles a key press in the sandbox. Menus are drawn in the prose pane, so that pane gets the focus while a menu is
+ * open. The stage gets the focus when the learner selects by letter. Digits are ignored while a small screen shows the
+ * stage and so hides the menu.
  */
 export const onSandboxKey = (
   state: SandboxState,
@@ -210,8 +212,8 @@ const idOf = (selection: Exclude<MapSelection, { type: 'link' }>): string =>
   selection.type === 'node' ? selection.node : selection.message
 
 /**
- * Handles a click: it pauses the run and selects the machine or message that it hits, or else clears the selection.
- * Clicks are ignored while the stage shows the story's timeline or the charts of a seed sweep.
+ * Handles a click by pausing the run and selecting the machine or message under the pointer. A click on anything else
+ * clears the selection. Clicks are ignored while the stage shows the story's timeline or the charts of a seed sweep.
  */
 export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y: number): SandboxState => {
   if (state.view === 'timeline' || state.mode.kind === 'sweep') return state

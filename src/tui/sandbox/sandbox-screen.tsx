@@ -40,7 +40,10 @@ const describeNodeState = (session: Session, selection: MapSelection): readonly 
   return [role, ...facts.slice(0, 2).map(({ label, value }) => `${label}: ${value}`)]
 }
 
-/** The rows above the list of commands: the selection's name, up to three for a machine's state, and a blank row. */
+/**
+ * How many rows are above the list of commands: one for the selection's name, up to three for a machine's state, and a
+ * blank one.
+ */
 const ROWS_ABOVE_COMMANDS = 5
 
 const keySequenceOf = (index: number): string =>
@@ -63,8 +66,8 @@ const SelectionMenu = ({
   const { choices, pageCount } = currentCommandMenuPage(state)
   const facts = describeNodeState(session, selection).map(sanitizeLine).join(', ')
   const all = possibleCommands(session, selection)
-  // The digits reach one page of commands at a time, and 0 turns the page. If there is room, the menu lists all pages
-  // at once, and labels the second page's commands `0 1`, `0 2` and so on.
+  // The keys 1 to 9 choose a command on the current page, and 0 turns the page. If there is room, the menu lists all
+  // pages at once. The second page's commands are then labelled with the keys to press: `0 1`, `0 2` and so on.
   const showsAllPages = pageCount > 1 && state.menuPage === 0 && all.length + ROWS_ABOVE_COMMANDS <= rows
   return (
     <Box flexDirection="column" rowGap={1}>

@@ -3,18 +3,22 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
-import { isStaticPanel } from '../stage/requested-panels.ts'
+import { isStaticPanel } from '../stage/requested-sections.ts'
 import type { DrawableLab } from '../stage/running-lab.ts'
 import { mapHeightOf, type StageOptions } from '../stage/stage.ts'
 import { nextTabDestination, type TabDestination, viewsInStageMode } from '../stage/tab-cycle.ts'
 import { type SandboxState, selectionsByLetter } from './sandbox-state.ts'
 
-/** The story's rows on a wide screen. The sandbox has no lesson text, so only the story explains what is going on. */
+/**
+ * The story's minimum height on a wide screen. The sandbox has no lesson text, so only the story explains what is going
+ * on.
+ */
 const MIN_STORY_ROWS = 9
 
 /**
- * Chooses what the stage shows: the lab's first panel that changes with the run, the story and, on a tall screen, the
- * map. A shorter screen gets the map only if it has rows to spare. Without such a panel, the map and the story appear.
+ * The views that the sandbox asks the stage for: the story, and the first of the lab's panels that changes with the
+ * run. A tall screen also gets the map. On a shorter screen, the stage adds the map itself if it has rows to spare
+ * (`fillsSpareRows`). A lab without such a panel gets the map and the story.
  */
 const viewsOf = (lab: Lab, { isTall }: Layout): readonly ViewName[] => {
   const panel = [...lab.panels.keys()].find(name => !isStaticPanel(lab, name))
@@ -39,7 +43,8 @@ export const sandboxStageOptions = (
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
   const isChoosing = selection !== null || mode.kind === 'letters'
-  // The lab's panel gives way when the map needs its room for selecting, or the causally filtered story does.
+  // The lab's panel is left out in two cases: to give the causally filtered story more room, and to make room for the
+  // map when the learner is selecting something on it.
   const omitsPanel =
     (isStoryCausallyFiltered && !layout.isWide) || (isChoosing && mapHeightOf(running, layout, options) === 0)
   const selectionState = { selection, letters: mode.kind === 'letters' ? selectionsByLetter(running) : new Map() }
@@ -47,8 +52,9 @@ export const sandboxStageOptions = (
 }
 
 /**
- * Where `tab` leads next. Null outside the `run` mode, and while a small screen has the selection's menu open. In both
- * cases `tab` only switches between prose and stage on a small screen.
+ * The pane and the stage mode that `tab` leads to next. Null if `tab` must not change the stage mode: in any mode other
+ * than `run`, and while a small screen has the selection's menu open. `tab` then only switches panes, which has no
+ * visible effect if both panes are shown.
  */
 export const nextSandboxTabDestination = (
   { running, view, selection, mode }: SandboxState,

@@ -18,18 +18,15 @@ import type { StageMode } from '../stage/tab-cycle.ts'
 import type { FindingSearchMode } from './finding-search.ts'
 import type { SweepMode } from './sweep.ts'
 
-/**
- * The texts and the stopping point of a demo: a ready-made run from the atlas or `netsplit gallery` that plays by
- * itself in the sandbox.
- */
+/** Describes a demo: a ready-made run from the atlas or `netsplit gallery` that plays by itself in the sandbox. */
 export interface SandboxDemo {
   readonly title: string
   readonly about: string
   /** What the learner can do after watching the demo. */
   readonly hint: string
   /**
-   * The id of the goal at which playback stops. Without a goal, the demo plays at least until the last command that its
-   * key presses have scheduled.
+   * The id of the goal at which playback stops. Without a goal, playback continues at least until the demo's scripted
+   * key presses have run all the commands that they scheduled.
    */
   readonly goal?: string
 }
@@ -45,12 +42,14 @@ export const RUN_MODE: SandboxMode = { kind: 'run' }
 
 /** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
-  /** The lab's name. When the learner leaves, the app remembers the sandbox under this name until it quits. */
+  /**
+   * The lab's name. When the learner leaves the sandbox, the app keeps its state under this name for as long as the app
+   * runs.
+   */
   readonly name: string
   readonly running: RunningLab
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
   readonly selection: MapSelection | null
-  /** Which page of a long command list is shown, counting from 0. */
   readonly menuPage: number
   readonly mode: SandboxMode
   /** Set while the stage shows the run without one of its commands: that command's index, and the original run. */
@@ -70,8 +69,8 @@ const advanceToTime = (running: RunningLab, atUs: number | null): RunningLab =>
 /** Opens a sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
 export const openSandbox = (lab: Lab, run: RunInputs, atUs: number | null = null): SandboxState => ({
   name: lab.id,
-  // `script` holds the commands that are replayed when the run restarts. It is emptied so that a learner who opens
-  // somebody else's run code can restart into the plain lab.
+  // A restart replays `running.script`, which starts out as the commands in `run`. It is emptied so that a learner who
+  // opens somebody else's run code can restart the lab without that person's commands.
   running: { ...advanceToTime(createRunningLab(lab, run), atUs), script: [] },
   selection: null,
   menuPage: 0,
@@ -88,7 +87,7 @@ export const openDemo = (demo: SandboxDemo, lab: Lab, run: RunInputs): SandboxSt
   return { ...state, demo, running: playLab(state.running) }
 }
 
-/** How many commands that key presses have scheduled are still waiting to run. One key press can schedule several. */
+/** Counts the commands that were scheduled by a lab key and have not run yet. One key press can schedule several. */
 export const countPendingKeyCommands = ({ session }: RunningLab): number =>
   session.commandLog.filter(({ isScheduledByKeyPress, state }) => isScheduledByKeyPress && state === 'waiting').length
 
@@ -104,7 +103,8 @@ export const openFromGallery = (entry: GalleryEntry, lab: Lab, run: RunInputs): 
  * watched (`watchedMs`), and stops when there is nothing more to see. A demo is different:
  *
  * - With a goal, it keeps its speed and stops at the goal. Once the learner gives a command, it plays like any run.
- * - Without a goal, it neither speeds up nor stops while its key presses have commands waiting.
+ * - Without a goal, its script presses lab keys, which schedule commands for later. It neither speeds up nor stops
+ *   until all those commands have run.
  */
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
   const { demo, running: before } = state
@@ -147,7 +147,7 @@ const SELECTION_LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVW
   letter => keyActionOf(letter, ['everywhere']) === undefined,
 )
 
-/** Assigns a letter to each selectable item, as far as the letters last. */
+/** Assigns a letter to each selectable item, until the letters run out. */
 export const selectionsByLetter = (running: DrawableLab): ReadonlyMap<string, MapSelection> =>
   new Map(
     selectableItems(running).flatMap((selection, index) =>
@@ -158,7 +158,7 @@ export const selectionsByLetter = (running: DrawableLab): ReadonlyMap<string, Ma
 export const isSameSelection = (a: MapSelection, b: MapSelection | null): boolean =>
   JSON.stringify(a) === JSON.stringify(b)
 
-/** The digits 1 to 9 each choose a command from the menu. */
+/** How many commands a page of the menu lists: one for each of the digits 1 to 9. */
 export const CHOICES_PER_PAGE = 9
 
 /** The current page of the menu of commands for the selected node, message or link, and the number of pages. */

@@ -8,7 +8,6 @@ import type { Theme } from '../theme.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import type { Pane, Size } from './layout.ts'
 
-/** A lab that can be opened in the sandbox. */
 export interface SandboxLabEntry {
   readonly name: string
   readonly title: string
@@ -28,7 +27,8 @@ export interface ScreenContext {
   readonly atlas: readonly AtlasSystem[]
   readonly progress: Progress
   /**
-   * When each question is next due for review. Empty until it is computed, after the first frame and after each answer.
+   * When each question is next due for review. The schedule is empty at start-up. It is computed after the first frame,
+   * and again after each answer.
    */
   readonly schedule: readonly ScheduledQuestion[]
   readonly settings: Settings
@@ -41,6 +41,7 @@ export interface ScreenContext {
   readonly notice: string | null
 }
 
+/** The props of a screen's component: the shared context, and the screen's own state. */
 export interface ViewProps<State> {
   readonly context: ScreenContext
   readonly state: State

@@ -9,7 +9,10 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { Settings } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
 
-/** A side effect that `update` asks the runtime to perform. Each but `quit` reports back with an `AppMessage`. */
+/**
+ * A side effect that `update` asks the runtime to perform. Every effect except `quit` reports back with an
+ * `AppMessage`.
+ */
 export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
   | { readonly type: 'save-settings'; readonly settings: Settings }
@@ -33,7 +36,8 @@ export type AppEffect =
   /** Computes the review schedule. If `startsReview` is true, the review then starts. */
   | { readonly type: 'schedule-review'; readonly progress: Progress; readonly startsReview: boolean }
   /**
-   * Loads the track's questions that the learner got wrong at the first attempt. `next` is the lesson after the recap.
+   * Loads the track's questions that the learner got wrong at the first attempt, for the track's recap screen. `next`
+   * is the lesson to open after that screen.
    */
   | {
       readonly type: 'load-track-recap'
@@ -56,8 +60,8 @@ export type AppEffect =
 
 export type ExerciseEffect =
   /**
-   * `folder` is where the learner chose to open the exercise. `existingPath` is the path of their file there, if they
-   * chose to continue it.
+   * Opens an exercise. `folder` is the folder that the learner chose for its files. `existingPath` is the path of their
+   * solution file in that folder, if they chose to continue with that file.
    */
   | { readonly type: 'open-exercise'; readonly id: string; readonly folder?: string; readonly existingPath?: string }
   | { readonly type: 'edit-exercise'; readonly judgingSetup: JudgingSetup }

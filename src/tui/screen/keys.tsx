@@ -10,7 +10,10 @@ export interface KeyHint {
   readonly label: string
   /** Replaces the label when the footer is full. */
   readonly short?: string
-  /** When the footer's bottom row is full, the rightmost hint with the lowest priority (default 0) is dropped first. */
+  /**
+   * Decides which hint is dropped when the footer's bottom row is full (default 0). The lowest priority goes first, and
+   * among equals the rightmost hint.
+   */
   readonly priority?: number
   /** If the key changes one of the lab's knobs, the knob's current value. */
   readonly current?: string
@@ -70,7 +73,7 @@ export const collapseKnobHints = (
   return collapseKnobHints(hints.with(hints.indexOf(widest), collapsed), hasRoom)
 }
 
-/** Wraps the hints into as many rows as they need. No hints give one empty row. */
+/** Wraps the hints into as many rows as they need. An empty list gives one empty row. */
 export const wrapKeyHints = (hints: readonly KeyHint[], columns: number): readonly (readonly KeyHint[])[] => {
   const count = Math.max(1, hints.findLastIndex((_, index) => fits(hints.slice(0, index + 1), columns, 2)) + 1)
   return count >= hints.length ? [hints] : [hints.slice(0, count), ...wrapKeyHints(hints.slice(count), columns)]
@@ -93,8 +96,9 @@ export const layOutKeyHints = (
 }
 
 /**
- * Fits the footer's bottom row, with common keys such as enter and esc, into `columns`. Labels are shortened first, and
- * then hints are dropped, down to two. The last hint is always kept, because it is usually `?`, which lists all keys.
+ * Fits the footer's bottom row, with common keys such as enter and esc, into `columns`. Labels are shortened first.
+ * Then hints are dropped, but at least two remain. The last hint is always kept, because it is usually `?`, which lists
+ * all keys.
  */
 export const fitCommonKeyHints = (hints: readonly KeyHint[], columns: number): readonly KeyHint[] => {
   if (hints.length < 3 || fits(hints, columns, 2)) return hints

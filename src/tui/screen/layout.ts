@@ -1,4 +1,7 @@
-/** A size in terminal cells. For the whole screen, it is everything that the layout depends on. */
+/**
+ * A size in terminal cells. The size of the whole screen also says whether it is shown on a projector, because the
+ * layout depends on that too.
+ */
 export interface Size {
   readonly columns: number
   readonly rows: number
@@ -48,8 +51,8 @@ const PANE_GAP_COLUMNS = 3
 export const stageStartColumn = ({ proseColumns }: Layout): number => MARGIN_COLUMNS + proseColumns + PANE_GAP_COLUMNS
 
 /**
- * The layout for a terminal size. The prose and the stage are side by side from 80x23, which is what tmux leaves of an
- * 80x24 terminal. Below 24 rows there is no blank row under the title.
+ * The layout for a terminal size. The prose and the stage are side by side if the terminal is at least 80x23, which is
+ * what tmux leaves of an 80x24 terminal. With fewer than 24 rows, there is no blank row under the title.
  */
 export const layoutOf = ({ columns, rows, isProjected }: Size): Layout => {
   const paneTopRow = rows < 24 ? 1 : 2

@@ -14,28 +14,31 @@ interface ScreenProps {
   readonly title: string
   /** A progress indicator, shown at the right end of the title row. */
   readonly indicator?: ReactNode
-  /** The prose pane. A function receives the number of rows that the footer leaves. */
+  /**
+   * The content of the prose pane. If it is a function, it is called with the number of rows that the footer leaves
+   * free.
+   */
   readonly prose?: ReactNode | ((rows: number) => ReactNode)
   /** Overrides the width of the prose, for text that also needs the stage's columns. */
   readonly proseColumns?: number
   /**
-   * The rows of the stage; omitted for a screen with prose only. A function receives the number of rows that the footer
-   * leaves.
+   * The rows of the stage, omitted for a screen with prose only. If this is a function, it is called with the number of
+   * rows that the footer leaves free.
    */
   readonly stage?: readonly Line[] | ((rows: number) => readonly Line[])
   /** Whether a screen reader gets the whole stage. By default it gets only the rows that would be visible on screen. */
   readonly screenReaderGetsFullStage?: boolean
   /** Rows that span the full width and replace both the prose and the stage. */
   readonly fullWidth?: readonly Line[]
-  /** Whether to leave out the side margins. */
   readonly edgeToEdge?: boolean
   /** A message in its own row above the key hints (default: the context's notice). */
   readonly notice?: string | null
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Tests whether the content fits in `rows` rows. When the footer needs an extra row, the panes shrink if their
-   * content still fits. Otherwise they move up into the blank row below the title.
+   * Tests whether the panes' content fits in `rows` rows. It is called when the footer needs an extra row, as it does
+   * for a long notice. If the content fits, the panes stay in place and get shorter. Otherwise they move up into the
+   * blank row below the title.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
@@ -54,8 +57,9 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   const layout = layoutOf(size)
   const linesOf = (text: string | null): readonly Line[] => (text ? wrapText(text, size.columns - 2, size.columns) : [])
   const noticeLines = linesOf(notice)
-  // The notice and the page's key hints have one row each. They can also gain the `paneTopRow - 1` blank rows below the
-  // title, by pushing the panes up. Anything beyond that shrinks the panes.
+  // The notice and the page's key hints normally take two rows between them. If they need more, the panes can move up
+  // into the `paneTopRow - 1` blank rows below the title, which makes `paneTopRow + 1` rows in all. Beyond that, the
+  // panes must shrink.
   const rowsWithoutShrinkingPanes = layout.paneTopRow + 1
   const maxKeyRows = Math.min(2, rowsWithoutShrinkingPanes - noticeLines.length)
   const keyLines =
@@ -73,7 +77,10 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   return { asideLines, noticeLines, noticeRows, keyLines, blankRows, rows: layout.rows + spare - blankRows }
 }
 
-/** The row on which the panes start, given one row of the page's key hints. A notice that wraps pushes the panes up. */
+/**
+ * The row on which the panes start, assuming that the page's key hints take one row (as an empty list of hints does).
+ * If a long notice makes the footer taller, the panes move up into the blank row below the title.
+ */
 export const paneStartRow = (context: ScreenContext): number => 1 + layOutFooter({ context, keys: [] }).blankRows
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */

@@ -8,8 +8,8 @@ import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { sanitizeLine } from '../sanitize.ts'
 
 /**
- * Escapes the characters that would end a line in Mermaid or start a comment, HTML or a formula. Mermaid reads `#59;`
- * as the character with that code.
+ * Escapes the characters that Mermaid would read as the end of a line, or as the start of a comment, HTML or a formula.
+ * Each is replaced by its character code, such as `#59;` for a semicolon.
  */
 const escapeMermaid = (text: string): string =>
   sanitizeLine(text).replace(/[#;%<>&$]/g, character => `#${character.charCodeAt(0)};`)

@@ -6,7 +6,7 @@ import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForViews } from '../stage/logs.ts'
-import { isStaticPanel } from '../stage/requested-panels.ts'
+import { isStaticPanel } from '../stage/requested-sections.ts'
 import {
   advanceWithoutStopping,
   createRunningLab,
@@ -19,8 +19,8 @@ import { drawStage, storyViewOf } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
 
 /**
- * One frame of a recording: the screen's rows, with their ANSI styles, and when they appeared, measured from the start
- * of the recording.
+ * One frame of a recording. `rows` are the screen's rows, with their ANSI styles. `atMs` is the time at which the frame
+ * appears, measured from the start of the recording.
  */
 export interface ScreencastFrame {
   readonly atMs: number
@@ -51,8 +51,9 @@ const defaultViews = (lab: Lab): readonly ViewName[] => {
 }
 
 /**
- * Plays a run until the simulated time `untilUs`, and returns the frames, skipping to the end once the recording is
- * `MAX_DURATION_MS` long. The stage shows `pageViews`, or by default the story and the lab's first non-static panel.
+ * Plays a run until the simulated time `untilUs`, and returns the frames. Once the recording is `MAX_DURATION_MS` long,
+ * it skips to the end. The stage shows `pageViews`. If that list is empty, it shows the story and the first of the
+ * lab's panels that changes with the run.
  */
 export const recordScreencast = (
   lab: Lab,
@@ -77,7 +78,8 @@ export const recordScreencast = (
   let running = playLab(createRunningLab(lab, inputs))
   let atMs = 0
   for (; running.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
-    // Playback accelerates as `watchedMs` grows. Holding it at 0 for `NORMAL_SPEED_MS` delays that.
+    // Playback speeds up as `watchedMs` grows, so keep `watchedMs` at 0 for the first `NORMAL_SPEED_MS` of the
+    // recording.
     running = { ...running, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
     frames.push({ atMs, rows: rowsOf(running) })
     running = advanceWithoutStopping(running, FRAME_MS)

@@ -10,8 +10,11 @@ export const SHARE_OPTIONS = [
 ] as const
 
 /**
- * Handles a key press on the share screen, whose only state is the run code that it displays (null closes it). With a
- * `lab`, the keys 1 to 3 export the run as in `SHARE_OPTIONS`, and an animation shows `views`. Other keys close it.
+ * Handles a key press on the share screen. The screen's state is the run code that it displays, and a null state closes
+ * the screen.
+ *
+ * If there is a `lab`, the keys 1 to 3 export the run in one of the `SHARE_OPTIONS`. The animated formats show `views`.
+ * Any other key closes the screen.
  */
 export const onShareKey = (
   runCode: string,

@@ -2,7 +2,6 @@ import { stringWidth } from '../width.ts'
 import { CELL_HEIGHT_PX, CELL_WIDTH_PX, rectsOfCharacter } from './box-drawing.ts'
 import { LAST_FRAME_HOLD_MS, type ScreencastFrame } from './screencast.ts'
 
-/** The 16 ANSI colours, for a dark background. */
 const COLOURS = [
   '#16181d',
   '#f2555a',
@@ -38,8 +37,8 @@ interface TextStyle {
 const AMBER = ['38;5;136', '#af8700'] as const
 
 /**
- * The 16 colours by SGR code, given the code for black: 30 for the foreground, 40 for the background. The codes of the
- * bright colours are 60 higher than the normal ones.
+ * Pairs each of the 16 colours with its SGR code. `black` is the code for black: 30 for the foreground, or 40 for the
+ * background. The codes of the bright colours are 60 higher than those of the normal ones.
  */
 const coloursByCode = (black: number): readonly (readonly [string, string])[] =>
   COLOURS.map((colour, index) => [`${black + (index < 8 ? index : 52 + index)}`, colour])
@@ -88,8 +87,8 @@ const parseSegments = (row: string): Segment[] => {
 }
 
 /**
- * The SVG path for the box-drawing and block characters in a text, because no font joins them across rows. A repeated
- * character that fills its cell's width becomes a single rectangle.
+ * The SVG path for the box-drawing and block characters in a text. They are drawn as shapes, because no font joins them
+ * up across rows. A repeated character that fills its cell's width becomes a single rectangle.
  */
 const boxDrawingPath = (text: string, x: number, y: number): string =>
   [...text.matchAll(/(.)\1*/gsu)]
@@ -135,7 +134,8 @@ export const rowsToSvg = (rows: readonly string[]): readonly string[] =>
 
 /**
  * Builds a self-contained, animated SVG of a screen `columns` cells wide, from frames whose rows come from `rowsToSvg`.
- * The file stores each version of a row once, and toggles its visibility. Without animation, the last frame shows.
+ * The file stores each version of a row once, and toggles its visibility. A viewer that does not play animations shows
+ * the last frame.
  */
 export const toAnimatedSvg = (frames: readonly ScreencastFrame[], columns: number, title = ''): string => {
   const last = frames.at(-1)

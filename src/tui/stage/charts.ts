@@ -53,7 +53,7 @@ export const describeCharts = (views: readonly ChartView[]): readonly string[] =
     ),
   ])
 
-/** The current data of the lab's charts with these `ids`. By default, that of the charts that have no id. */
+/** The current data of the lab's charts with these `ids`. If `ids` is empty, the charts that have no id are used. */
 export const chartsOfRun = (session: Session, ids: readonly string[] = []): readonly ChartView[] =>
   session.lab.charts
     .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
@@ -122,7 +122,8 @@ export const drawCharts = (
       ...tableLines(table, width),
       ...(rates ? drawRates(rates, width, height - rows.length - 1, theme) : []),
     ]
-    // A chart that does not fit is left out. If it would be the first and has no table, only its bars are left out.
+    // A chart that does not fit is left out. However, if nothing has been drawn yet and the chart has no table, its
+    // heading, labels and values are still drawn, without the bars.
     if (rows.length + chartLines.length <= height) rows.push(...chartLines, blankLine)
     else if (rows.length === 0 && table.length === 0)
       rows.push(

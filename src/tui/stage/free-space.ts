@@ -10,9 +10,13 @@ export interface BoxSize {
   readonly height: number
 }
 
+/**
+ * A rectangle of terminal cells, whose upper left cell is at `x` and `y`. It is plain geometry, unrelated to Ink's
+ * `Box` component.
+ */
 export type Box = Point & BoxSize
 
-/** The box of one cell, or of a row of `width` cells that starts there. */
+/** A box that is one row high and `width` cells wide, starting at the given cell. */
 export const cellBox = ({ x, y }: Point, width = 1): Box => ({ x, y, width, height: 1 })
 
 /** Grows a box by `columns` on both its left and right, and by `rows` both above and below. */

@@ -60,8 +60,8 @@ export const isKnobCommand = (lab: Lab, command: Command): boolean =>
 const RESTART_NOTICE = 'The run starts again with this setting.'
 
 /**
- * Sets a knob to its next value and restarts the run. Some knobs cannot change mid-run, such as those that add nodes.
- * Others could, but the lab asks for a restart whenever the learner presses their key.
+ * Sets a knob to its next value and restarts the run. This is needed for knobs that cannot change mid-run, such as
+ * those that add nodes, and for knobs that the lab marks with `restartsOnKeyPress`.
  */
 const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition => {
   const { session } = running
@@ -76,8 +76,11 @@ const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition =
 
 /**
  * Handles a letter that the lab binds to a knob or to commands. A knob that cannot change mid-run, or that has
- * `restartsOnKeyPress`, restarts the run. Otherwise the run plays on, unless the learner had stopped it. The clock
- * first advances by 1 µs, or the checkers would treat the commands as concurrent with the latest event.
+ * `restartsOnKeyPress`, restarts the run.
+ *
+ * Any other key acts on the current run. Playback resumes if it had stopped by itself, but stays paused if the learner
+ * paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the key's commands as
+ * concurrent with the latest event.
  */
 export const onLabKey = (running: RunningLab, letter: string): LabTransition => {
   const { session } = running

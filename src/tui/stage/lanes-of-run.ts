@@ -8,7 +8,10 @@ import { computeLaneCuts, type Lane, type LanesView } from './lanes.ts'
 import type { DrawableLab } from './running-lab.ts'
 import type { SpaceTimeView } from './space-time-diagram.ts'
 
-/** Orders the lanes: servers in the middle, and each client on the side nearer its home server (`at`), or else left. */
+/**
+ * Orders the lanes from left to right. The servers go in the middle, and each client goes on the side nearer its home
+ * server (`at`). A client without a home server goes on the left.
+ */
 const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): readonly NodeId[] => {
   // Two clients of a single server go on either side of it, so that their messages do not cross.
   if (servers.length === 1 && clients.length === 2) return clients.toSpliced(1, 0, ...servers)
@@ -38,7 +41,7 @@ export const lanesOfRun = ({ session }: DrawableLab): LanesView =>
 
 /**
  * The space-time diagram of the run so far. It includes the set-up that ran before the learner started watching,
- * because a prediction can ask about that.
+ * because a prediction can ask about the set-up.
  */
 export const spaceTimeViewOfRun = (running: DrawableLab): SpaceTimeView => ({
   lanes: lanesOfRun(running).lanes.map(lane => {

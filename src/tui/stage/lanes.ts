@@ -15,28 +15,45 @@ export interface Lane {
   readonly name: string
 }
 
-/** The cut links at one moment, as a sequence diagram shows them. Every number is an index into its `Lane`s. */
+/**
+ * The cut links at one moment, as a sequence diagram shows them. Every number is an index into the diagram's list of
+ * lanes.
+ */
 interface LaneCuts {
-  /** Each network partition, as the index of the last lane on its left. It is drawn as a vertical line. */
+  /**
+   * The network partitions. Each is drawn as a vertical divider between two lanes, and given as the index of the lane
+   * just left of the divider.
+   */
   readonly partitions: readonly number[]
-  /** The cut links that cross no partition, with one entry for each direction. */
+  /**
+   * The cut links that need a marker of their own, because no partition's divider lies between their two lanes. A link
+   * that is cut both ways has two entries.
+   */
   readonly links: readonly { readonly from: number; readonly to: number }[]
 }
 
 /** What is needed to draw the sequence diagram beside the story, which has a vertical line (lane) for each node. */
 export interface LanesView {
-  /** From left to right. The servers are in the middle, between the clients. */
+  /**
+   * The lanes from left to right. The servers are in the middle, and each client is to their left or right, usually on
+   * the side nearer the server that it is attached to.
+   */
   readonly lanes: readonly Lane[]
   /** Replacement texts for the labels on message arrows, keyed by the protocol's own label. */
   readonly words?: { readonly [word: string]: string }
-  /** Classifies the given cut links into whole partitions and individual cuts. */
+  /**
+   * Works out how to show these cut links among the lanes: as dividers for partitions, and as markers for the remaining
+   * links.
+   */
   laneCutsOf(cuts: CutLinks): LaneCuts
 }
 
 /**
- * Classifies cut links into partitions and individual cuts. Two adjacent servers have a partition between their lanes
- * if all links between the servers on its two sides are cut both ways. `homeServerOf` maps a client to the server that
- * it is attached to and cut off with, and any other node to itself.
+ * Classifies cut links into partitions and individual cuts. A gap between two adjacent servers' lanes is a partition if
+ * every server left of the gap is cut off from every server right of it, in both directions.
+ *
+ * `homeServerOf` maps a client to the server that it is attached to, and any other node to itself. A client that is cut
+ * off only along with its home server gets no marker.
  */
 export const computeLaneCuts = (
   cuts: CutLinks,
@@ -64,7 +81,7 @@ export const computeLaneCuts = (
   return { partitions, links }
 }
 
-/** The column of each lane. It leaves room for the full names at both ends. */
+/** The column of each lane. The first and last lanes are set in far enough for their names to fit. */
 const columnsOf = (lanes: readonly Lane[], width: number): readonly number[] => {
   const [first, last] = [lanes[0]?.name ?? '', lanes.at(-1)?.name ?? '']
   const from = Math.floor(stringWidth(first) / 2)
@@ -128,7 +145,10 @@ const STATUS_MARKERS = {
   paused: { glyphName: 'paused', word: 'frozen', style: 'unknown' },
 } as const
 
-/** Draws a machine's lane. While it is down or paused, a glyph replaces the line, labelled once `down` or `frozen`. */
+/**
+ * Draws a machine's lane. While the machine is down or paused, a glyph replaces the line. Each such stretch gets a
+ * single label, `down` or `frozen`.
+ */
 const drawLane = (
   canvas: Canvas,
   space: FreeSpace,
@@ -159,7 +179,10 @@ const drawLane = (
   }
 }
 
-/** The columns at which to mark partitions and cut links. A cut goes beside the receiver, on the sender's side. */
+/**
+ * The columns at which to mark partitions and cut links. A cut link is marked next to the receiver's lane, on the side
+ * facing the sender.
+ */
 const cutColumnsOf = (
   { partitions, links }: LaneCuts,
   columns: readonly number[],

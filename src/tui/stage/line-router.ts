@@ -10,8 +10,8 @@ export const directionOf = (from: Point, to: Point): number =>
   to.x > from.x ? RIGHT : to.x < from.x ? LEFT : to.y > from.y ? DOWN : UP
 
 /**
- * The directions in which a path leaves its cell at `index`, as a mask with the bit `1 << direction` set for each.
- * `index` must not be the first or last, because those cells have only one neighbour.
+ * The directions from a path's cell at `index` to its two neighbours on the path, as a mask with the bit `1 <<
+ * direction` set for each. `index` must not be the first or last, because those cells have only one neighbour.
  */
 export const directionMaskAt = (path: readonly Point[], index: number): number =>
   (1 << directionOf(path[index]!, path[index - 1]!)) | (1 << directionOf(path[index]!, path[index + 1]!))
@@ -28,14 +28,20 @@ export const HORIZONTAL_MASK: number = (1 << LEFT) | (1 << RIGHT)
 export interface LineAnchor extends Point {
   /** The direction in which a line leaves the anchor: `UP`, `RIGHT`, `DOWN` or `LEFT`. */
   readonly outward: number
-  /** Added to the cost of a line that ends here, so that the router prefers cheaper anchors. */
+  /**
+   * An extra cost for a line that starts or ends here, in the units of `ROUTING_COST`. It makes the router prefer other
+   * anchors.
+   */
   readonly cost: number
 }
 
 /**
- * The costs that the router minimises. A step to the next `row` costs more than one to the next `column`, because a row
- * is about twice as high as a column is wide. A `shared` step follows an existing line of the same bundle (lines that
- * may merge). `crossing` and `overlap` apply to lines of other bundles, and an overlap is the last resort.
+ * The costs that the router minimises.
+ *
+ * - `column` and `row` are the costs of one step. A row costs more, because it is about twice as high as a column is
+ *   wide.
+ * - `shared` is the cost of a step along an existing line of the same bundle (a set of lines that may merge).
+ * - `crossing` and `overlap` are added for meeting a line of another bundle. An overlap is the last resort.
  */
 export const ROUTING_COST = { column: 3, row: 6, shared: 1, bend: 10, crossing: 40, overlap: 400 } as const
 
@@ -65,9 +71,16 @@ export class LineRouter {
   readonly #penalties: Uint16Array
   /** For each cell, a bit mask of the directions in which the lines routed so far leave it. */
   readonly #directionMasks: Uint8Array
-  /** The name of the bundle (a set of lines that may merge) that leaves a cell, indexed by `4 * cell + direction`. */
+  /**
+   * Records which bundle (a set of lines that may merge) first ran a line through each side of each cell. It is indexed
+   * by `4 * cell + direction`. It tells a later line whether it would merge with its own bundle there, or collide with
+   * another.
+   */
   readonly #bundleByExit: (string | undefined)[]
-  /** The total cost of crossing or overlapping earlier lines, by the `bundle` name that was passed to `connect`. */
+  /**
+   * How much each bundle (a named set of lines that may merge) has paid for crossing or overlapping earlier lines.
+   * Callers can use this to see which bundles were routed badly.
+   */
   readonly conflictCostByBundle: Map<string, number> = new Map()
 
   constructor(size: BoxSize, obstacles: readonly Box[]) {
@@ -124,9 +137,9 @@ export class LineRouter {
   }
 
   /**
-   * Finds the cheapest path from any of `starts` to any of `ends`, by A* with a bucket queue. A state is `4 * cell +
-   * the direction in which it was entered`. Returns the path's states after its starting cell, or none if there is no
-   * path.
+   * Finds the cheapest path from any of `starts` to any of `ends`, by A* with a bucket queue. A search state is the
+   * number `4 * cell + direction`, where `direction` is that of the step into the cell. Returns the states of the path,
+   * without its starting cell. Empty if there is no path.
    */
   #search(starts: readonly LineAnchor[], ends: readonly LineAnchor[], bundle: string): readonly number[] {
     const { width } = this.#size
@@ -143,8 +156,9 @@ export class LineRouter {
       const cell = this.#cellAt(x + DX[direction]!, y + DY[direction]!)
       if (cell < 0) return
       const state = 4 * cell + direction
-      // Anchors lie in blocked cells, so a blocked cell can be entered only to end the line there. A line cannot end on
-      // its first step (`from < 0`), because it needs at least one cell for a message to travel on.
+      // A line's possible end points, such as the border of a card, lie in blocked cells. So a blocked cell can be
+      // entered, but only to end the line there. A line cannot end on its first step (`from < 0`), because it needs at
+      // least one cell for a message to travel on.
       const total = cost + (this.#blocked[cell] ? ((from < 0 ? undefined : costByEndState.get(state)) ?? 2 ** 30) : 0)
       if (total >= costs[state]! || isDone[state]) return
       costs[state] = total

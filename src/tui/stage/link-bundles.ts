@@ -4,28 +4,37 @@ import { connectedGroupsOf, type PartitionWall } from './walls.ts'
 /** Two nodes (machines or clients) that need a line between them on the map. */
 export interface MapConnection extends NodePair {
   /**
-   * `cut-one-way` is cut only from `from` to `to`. `cut` and `partitioned` are cut in both directions, the latter by a
-   * partition that is drawn as a line across the map.
+   * Whether the link works, or how it is cut. `cut-one-way` is cut only from `from` to `to`. `cut` is cut in both
+   * directions. So is `partitioned`, but such a link also crosses a partition that is drawn as a line across the map.
    */
   readonly state: 'works' | 'partitioned' | 'cut' | 'cut-one-way'
   /** Links with the same `bundle` name may merge into one line, as those that fan out of one machine do. */
   readonly bundle: string
   /** Whether the link is part of a bus: one shared line that stands for all links among fully connected machines. */
   readonly isBus?: boolean
-  /** Set for a cut link that gets a caption such as `n1 ╳ n4` instead of a line. */
+  /**
+   * Set for a cut link that gets a caption such as `n1 ╳ n4` instead of a line, because there are too many cut links to
+   * draw (see `MAX_CUT_LINES`).
+   */
   readonly isCaptionOnly?: boolean
 }
 
 /** A key for a pair of nodes that is the same in both directions. */
 export const pairKey = ({ from, to }: NodePair): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
-/** This many fully connected machines are drawn on one line (a bus), because a line for each pair would be a tangle. */
+/**
+ * The fewest fully connected machines that are joined by one shared line (a bus). With that many, a line for each pair
+ * would be a tangle.
+ */
 const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * The most cut links among fully connected machines that get a line each. With more, joining the machines by a single
- * line (a bus) would mislead, so no links are merged and the cuts become captions such as `n1 ╳ n4`.
+ * The most cut links that get a line each, among machines that normally all talk to one another. The working links of
+ * such machines are drawn as one shared line (a bus), which suggests that all of them are connected.
+ *
+ * With more cuts than this, a bus would mislead. Each working link then gets its own line, and each cut link gets only
+ * a caption such as `n1 ╳ n4`.
  */
 const MAX_CUT_LINES = 3
 
@@ -78,7 +87,10 @@ const bundleTiers = (links: readonly MapConnection[], minFanLinks: number): read
   ]
 }
 
-/** Merges at least `minLinks` links that fan out of, or into, one node and have the same `state`. Largest fan first. */
+/**
+ * Merges links that fan out of, or into, one node and have the same `state`. A fan needs at least `minLinks` links. The
+ * largest fan is merged first.
+ */
 const bundleFans = (links: readonly MapConnection[], minLinks: number): readonly MapConnection[] => {
   const fans = links.flatMap(link =>
     (['from', 'to'] as const).map(end => ({
@@ -93,8 +105,11 @@ const bundleFans = (links: readonly MapConnection[], minLinks: number): readonly
 }
 
 /**
- * Every pair of nodes that needs a line on the map. No lines are merged yet: `bundleConnections` does that. A cut
- * between nodes that never talk to each other is included only if the map would otherwise show no cut or partition.
+ * Every pair of nodes that needs a line on the map. No lines are merged yet: `bundleConnections` does that. `wall` is
+ * the line that marks a partition on the map, if one is drawn.
+ *
+ * Cuts between nodes that never talk to each other are normally left out. They are included if there is no wall and no
+ * other cut, because the fault would otherwise be invisible.
  */
 export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): readonly MapConnection[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
@@ -127,7 +142,10 @@ export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): rea
 
 const isCut = ({ state }: MapConnection): boolean => state === 'cut' || state === 'cut-one-way'
 
-/** A client's home server is the one that the lab file attaches it to (`at`). Some clients have none. */
+/**
+ * The map's links, grouped by how they are drawn. A client's home server is the server that the lab file attaches it to
+ * (`at`).
+ */
 interface LinksByCategory {
   readonly clientsToHomeServer: MapConnection[]
   readonly clientsBypassingHomeServer: MapConnection[]
@@ -150,8 +168,9 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
   )
   const cliques = findCliques(ids, links)
   const uncut = new Set(links.filter(link => !isCut(link)).map(pairKey))
-  // Each set of machines that can still reach one another gets a common line (a bus) of its own. A `partitioned` link
-  // counts as uncut here, because the partition's line is drawn across it.
+  // Each set of machines that are still linked to one another gets a shared line (a bus) of its own. A `partitioned`
+  // link does not split a set, because the bus is drawn unbroken, and the wall that marks the partition is drawn across
+  // it.
   const islands = connectedGroupsOf(ids, (from, to) => uncut.has(pairKey({ from, to })))
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOf = (id: string): string | undefined => {
@@ -171,7 +190,8 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
   for (const link of links) {
     const { from, to } = link
     const bus = busOf(from) === busOf(to) ? busOf(from) : undefined
-    // An isolated machine stays joined to its clique's bus, and its cuts are marked on the joining segment.
+    // A machine that is cut off from the rest of its clique is still drawn attached to the clique's bus. Its cuts are
+    // marked on the stretch of line between its card and the bus.
     const clique =
       isolated.includes(from) || isolated.includes(to)
         ? cliques.find(candidate => candidate.includes(from) && candidate.includes(to))

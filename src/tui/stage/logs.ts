@@ -9,9 +9,11 @@ const requestOf = (cause: TraceCause): string | undefined =>
   cause.type === 'invoke' ? cause.request.id : cause.type === 'deliver' ? cause.message.info.op : undefined
 
 /**
- * Rewrites the story so far as the machines' log files, merged by timestamps from each machine's own clock. What no
- * machine would log is left out, such as the learner's actions, lost messages and findings. `groupByRequest` tags the
- * lines with their request's id and sorts by that id instead, which keeps each request's lines in their true order.
+ * Rewrites the story so far as the machines' log files, merged by timestamps from each machine's own clock. Lines that
+ * no machine would log are left out, such as the learner's actions, lost messages and findings.
+ *
+ * With `groupByRequest`, the lines are tagged with their request's id and sorted by that id instead. Each request's
+ * lines then stay in their true order.
  */
 const asLogs = (story: StoryView, { trace, lab }: Session, groupByRequest: boolean): StoryView => {
   const causes = new Map(trace.map(({ index, cause }) => [index, cause]))

@@ -49,7 +49,10 @@ const isHiddenLine = (template: string, view: NodeView, translate: (of: string) 
       !view.facts.some(({ label }) => label === name),
   )
 
-/** A card's lines if the lab has no template: the stored values, the term, two of the protocol's `facts`, the role. */
+/**
+ * A card's lines if the lab has no template for it. They show the stored values, the term, the first two of the
+ * protocol's `facts`, and the role.
+ */
 const defaultCardLines = (view: NodeView, translate: (of: string) => string): readonly string[] => [
   ...(Object.keys(view.values).length === 0 ? ['empty'] : []),
   ...Object.entries(view.values).map(([key, copy]) => `${key} = ${translate(formatKeyCopy(copy))}`),
@@ -68,15 +71,19 @@ export const wordTranslatorOf =
 export const cleanCardLines = (lines: readonly string[]): readonly string[] =>
   lines.flatMap(line => line.split('\n').map(sanitizeLine)).filter(line => line.trim() !== '')
 
-/** A machine keeps the same `NodeView` object until its next event, many frames later, so it makes a good cache key. */
+/**
+ * Caches the text of the cards. A `NodeView` makes a good key, because the same object is reused for many frames, until
+ * its machine handles another event.
+ */
 const cardLinesCache = new WeakMap<
   NodeView,
   { readonly templates: readonly string[] | undefined; readonly lines: readonly string[] }
 >()
 
 /**
- * The text in a machine's card on the map. It fills in the templates for the machine's role, such as `price {price}`,
- * and has a default for a role without any. A lesson's page may pass other templates than `lab.cards`.
+ * The text in a machine's card on the map, made by filling in the templates for the machine's role, such as `price
+ * {price}`. A role without templates gets a default text. `templatesByRole` is usually `lab.cards`, but a lesson's page
+ * may have its own.
  */
 export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRole: Lab['cards']): readonly string[] => {
   const templates = templatesByRole[lab.nodes.find(node => node.id === id)?.role ?? '']
@@ -91,7 +98,9 @@ export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRol
   return lines
 }
 
-/** The lines of text to reserve on a machine's card on the map if the lab file has no template for it. */
+/**
+ * How many lines of text to reserve on a machine's card if the lab file has no card template for the machine's role.
+ */
 const DEFAULT_CARD_LINES = 5
 /** An estimate of the lines that a wrapped value, such as `{entries|wrap}`, takes on a machine's card. */
 const LINES_PER_WRAPPED_VALUE = 3

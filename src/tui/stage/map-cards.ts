@@ -8,7 +8,10 @@ import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
 import type { MapCard, MapClient, MapView } from './map-view.ts'
 import { cardTextWidth } from './place-cards.ts'
 
-/** The lines that fit in a machine's card. Too wide a line is skipped, but if none fits, the first is shortened. */
+/**
+ * The lines that fit in a machine's card. A line that is too wide is skipped. If no line fits, the first one is
+ * shortened.
+ */
 const fitCardLines = (lines: readonly string[], { width, height }: Box, { glyph }: Theme): readonly string[] => {
   const room = width - 2
   const fitting = lines.filter(line => stringWidth(line) <= room).slice(0, height - 2)
@@ -20,7 +23,10 @@ const fitCardLines = (lines: readonly string[], { width, height }: Box, { glyph 
   return [`${plainText(wrapText([{ text: first }], room - 1)[0] ?? [])}${glyph.ellipsis}`]
 }
 
-/** Four corners, two edges, and the joints of lines that leave upwards, to the right, downwards and to the left. */
+/**
+ * The characters of each kind of border: four corners, the horizontal and the vertical edge, and then the joints for
+ * links that leave upwards, to the right, downwards and to the left.
+ */
 const BORDERS = { light: '╭╮╰╯─│┴├┬┤', heavy: '┏┓┗┛━┃┷┠┯┨', dashed: '┌┐└┘╌╎' }
 const FIRST_JOINT_INDEX = 6
 
@@ -57,8 +63,8 @@ const borderStyle = ({ id, selected, fault, isLeader }: MapCard, { highlightedId
 }
 
 /**
- * Draws a machine's card on the map: the border, with a junction such as `├` wherever a link meets it, the name and
- * status, and the text that fits.
+ * Draws a machine's card on the map: its border, its name and status, and as much of its text as fits. The border gets
+ * a junction such as `├` wherever a link meets it.
  */
 export const drawMapCard = (context: MapDrawContext, card: MapCard, box: Box): void => {
   const { canvas, theme, view, drawnLinks, placement } = context
@@ -103,7 +109,8 @@ export const drawMapClient = (
     client.name,
     client.selected ? ['title', 'accent'] : nameStyle(context.view, client.id),
   )
-  // A downward link starts below the name, in the status text's row. Draw that cell, or a blank status leaves a gap.
+  // A downward link starts just below the name, in the row of the status text. Draw a vertical line in that cell, so
+  // that the link still reaches the name when the status text is blank.
   const ends = [...context.drawnLinks.values()].map(({ from, to, path }) =>
     from === client.id ? path[0] : to === client.id ? path.at(-1) : undefined,
   )

@@ -37,14 +37,15 @@ const SOLID_GLYPHS = '   ╰ │╭├ ╯─┴╮┤┬┼'
 const DASHED_GLYPHS = '   ╰ ╎╭├ ╯╌┴╮┤┬┼'
 
 /**
- * Draws the lines of all links: bright if in use, dimmed if idle, and in the accent colour if selected (a selectable
- * link without a letter). Links can share cells, and a cell is dashed and red only if all of its links are cut.
+ * Draws the lines of all links: bright if in use, dimmed if idle, and in the accent colour if selected. Links can share
+ * cells, and a cell is dashed and red only if all of its links are cut.
  */
 export const drawMapLinks = ({ canvas, view, drawnLinks }: MapDrawContext): void => {
   const busy = new Set([...view.workingLinks.filter(({ isInUse }) => isInUse), ...view.messages].map(pairKey))
+  // A link's `letter` is the key that would select it. It is null for the link that is selected already.
   const selected = view.selectableLinks.filter(({ letter }) => letter === null).map(pairKey)
   for (const { x, y, linksThrough } of cellsOf(drawnLinks).values()) {
-    // Where lines cross that are not meant to merge, the vertical one hides the other, so that they do not seem to
+    // Where two lines cross without merging, the vertical one hides the horizontal one, so that they do not seem to
     // join.
     const topBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.drawnLink.bundle
     const visibleLinks =
@@ -71,8 +72,8 @@ export const pathIndexesNear = (path: readonly Point[], index: number = (path.le
   [...path.keys()].slice(1, -1).sort((a, b) => Math.abs(a - index) - Math.abs(b - index))
 
 /**
- * Whether text can go in the box's first row without hiding a link. A label may interrupt a horizontal stretch of its
- * `ownLink`, or of links that merge with it (the same `bundle`).
+ * Whether text can go in the box's first row without hiding a link. The text may cover a horizontal stretch of
+ * `ownLink`, the link that it labels, or of any link in the same `bundle`.
  */
 export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ownLink?: DrawnLink): boolean => {
   for (let column = x; column < x + width; column++)
@@ -87,7 +88,7 @@ export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ow
 
 /**
  * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. Each increase
- * in `distance` moves the boxes one row further from the cell, upwards for those on the right and left.
+ * in `distance` moves the boxes one row further from the cell. The boxes on the right and left move upwards.
  */
 export const labelPlacesAround = ({ x, y }: Point, width: number, distance = 1): readonly Box[] => {
   const half = Math.floor(width / 2)
@@ -106,7 +107,8 @@ const drawMarker = ({ canvas, space }: MapDrawContext, point: Point, marker: str
 }
 
 /**
- * Writes a caption such as `n1 ╳ n4` near a link's middle, for a link that has no cell where a symbol is unambiguous.
+ * Writes a caption such as `n1 ╳ n4` near a link's middle. It is used when a marker, such as a cut's cross, cannot go
+ * on the line itself, because every cell is taken or is shared with another link.
  */
 const drawLinkCaption = (context: MapDrawContext, { path, from }: DrawnLink, text: string, style: Style): void => {
   const { canvas, space, placement } = context

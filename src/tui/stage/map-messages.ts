@@ -16,7 +16,7 @@ export interface DrawnMessage {
 }
 
 const MAX_LABELLED_MESSAGES = 24
-/** With more messages than this in flight, an arrowhead whose cell is occupied is left out instead of moved. */
+/** If more messages than this are in flight, an arrowhead whose cell is occupied is left out instead of being moved. */
 const CROWDED_MAP_MESSAGES = MAX_LABELLED_MESSAGES
 
 const styleOf = ({ state, selected, letter }: MapMessage): Style =>
@@ -35,7 +35,8 @@ const drawArrowhead = (context: MapDrawContext, message: MapMessage, drawnLink: 
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
   const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : pathIndexesNear(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(cellBox(path[at]!)))
-  // A message that is selected, or that the learner can select by typing its letter, must show even with no free cell.
+  // A message that is selected, or that the learner can select by typing its letter, must be drawn even if its link has
+  // no free cell.
   if (index === undefined && message.letter === null && !message.selected) return undefined
   const at = index ?? wanted
   const arrowheadCell = index === undefined ? space.takeNear(cellBox(path[at]!)) : space.take(cellBox(path[at]!))
@@ -52,8 +53,9 @@ const drawArrowhead = (context: MapDrawContext, message: MapMessage, drawnLink: 
 }
 
 /**
- * Finds a place for a message's label: beside its arrowhead, or else on top of the link's line, or else two or three
- * rows away. It stays at least one column away from the `labels` that are already placed.
+ * Finds a place for a message's label. The first choice is beside the arrowhead, the second is on top of the link's
+ * line, and the last is two or three rows away. The label stays at least one column away from the `labels` that are
+ * already placed.
  */
 const placeLabel = (
   context: MapDrawContext,

@@ -53,8 +53,8 @@ const selectionStateOf = (
 }
 
 /**
- * Adds a `clock` entry to the values that a machine's card can show: its offset from true time, which the machine
- * itself cannot know. Only machines that synchronise their clocks, and so report a correction, get the entry.
+ * Adds a `clock` fact to a machine's view. It gives the clock's offset from true time, which the machine itself cannot
+ * know. Only machines that synchronise their clocks, and so report a correction, get this fact.
  */
 const withClockOffset = (session: Session, id: NodeId): NodeView => {
   const view = session.view(id)
@@ -66,12 +66,14 @@ const withClockOffset = (session: Session, id: NodeId): NodeView => {
 }
 
 /**
- * Adds the messages waiting in a paused machine's inbox to the `queue` length on its card. It cannot count them itself.
+ * Adds the number of messages in a paused machine's inbox to the `queue` length on its card. The machine's own figure
+ * leaves them out, because it runs no code while it is paused.
  */
 const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
-  // A queue that is not shown as a plain number is bounded and might reject some of the messages, so leave it as it is.
+  // Change only a length that is shown as a plain number. Any other format is taken to mean a bounded queue, which
+  // might reject some of the inbox's messages.
   const addInbox = (fact: Fact): Fact =>
     fact.label === FACT_LABELS.queue && fact.amount !== undefined && fact.value === `${fact.amount}`
       ? numberFact(fact.label, fact.amount + inboxLength)
@@ -79,7 +81,7 @@ const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): No
   return { ...view, facts: view.facts.map(addInbox) }
 }
 
-/** The learner's words for a machine's status, shown on a card that would otherwise be blank. */
+/** The default text for each status of a machine. It is shown on a card that would otherwise be blank. */
 const STATUS_TEXTS = { up: 'up', paused: 'frozen', down: 'dead' } as const
 
 const cardOf = (
@@ -126,7 +128,8 @@ const latestRequestOf = ({ lab, history }: Session, client: string): Operation |
 }
 
 /**
- * `waits`, `answered` and so on, or empty without a request. It is a lookup key for a status text, and its fallback.
+ * The state of a client's request: `waits` while it is pending, and then its outcome, such as `answered` or `refused`.
+ * Empty if there is no request. The state is shown as it is, unless the lab or `REQUEST_STATE_TEXTS` has a text for it.
  */
 const requestStateOf = (op: Operation | undefined): string =>
   op === undefined ? '' : isOpen(op) ? 'waits' : outcomeKeyOf(op)
@@ -143,7 +146,7 @@ const mapClientOf = (
   const state = requestStateOf(op)
   const template = cardTemplates[node?.role ?? '']?.[0]
   const translate = wordTranslatorOf(lab)
-  // A lab can hide a value that was read, by replacing it with `""` in its `words` table.
+  // A lab can hide the value that a read returned, by mapping that value to `""` in its `words` table.
   const readValue = op?.outcome === 'ok' && isRead(op) ? translate(formatStoredValue(op.output)) : ''
   const readText = readValue === '' ? undefined : `${translate('reads')} ${readValue}`
   const isStale = readValue !== '' && session.findingsOf('stale-read').some(({ ops }) => ops[0] === op?.id)
@@ -162,13 +165,19 @@ const mapClientOf = (
   }
 }
 
-/** The id under which a node is drawn: that of the first client at the same position on the map, or else its own. */
+/**
+ * The id under which a node is drawn. Clients that share a position on the map are drawn as one, under the id of the
+ * first of them. Any other node keeps its own id.
+ */
 const representativeOf = ({ lab, clients }: Session, id: string): string => {
   const spot = lab.map[id]
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 
-/** The clients on the map. Those that the lab puts in one place are drawn as one, which says how many are waiting. */
+/**
+ * The clients on the map. Clients that share a position are drawn as a single entry, whose status says how many of them
+ * are waiting.
+ */
 const mapClientsOf = (
   session: Session,
   selectionState: MapSelectionState,
@@ -250,7 +259,10 @@ const zonesOf = ({ lab, settings }: Session): readonly Zone[] => {
   return zones.map(zone => ({ ...zone, label: sanitizeLine(zone.label) }))
 }
 
-/** While the page's text highlights a node, the other healthy machines with no traffic so far. Otherwise none. */
+/**
+ * The machines to dim while the page's text highlights a node. A machine is dimmed if it has played no part in the run:
+ * it has had no traffic, has no fault, and is not highlighted itself.
+ */
 const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[]): readonly string[] => {
   const { lab, servers, counters } = session
   if (!lab.nodes.some(({ id }) => highlightedNames.includes(id))) return []
@@ -259,8 +271,8 @@ const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[])
 }
 
 /**
- * What the map shows of a run at its current moment. `cards=NAME` in `views` takes the templates for the machines'
- * texts from that entry of the lab file's `cardSets`. `highlightedNames` are the names that the page's text highlights.
+ * Builds what the map shows of a run at its current moment. If `views` contains `cards=NAME`, the cards use the text
+ * templates in `cardSets[NAME]` of the lab file. `highlightedNames` are the names that the page's text highlights.
  */
 export const mapOfRun = (
   running: DrawableLab,

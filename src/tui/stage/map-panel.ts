@@ -10,8 +10,8 @@ import { countRowsOfCards, minMapRows } from './place-cards.ts'
 /** The lines of text to reserve in each machine's card if the view has no `maxCardLines`. */
 const DEFAULT_CARD_LINES = 4
 /**
- * The learner selects a link by typing its letter. With more letters than this, some links are likely to share a line,
- * so the letters go in a legend below the map.
+ * The most link-selection letters that are drawn on the links themselves. With more, it is likely that several of the
+ * links are merged into one drawn line, so the letters go in a legend below the map.
  */
 const MAX_LETTERS_ON_LINES = 3
 
@@ -34,7 +34,10 @@ const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] 
   )
 }
 
-/** Divides the panel between the map and the legend of letters that select links, which replaces those on the map. */
+/**
+ * Divides the panel's rows between the map and the legend of link-selection letters. If there is a legend, the letters
+ * are removed from the map.
+ */
 const splitOffLegend = (
   view: MapView,
   width: number,
@@ -46,8 +49,9 @@ const splitOffLegend = (
 }
 
 /**
- * The map as a panel, at most `maxRows` high. By default its minimum height fits `minCardLines` lines of text on each
- * card. A legend of the letters that select links may add rows to that default and to `maxRows`.
+ * Makes a panel of the map. The map asks for at most `maxRows` rows, unless it needs more to fit `minCardLines` lines
+ * of text on each card. The height that fits those lines is also the default minimum. If there is a legend of
+ * link-selection letters, its rows are added to both heights.
  */
 export const mapPanel = (view: MapView, maxRows: number, minHeightOverride?: number, minCardLines = 1): Panel => ({
   heightRange: width => {
@@ -56,7 +60,8 @@ export const mapPanel = (view: MapView, maxRows: number, minHeightOverride?: num
     const heightWithOneLineCards = minMapRows(view, width)
     const legibleHeight =
       heightWithOneLineCards + cardRowCount * Math.max(0, Math.min(textLinesPerCard, minCardLines) - 1)
-    // The height that fits all text on every card, plus room above and below a link for message labels.
+    // The height that fits all text on every card. Message labels get two more rows for each gap between rows of cards,
+    // and at least two in total.
     const fullHeight =
       heightWithOneLineCards + cardRowCount * (textLinesPerCard - 1) + 2 * Math.max(1, cardRowCount - 1)
     const max = Math.max(legibleHeight, Math.min(fullHeight, maxRows))

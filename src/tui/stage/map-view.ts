@@ -29,7 +29,8 @@ export interface MapClient {
   readonly name: string
   readonly spot: MapPosition
   /**
-   * The server that the lab file attaches this client to (`at`), if any. A partition keeps the two on the same side.
+   * The server that the lab file attaches this client to (`at`), if any. Where possible, a partition's line is drawn so
+   * that the client and this server are on the same side.
    */
   readonly homeServer: string | null
   /** The text below the name, such as `waits` or `booked ✓`. */
@@ -64,11 +65,13 @@ export interface NodePair {
 
 /** A link that is cut in the direction from `from` to `to`. */
 export interface MapCut extends NodePair {
-  /** Whether the two nodes have no reason to talk to each other, so that the map would not draw the link if uncut. */
+  /**
+   * Whether the two nodes have no reason to talk to each other. The map would not draw such a link if it were not cut.
+   */
   readonly isLinkUnused?: boolean
 }
 
-/** A link that is not cut, between two nodes that are neighbours or have exchanged messages. */
+/** A link that is not cut. Its two nodes are configured to talk to each other, or have exchanged messages. */
 export interface WorkingLink extends NodePair {
   /** Whether a message is on the link, or was sent over it within the last simulated second. */
   readonly isInUse?: boolean
@@ -76,8 +79,9 @@ export interface WorkingLink extends NodePair {
   readonly delay?: string | undefined
 }
 
-/** A link that the learner can select by typing `letter`, or, if `letter` is null, the link that is selected. */
+/** A link that the map marks, either because a letter selects it or because it is selected. */
 interface SelectableLink extends NodePair {
+  /** The key that selects this link. Null if the link is marked only because it is selected. */
   readonly letter: string | null
 }
 

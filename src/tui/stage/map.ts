@@ -44,6 +44,9 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
     canvas.text(x, row, width > 1 ? glyph.double.repeat(width) : glyph.doubleVertical, 'bad')
 }
 
+/**
+ * Draws the map on a new canvas. Returns the canvas together with the positions of the nodes, links and messages on it.
+ */
 export const drawMapWithPositions = (
   originalView: MapView,
   size: BoxSize,

@@ -12,13 +12,19 @@ import type { MapCut, MapView, WorkingLink } from './map-view.ts'
 
 type NetworkLinks = Pick<MapView, 'workingLinks' | 'cuts'>
 
-/** The entries of a node's `via` option, unvalidated: the hops that its messages pass through, in order. */
+/**
+ * The entries of a node's `via` option, which lists in order the middleboxes that its messages pass through. The
+ * entries are not validated.
+ */
 const hopsIn = (config: Json | undefined): readonly unknown[] =>
   Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' ? value : []))
 
 /**
- * The values of a node's options, which are untyped, so that callers can search them for the id of a neighbour. `via`
- * contributes only its first hop. `name` is skipped: it says whom a client expects to reach, not where it sends.
+ * The values in a node's configuration that may be the id of a neighbour, which is a node that it sends to. The
+ * configuration is untyped, so every option's value is a candidate, with two exceptions.
+ *
+ * - `via` lists the middleboxes on the way to a server, and only the first is a neighbour.
+ * - `name` says whom a client expects to reach, not where it sends.
  */
 const neighbourCandidatesIn = (config: Json | undefined): readonly unknown[] => [
   ...Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' || option === 'name' ? [] : value)),
@@ -43,11 +49,11 @@ const latencyOf = ({ spec, world }: Session, from: NodeId, to: NodeId): Distribu
   world.links[from]?.[to]?.overrides?.latencyMs ?? compileSpec(spec).link(from, to).spec.latencyMs
 
 /**
- * The delay label of a link, given its latency in each direction, or undefined if neither median reaches
+ * The label for a link's delay, given its latency in each direction. Undefined if neither median reaches
  * `SLOW_LINK_MS`.
  *
- * Constant and uniform latencies give their full range: `75 ms` or `2–250 ms`. Others give `about 75 ms` if they vary
- * little (p99 < 1.5 × p1), and otherwise `delay varies`.
+ * A constant or uniform latency is shown with its full range: `75 ms` or `2–250 ms`. Any other distribution is shown as
+ * `about 75 ms` if it varies little (p99 < 1.5 × p1), and otherwise as `delay varies`.
  */
 export const formatLinkDelay = (latencies: readonly Distribution[]): string | undefined => {
   const percentilesMs = (share: number): readonly number[] =>
@@ -68,14 +74,15 @@ export const formatLinkDelay = (latencies: readonly Distribution[]): string | un
 /** A link counts as in use for this long after a message, so that it does not flicker under load. */
 const IN_USE_US = 1_000_000
 /**
- * How many of the latest events to search for messages. It matches `MIN_EVENTS` in recording.ts, which a session keeps
- * even after a rewind, so the map looks the same however the learner reached this moment.
+ * How many of the latest events to search for messages. It equals `MIN_EVENTS` in lab/session/recording.ts, the number
+ * of recent events that a session keeps even after a rewind. The map therefore looks the same however the learner
+ * reached this moment.
  */
 const RECENT_EVENTS = 256
 
 /**
- * The `pairKey` of each pair of nodes with a message in flight, or one sent within `IN_USE_US`. The search stops at the
- * latest `configure` command, which may have removed the links that earlier messages used.
+ * The `pairKey` of each pair of nodes that has a message in flight, or has exchanged one in the last `IN_USE_US`.
+ * Messages sent before the latest `configure` command do not count, because that command may have removed their links.
  */
 const pairsInUse = (
   { trace, nowUs, messagesInFlight }: Session,
@@ -89,14 +96,19 @@ const pairsInUse = (
   return new Set(messages.filter(({ info }) => includesBackgroundTraffic || !isBackgroundTraffic(info)).map(pairKey))
 }
 
-/** Whether a machine may talk to all others of its role, so that the map links them before any message is sent. */
+/**
+ * Whether a machine may talk to all other machines of its role. The map links such machines before any message is sent.
+ * A `term` is taken as the sign of a protocol with elections, such as Raft, whose members all talk to each other.
+ */
 const isFullyMeshed = ({ role, term }: NodeView): boolean =>
   term !== undefined || role === 'replica' || role === 'miner'
 
 /**
- * The working and the cut links that the map draws now. Two nodes are linked if they are replicas of one another, if a
- * node's options make them neighbours, or if they have exchanged messages. Heartbeats and the like mark a link as
- * `isInUse` only with `includesBackgroundTraffic`.
+ * The working links and the cut links that the map draws now. Two nodes are linked if they are replicas of one another,
+ * if the configuration of one names the other, or if they have exchanged messages.
+ *
+ * A link with recent traffic is flagged `isInUse`. Background traffic, such as heartbeats, counts for that flag only if
+ * `includesBackgroundTraffic` is set.
  */
 export const networkOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
@@ -115,7 +127,8 @@ export const networkOfRun = (session: Session, includesBackgroundTraffic: boolea
     if (nodes.get(a)?.role === nodes.get(b)?.role && fullyMeshedRoles.has(nodes.get(a)?.role)) return true
     if (configured.get(a)?.includes(b) || configured.get(b)?.includes(a)) return true
     if (follows(a, b) || follows(b, a)) return true
-    // Nodes that have exchanged messages stay linked, unless their link belongs to a knob value that is no longer set.
+    // Nodes that have exchanged messages stay linked. The exception is a pair that some knob value makes neighbours:
+    // that pair is linked only while the current configuration says so, which was checked above.
     return (
       (hasSent(a, b) || hasSent(b, a)) &&
       !neighboursUnderAnyKnobValue.get(a)?.has(b) &&
@@ -140,8 +153,9 @@ export const networkOfRun = (session: Session, includesBackgroundTraffic: boolea
   }
   for (const [index, a] of servers.entries())
     for (const b of servers.slice(index + 1)) {
-      // Make `from` the caller, whose options name the callee. The map merges the lines of links with the same `from`
-      // or the same `to`, so calls into a machine then share one line, and calls out of it share another.
+      // If only one machine's configuration names the other, treat that machine as the caller and make it `from`. The
+      // map merges links with the same `from` or the same `to`, so calls into a machine then share one line, and calls
+      // out of it share another.
       const [from, to] =
         neighboursUnderAnyKnobValue.get(b)?.has(a) && !neighboursUnderAnyKnobValue.get(a)?.has(b) ? [b, a] : [a, b]
       add(from, to, areLinked(a, b))

@@ -12,7 +12,13 @@ import { mapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { picturePanel } from './picture-panel.ts'
-import { isDiagramOrChart, type PanelKind, requestedPanels, requiredPanels, showsRun } from './requested-panels.ts'
+import {
+  isDiagramOrChart,
+  requestedSections,
+  requiredSections,
+  type StageSectionKind,
+  showsRun,
+} from './requested-sections.ts'
 import type { DrawableLab } from './running-lab.ts'
 import { spaceTimePanel } from './space-time-diagram.ts'
 import { storyPanel } from './story-panel.ts'
@@ -31,21 +37,22 @@ export interface StageContext {
   /** What the learner has selected on the map, and the letters that they can type to select something else. */
   readonly selectionState?: MapSelectionState
   /**
-   * Whether to add the story, and the map beside a diagram or chart, even if unrequested (default: `layout.isTall`).
+   * Whether to fill spare rows with panels that are not in `views` (default: `layout.isTall`). The story is then always
+   * added, and the map is added if the page shows a diagram or chart.
    */
   readonly fillsSpareRows?: boolean
-  /** The rows that the story keeps, even if other panels have to shrink for it. */
+  /** The minimum height of the story panel, in rows. Other panels shrink to make room for it. */
   readonly minStoryRows?: number
 }
 
 export interface StagePanel extends Panel {
-  readonly kind: PanelKind
+  readonly kind: StageSectionKind
 }
 
-const asksFor = ({ views }: StageContext, kind: PanelKind): boolean => requestedPanels(views).includes(kind)
-const hasMainPanel = ({ views }: StageContext): boolean => requestedPanels(views).some(isDiagramOrChart)
+const asksFor = ({ views }: StageContext, kind: StageSectionKind): boolean => requestedSections(views).includes(kind)
+const hasMainPanel = ({ views }: StageContext): boolean => requestedSections(views).some(isDiagramOrChart)
 
-/** The height of the map at 80x24. The texts in the machines' cards are written to fit it. */
+/** The height of the map in an 80x24 terminal. The texts on the machines' cards are written to fit this height. */
 const DEFAULT_MAP_ROWS = 11
 
 /** The most rows for a map that has no diagram or chart next to it. A taller map would only have longer links. */
@@ -67,8 +74,9 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
 const MIN_STORY_ROWS = 4
 
 /**
- * The map's minimum height in a terminal too small for prose beside the stage: all rows but `MIN_STORY_ROWS`.
- * Undefined, for the usual minimum, in a larger terminal or next to a diagram or chart.
+ * A larger minimum height for the map, used when the stage and the prose are not side by side. The map then takes every
+ * row except the `MIN_STORY_ROWS` left for the story. Undefined means the usual minimum, which also applies whenever
+ * the page shows a diagram or chart.
  */
 const mapMinHeightOverride = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || hasMainPanel(context) || asksFor(context, 'lanes')
@@ -88,11 +96,15 @@ const pageContextOf = ({
 const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
   running.playing ? { ...panel, describe: () => [] } : panel
 
-/** Builds each kind of panel, listed from top to bottom. The kind `panel` is a diagram that the lab file defines. */
-const PANEL_BUILDERS: { readonly [name in PanelKind]: (context: StageContext) => readonly Panel[] } = {
+/**
+ * For each section of the stage, the function that builds its panels. The order of the entries is the order of the
+ * sections on the stage, from top to bottom.
+ */
+const SECTION_BUILDERS: { readonly [name in StageSectionKind]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
     const view = mapOfRun(context.running, context.selectionState, context.views, context.highlightedNames)
-    // A map that the page did not ask for is worth adding only if two lines of text fit on each machine's card.
+    // The last argument is `minCardLines`. A map that only fills spare rows, without the page asking for it, is worth
+    // showing only if two lines of text fit on each card.
     return [mapPanel(view, maxMapRows(context, view), mapMinHeightOverride(context), asksFor(context, 'map') ? 1 : 2)]
   },
   panel: context =>
@@ -110,20 +122,21 @@ const PANEL_BUILDERS: { readonly [name in PanelKind]: (context: StageContext) =>
     const { running, story, layout } = context
     if (context.views.includes('logs')) return [storyPanel(story, null)]
     const lanes = lanesOfRun(running)
-    const isAlone = PANEL_KINDS.every(kind => kind === 'story' || !asksFor(context, kind))
+    const isAlone = SECTION_KINDS.every(kind => kind === 'story' || !asksFor(context, kind))
     const hasRoom = layout.isWide && minLanesWidth(lanes.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')
     return [storyPanel(story, isAlone || hasRoom ? lanes : null, context.minStoryRows)]
   },
 }
 
-const PANEL_KINDS = Object.keys(PANEL_BUILDERS) as readonly PanelKind[]
+const SECTION_KINDS = Object.keys(SECTION_BUILDERS) as readonly StageSectionKind[]
 
 /**
- * The panels to add to those that a page asks for, provided that it shows the run. `fillsSpareRows` adds the story and,
- * next to a diagram or chart, the map. The map has no spoken form, so a screen reader gets the story, unless the
- * space-time diagram (`lanes`) already lists the events.
+ * The sections to show in addition to those that the page asks for. A page that does not show the run gets none.
+ *
+ * The map has no spoken form, so a screen reader gets the story, unless the space-time diagram (`lanes`) already lists
+ * the events. For other users, see `StageContext.fillsSpareRows`.
  */
-const addedPanelsOf = (context: StageContext, screenReader: boolean): readonly PanelKind[] => {
+const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSectionKind[] => {
   const { views, running, layout, fillsSpareRows = layout.isTall } = context
   if (!showsRun(views, running.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
@@ -132,23 +145,26 @@ const addedPanelsOf = (context: StageContext, screenReader: boolean): readonly P
 }
 
 /**
- * The order in which panels are allotted height: diagrams and charts 0, the map 1, the story 2. Charts shrink more
- * gracefully than the map, so on a large screen the map moves up to 0, unless there is a lab's diagram (`panel=NAME`).
+ * A section's rank when height is shared out, where 0 is served first. Diagrams and charts come first, then the map,
+ * then the story.
+ *
+ * Charts shrink more gracefully than the map, so the map also gets rank 0 when the stage and the prose are side by
+ * side. That does not apply if the page shows one of the lab's own diagrams (`panel=NAME`).
  */
-const allocationOrderOf = (context: StageContext, kind: PanelKind): number => {
+const allocationOrderOf = (context: StageContext, kind: StageSectionKind): number => {
   if (kind === 'story') return 2
   return kind === 'map' && (asksFor(context, 'panel') || !context.layout.isSideBySide) ? 1 : 0
 }
 
 /**
- * The panels for the stage, from top to bottom: those that the page asks for, and any that a large screen or a screen
- * reader adds. `layOutStack` decides which of them fit.
+ * Creates the panels for the stage, from top to bottom. They are the panels that the page asks for, plus any that are
+ * added for a large screen or a screen reader. `layOutStack` decides which of them fit.
  */
 export const createStagePanels = (context: StageContext, screenReader: boolean): readonly StagePanel[] => {
-  const required = requiredPanels(context.views)
-  const wanted = [...requestedPanels(context.views), ...addedPanelsOf(context, screenReader)]
-  return PANEL_KINDS.filter(kind => wanted.includes(kind)).flatMap(kind =>
-    PANEL_BUILDERS[kind](context).map(panel => ({
+  const required = requiredSections(context.views)
+  const wanted = [...requestedSections(context.views), ...addedSectionsOf(context, screenReader)]
+  return SECTION_KINDS.filter(kind => wanted.includes(kind)).flatMap(kind =>
+    SECTION_BUILDERS[kind](context).map(panel => ({
       ...panel,
       kind,
       allocationOrder: allocationOrderOf(context, kind),

@@ -1,11 +1,14 @@
 import type { Line } from '../line.ts'
 import type { Theme } from '../theme.ts'
 
-/** The range of heights that a panel asks for, in rows. */
+/** The heights that a panel asks for, all measured in rows. */
 export interface HeightRange {
   /** With fewer rows the panel is not useful. */
   readonly min: number
-  /** The preferred height, which every panel gets before any grows further (default: `max`, at most `DEFAULT_ROWS`). */
+  /**
+   * The preferred height. Every panel gets its preferred height before any panel grows further. The default is the
+   * smaller of `max` and `DEFAULT_ROWS`.
+   */
   readonly ideal?: number
   /** The height at which the panel shows everything. Infinite for a panel that takes whatever is left. */
   readonly max: number
@@ -15,7 +18,10 @@ export interface HeightRange {
 export interface Panel {
   /** An optional panel appears only if the required panels can have their ideal height. */
   readonly isOptional?: boolean
-  /** The panel's priority when height is shared out: lowest first (default 0), and on a tie the upper panel first. */
+  /**
+   * The panel's rank when height is shared out (default 0). Lower values are served first, and on a tie the upper panel
+   * is.
+   */
   readonly allocationOrder?: number
   heightRange(width: number): HeightRange
   /** Returns at most `height` lines of at most `width` columns, even if that is less than the panel asked for. */

@@ -31,12 +31,15 @@ export interface MapPlacement {
 export const MAP_CLIENT_SIZE: BoxSize = { width: 9, height: 2 }
 
 /**
- * The widths of a card, in columns. Space between cards comes first: a card grows beyond `default`, and again beyond
- * `roomy`, only if a larger gap fits too (see `gapFor`).
+ * The widths of a card, in columns. The space between cards takes priority over their width: a card wider than
+ * `default` needs a larger gap, and a card wider than `roomy` a larger one still (see `gapFor`).
  */
 const CARD_WIDTH = { min: 10, default: 12, roomy: 14, max: 20 }
 
-/** The columns between adjacent cards: enough for a partition's line and, between wider cards, for a message label. */
+/**
+ * The columns needed between adjacent cards of this width. The smallest gap fits a partition's line, and the larger
+ * gaps also fit a message label.
+ */
 const gapFor = (width: number): number => (width > CARD_WIDTH.roomy ? 14 : width > CARD_WIDTH.default ? 8 : 3)
 
 const areApart = (boxes: readonly Box[], columns: number, rows: number): boolean =>
@@ -53,7 +56,9 @@ const boundsOf = (boxes: readonly Box[]): Box => {
   return { x, y, width: right - x, height: bottom - y }
 }
 
-/** The rows that the map needs besides those of its machines: one for place names, and two for frames around zones. */
+/**
+ * The rows that the map needs in addition to its cards. Place names take one row, and the frames around zones take two.
+ */
 export const mapMarginRows = ({ placeNames, zones = [] }: MapView): number =>
   (placeNames.length > 0 ? 1 : 0) + (zones.length > 0 ? 2 : 0)
 
@@ -152,7 +157,10 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
   return { ...placement, frames: placement.frames.filter(frame => isFrameUnobstructed(frame, placement)) }
 }
 
-/** The map's maximum width. A wider map would only have longer links. The numbers of columns are heuristics. */
+/**
+ * The map's maximum width, beyond which only the links would get longer. As a heuristic, it allows 24 columns for each
+ * node in the fullest row, and at least 74 in total.
+ */
 const maxWidthOf = ({ cards, clients }: MapView): number => {
   const spots = [...cards, ...clients].map(({ spot }) => spot)
   return Math.max(74, ...spots.map(({ y }) => 24 * spots.filter(other => other.y === y).length))
@@ -187,7 +195,8 @@ export const minMapRows = (view: MapView, width: number): number =>
       view.clients.map(({ spot }) => spot.y).filter(y => view.cards.every(({ spot }) => spot.y !== y)),
     )
     const rowsOfCards = countRowsOfCards(view)
-    // More than three cards side by side are assumed to leave no gaps for links, which need an extra line to go round.
+    // As a heuristic, a row of more than three cards leaves no room for links to pass between the cards. Each gap
+    // between rows of cards then gets a second screen row, so that links can go round them.
     const hasCrowdedRow = view.cards.some(card => view.cards.filter(({ spot }) => spot.y === card.spot.y).length > 3)
     const gaps = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
     const min = Math.max(

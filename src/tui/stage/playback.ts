@@ -1,8 +1,10 @@
 import type { KeyAction } from '../keymap.ts'
 
 /**
- * The counters that control the speed of a playing run, reset whenever playback starts. They are in milliseconds of
- * real time, not simulated time. All but `watchedMs`, which determines the speed-up, run faster as playback speeds up.
+ * The timers that control the speed of a playing run. They are reset whenever playback starts.
+ *
+ * `watchedMs` counts real milliseconds. The other timers count real milliseconds multiplied by the current speed-up: at
+ * double speed, they count 200 in 100 ms. None of them measures simulated time.
  */
 interface PlaybackTimers {
   /** Time since anything visible happened. Playback speeds up as it grows. */
@@ -11,19 +13,23 @@ interface PlaybackTimers {
   readonly watchedMs: number
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
-  /** Time since the newest story line appeared, not counting the time skipped with no visible message in flight. */
+  /**
+   * Time since the newest story line appeared. It stands still while playback fast-forwards through a period with no
+   * visible message in flight.
+   */
   readonly sinceStoryLineMs: number
 }
 
 /**
- * A run that is playing. `spaceKeepsPlaying` is set for `SPACE_KEEPS_PLAYING_MS` after one of the lab's keys. A learner
- * who follows that key with `space` wants to see its effect, so `space` does not pause the run then.
+ * A run that is playing. `spaceKeepsPlaying` is true for `SPACE_KEEPS_PLAYING_MS` after the learner presses a key that
+ * the lab defines. A learner who presses `space` straight afterwards wants to see the key's effect, so `space` does not
+ * pause the run then.
  */
 export type PlayingRun<Run> = Run & PlaybackTimers & { readonly playing: true; readonly spaceKeepsPlaying: boolean }
 
 /**
  * A run that is not playing. `autoStopped` is true if it ran out of things to show, and false if the learner paused it.
- * Pressing one of the lab's keys resumes an auto-stopped run, but not a paused one.
+ * Pressing a key that the lab defines resumes an auto-stopped run, but not a paused one.
  */
 export type StoppedRun<Run> = Run & { readonly playing: false; readonly autoStopped: boolean }
 
@@ -37,15 +43,19 @@ export interface AdvanceRequest {
   /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
   readonly isFastForwarding: boolean
   /**
-   * The playback speed as a multiple of the initial speed, which `us` already includes. The replay of an exercise shows
-   * at most this many of its recorded steps per tick, so that at first each one can be seen.
+   * The playback speed as a multiple of the initial speed. `us` has already been multiplied by it.
+   *
+   * The replay of an exercise also uses this number as the most story lines to add in one tick. At the initial speed
+   * that is one line, so the learner can see the code behind each.
    */
   readonly speedup: number
 }
 
 /** What playback needs from a kind of run: a live simulation, or the replay of an exercise. */
 export interface PlaybackDriver<Run> {
-  /** Copies the run without the fields that `Playback` adds, so that starting or stopping carries none of them over. */
+  /**
+   * Copies the run without the fields that `Playback` adds, so that no old timer or flag survives a start or a stop.
+   */
   withoutPlaybackState(run: Run): Run
   /** How many lines the story has. Playback pauses for reading when this grows. */
   storyLineCount(run: Run): number
@@ -82,7 +92,10 @@ export const startPlayback = <Run>(
   playing: true,
 })
 
-/** Stops a run. `autoStopped` says that it ran out of things to show, rather than being stopped by the learner. */
+/**
+ * Pauses a run's playback. Pass `autoStopped` if the run has nothing left to show, and omit it if the learner paused
+ * it.
+ */
 export const stopPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run, autoStopped = false): StoppedRun<Run> => ({
   ...driver.withoutPlaybackState(run),
   playing: false,
@@ -91,8 +104,11 @@ export const stopPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run, autoSto
 
 /**
  * Applies a playback key to a run, or returns null for any other key. The space bar, whose action is named `'run'`,
- * toggles playback, but does not pause just after one of the lab's keys (`spaceKeepsPlaying`). Left and right move by
- * one visible event, and up and down by one story line. Moving pauses playback.
+ * toggles playback. Left and right move by one visible event, and up and down by one story line. Moving pauses
+ * playback.
+ *
+ * For `SPACE_KEEPS_PLAYING_MS` after the learner presses a key that the lab defines, the space bar does not pause,
+ * because they want to see that key's effect.
  */
 export const applyPlaybackAction = <Run>(
   driver: PlaybackDriver<Run>,
@@ -110,18 +126,22 @@ export const applyPlaybackAction = <Run>(
 
 /** The real seconds that a message should take to cross the screen, whatever its simulated latency. */
 const MESSAGE_TRAVEL_S = 0.7
-/** The initial pace while nothing visible happens, in simulated µs per second. It doubles every 500 ms, six times. */
+/**
+ * The pace at the start of a period in which nothing visible happens, in simulated µs per real second. The pace then
+ * doubles for every 500 ms of `quietMs`, up to 64 times this value.
+ */
 const QUIET_US_PER_S = 400_000
 /**
- * Messages that add nothing to the story for this long count as repetitive, and play at least at real-time speed. It is
- * long enough to follow one request from a client through the servers and back.
+ * When `sinceStoryLineMs` exceeds this, the messages in flight count as repetitive, and playback no longer slows below
+ * real time for them. The limit is long enough to follow one request from a client through the servers and back.
  */
 const REPETITIVE_AFTER_MS = 3000
 const REAL_TIME_US_PER_S = 1_000_000
 
 /**
- * The pace in simulated microseconds per real second: the driver's fixed pace, or else one at which the fastest visible
- * message takes about `MESSAGE_TRAVEL_S`. Null if there is neither. See `REPETITIVE_AFTER_MS` for an exception.
+ * The pace in simulated microseconds per real second. The driver's fixed pace applies if it has one. Otherwise the
+ * fastest visible message should take about `MESSAGE_TRAVEL_S`, except that repetitive messages play no slower than
+ * real time. Null if there is no fixed pace and no visible message.
  */
 const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: PlayingRun<Run>): number | null => {
   const fixed = driver.fixedPaceUsPerS(run)
@@ -156,14 +176,23 @@ const advanceAtPace = <Run>(
 
 /** How long playback waits, at its initial speed, for the learner to read a new story line. */
 const READING_MS = 900
-/** For this long after one of the lab's keys, `space` means "play", not "pause", so that the key's effect is seen. */
+/**
+ * For this long after the learner presses a key that the lab defines, `space` leaves the run playing instead of pausing
+ * it, so that they see the key's effect.
+ */
 const SPACE_KEEPS_PLAYING_MS = 1500
 /** After playing for this long without a key press, a run starts to double its speed every `SPEED_DOUBLING_MS`. */
 const SPEEDUP_AFTER_MS = 6000
 const SPEED_DOUBLING_MS = 1000
-/** The top speed is 2 to this power: enough to play the latency lesson's thousand calls in about fifteen seconds. */
+/**
+ * The most times that the automatic speed-up doubles the initial speed. The resulting top speed plays the latency
+ * lesson's thousand calls in about fifteen seconds.
+ */
 const MAX_SPEED_DOUBLINGS = 10
-/** A lower top speed for a learner who has chosen to watch heartbeats, which have no end to hurry to. */
+/**
+ * Replaces `MAX_SPEED_DOUBLINGS` while the learner watches background traffic, such as heartbeats. That traffic never
+ * ends, so a high speed would gain nothing.
+ */
 const MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC = 4
 
 /**

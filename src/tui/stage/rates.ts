@@ -19,7 +19,10 @@ interface Series {
 /** The data of a chart of rates: events counted in time buckets (intervals). All series share one scale. */
 export interface RatesView {
   readonly intervalUs: number
-  /** The exclusive end of `counts`, in intervals since the run began. It stops growing in a long idle period. */
+  /**
+   * The number of the interval after the last one in `counts`, counted from the start of the run. During a long idle
+   * period it lags behind the current time, so that the last event stays in view.
+   */
   readonly endInterval: number
   /** The number of intervals in the lab's whole duration. */
   readonly intervalsInFullRun: number
@@ -31,7 +34,8 @@ export interface RatesView {
  */
 export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): RatesView => {
   const latest = Math.max(0, ...rates.map(rate => session.rateCounts.get(rate)?.at(-1)?.interval ?? 0))
-  // In a long idle period, stop scrolling once the last event has reached the middle, so that it stays in view.
+  // In a long idle period, stop scrolling once the last event has reached the middle of the chart, so that the event
+  // stays in view.
   const endInterval = Math.min(Math.floor(session.nowUs / intervalUs), latest + MAX_CHART_INTERVALS / 2) + 1
   const first = Math.max(0, endInterval - MAX_CHART_INTERVALS)
   const series = rates.map((rate): Series => {
@@ -58,8 +62,8 @@ export const describeRates = ({ series, intervalUs }: RatesView): readonly strin
 const MAX_SERIES_ROWS = 5
 
 /**
- * Trims a long idle period from the end, so that the chart does not scroll until it is empty. The last event gets no
- * further left than the middle.
+ * Trims a long idle period from the end of the series, so that the events do not all scroll out of view. The last event
+ * moves no further left than the middle of the chart.
  */
 const withoutIdleTail = (view: RatesView, width: number): RatesView => {
   const idle = Math.min(...view.series.map(({ counts }) => counts.length - 1 - counts.findLastIndex(Boolean)))
@@ -69,7 +73,9 @@ const withoutIdleTail = (view: RatesView, width: number): RatesView => {
   return { ...view, endInterval: view.endInterval - excess, series }
 }
 
-/** A column chart for each series, above one time axis. It scrolls when the run outgrows the width. */
+/**
+ * Draws a column chart for each series, above a shared time axis. The charts scroll when the run outgrows the width.
+ */
 export const drawRates = (view: RatesView, width: number, height: number, theme: Theme): Line[] => {
   const { series, endInterval, intervalsInFullRun, intervalUs } = withoutIdleTail(view, width)
   const slots = Math.min(width, MAX_CHART_INTERVALS, Math.max(intervalsInFullRun, endInterval))

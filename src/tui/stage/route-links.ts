@@ -19,8 +19,9 @@ export interface DrawnLink extends MapConnection {
 export type DrawnLinks = ReadonlyMap<string, DrawnLink>
 
 /**
- * The cells on a card's border where a link may end. `LineRouter` prefers the cheapest: beside the first line of text,
- * and in the middle of the top and bottom borders. The part of the top border that shows the name costs extra.
+ * The cells on a card's border where a link may end, each with a cost that `LineRouter` minimises. The cheapest cells
+ * are beside the first line of text, and in the middle of the top and bottom borders. The part of the top border that
+ * shows the name costs extra.
  */
 const cardAnchors = ({ x, y, width, height }: Box, name: string): readonly LineAnchor[] => {
   const anchors: LineAnchor[] = []
@@ -62,7 +63,10 @@ const createRouter = (placement: MapPlacement, wall: PartitionWall | null, textB
   return router
 }
 
-/** The penalty, in `ROUTING_COST` units, if merged lines meet a node at a second place, which would draw a loop. */
+/**
+ * The extra cost, in `ROUTING_COST` units, of attaching a link to a node at a different cell from the previous link of
+ * its bundle. The links of a bundle merge into one line, so two attachments to the same node would form a loop.
+ */
 const SECOND_ANCHOR_COST = 90
 
 const routeInOrder = (
@@ -88,8 +92,9 @@ const routeInOrder = (
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // On a bus (one line that joins fully connected machines), route the longest working link first, so that the rest can
-  // branch off it. Route its cut links last, so that no working link relies on them. Other links go shortest first.
+  // Links are routed in ascending order of rank, which normally means shortest first. The working links of a bus (one
+  // line that joins fully connected machines) get negative ranks. The longest of them thus comes first, so that the
+  // rest can branch off it. They also all come before the bus's cut links, so that no working link relies on a cut one.
   const rank = (link: MapConnection): number =>
     !link.isBus || link.state !== 'works' || placement.clients.has(link.from) || placement.clients.has(link.to)
       ? lengthOf(link)
@@ -110,7 +115,8 @@ const MAX_ATTEMPTS = 4
 
 /**
  * Routes the links up to `MAX_ATTEMPTS` times, or until at most one crossing is left, and keeps the least tangled
- * result. An early line can block a later one, so each attempt starts with the links that last had the worst conflicts.
+ * result. An early line can block a later one, so each retry first routes the links that had the worst conflicts in the
+ * previous attempt.
  */
 const untangle = (
   links: readonly MapConnection[],

@@ -39,7 +39,10 @@ interface DisplayedRun {
 /** A lab that is open on the stage, whether playing or paused. */
 export type RunningLab = Playback<DisplayedRun>
 
-/** The fields of a `RunningLab` that drawing needs. The playback counters are left out, as they change every frame. */
+/**
+ * The fields of a `RunningLab` that are needed to draw its run. The `PlaybackTimers` are left out, because they change
+ * with every frame.
+ */
 export type DrawableLab = Pick<RunningLab, 'session' | 'playing' | 'showsBackgroundTraffic' | 'story' | 'fromUs'>
 
 const withoutPlaybackState = ({
@@ -56,28 +59,44 @@ const withoutPlaybackState = ({
   fromUs,
 })
 
-/** Starts a lab's playback. With `spaceKeepsPlaying`, the space bar cannot pause it for `SPACE_KEEPS_PLAYING_MS`. */
+/**
+ * Starts a lab's playback. Pass `spaceKeepsPlaying` if the learner has just pressed a key that the lab defines. They
+ * want to see its effect, so the space bar then cannot pause the run for `SPACE_KEEPS_PLAYING_MS`.
+ */
 export const playLab = (run: DisplayedRun, spaceKeepsPlaying = false): PlayingRun<DisplayedRun> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 
-/** Stops playback. Pass `autoStopped` if nothing is left to show: only then will a key of the lab resume the run. */
+/**
+ * Pauses a lab's playback. Pass `autoStopped` if the reason is that nothing is left to show. Such a run resumes when
+ * the learner presses a key that the lab defines, such as one that sends a request. A run that the learner paused stays
+ * paused.
+ */
 export const stopLab = (run: DisplayedRun, autoStopped = false): StoppedRun<DisplayedRun> =>
   stopPlayback(labPlaybackDriver, run, autoStopped)
 
-/** Stops playback. Unlike `stopLab`, it leaves a run that stopped by itself ready to resume on a key of the lab. */
+/**
+ * Pauses playback, and returns a run that is not playing unchanged. Such a run thus keeps its `autoStopped` flag, which
+ * `stopLab` would clear.
+ */
 export const stopLabIfPlaying = (running: RunningLab): StoppedRun<DisplayedRun> =>
   running.playing ? stopLab(running) : running
 
-/** Whether playback stopped by itself because there was nothing more to see, rather than by a key. */
+/** Whether playback stopped by itself because there was nothing more to see. False if the learner paused it. */
 export const isAutoStopped = (running: RunningLab): boolean => !running.playing && running.autoStopped
 
-/** The simulated time at which the learner starts watching: every machine has started, and the set-up has settled. */
+/**
+ * The simulated time at which the learner starts watching the run. A lab sets it later than 0 to skip its set-up, such
+ * as the first leader election.
+ */
 export const openingUs = (lab: Lab): number => lab.openAtMs * 1000
 
 const storyAfterSetup = ({ story }: Session, setupEndUs: number): readonly StoryLine[] =>
   setupEndUs === 0 ? story : story.filter(({ atUs }) => atUs > setupEndUs)
 
-/** Opens a lab on the stage, paused at the simulated time `setupEndUs`. Restarts schedule `inputs.commands` again. */
+/**
+ * Opens a lab on the stage. The run is simulated up to `setupEndUs`, where the learner starts watching, and is paused
+ * there. `inputs.commands` are scheduled now, and again whenever `restartLab` restarts the run.
+ */
 export const createRunningLab = (
   lab: Lab,
   inputs: RunInputs = {},
@@ -86,8 +105,8 @@ export const createRunningLab = (
 ): RunningLab => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
- * Restarts the lab with these knob settings, paused where the learner first started watching. Knobs without a keyboard
- * key are ignored: only a scripted command can have changed them, and it will do so again.
+ * Restarts the lab with these knob settings, paused where the learner first started watching. The settings of knobs
+ * without a keyboard key are ignored. Only a scripted command can have changed such a knob, and the script runs again.
  */
 export const restartLab = (
   { session, script, showsBackgroundTraffic, fromUs }: RunningLab,
@@ -113,8 +132,9 @@ const openSession = (
 }
 
 /**
- * Moves a displayed run to another state of its simulation, for example after stepping or undoing. After a rewind with
- * the same commands, the longer story is kept, so that the lines about later events stay visible.
+ * Moves a displayed run to another state of its simulation, for example after stepping or undoing, and updates its
+ * story. If `session` is merely an earlier moment of the same run, the story from before the rewind is kept, so that
+ * the lines about later events stay visible.
  */
 export const withSession = <Run extends DisplayedRun>(run: Run, session: Session): Run => {
   const story = storyAfterSetup(session, run.fromUs)
@@ -126,8 +146,9 @@ export const withSession = <Run extends DisplayedRun>(run: Run, session: Session
 const MAX_EVENTS_PER_TICK = 400
 
 /**
- * The pace of a lab whose clients keep sending requests, in simulated microseconds per real second, and 0 for other
- * labs. Playback normally slows down for each message in flight, but under a workload there always is one.
+ * The fixed pace for a lab with a workload (clients that keep sending requests), in simulated microseconds per real
+ * second. It is 0 for other labs. Playback normally slows down while a message is in flight, but under a workload some
+ * message always is.
  */
 const workloadPaceUsPerS = ({ lab, clients }: Session): number =>
   lab.workloads.some(load => load.clients.some(client => clients.includes(client))) ? lab.paceMsPerS * 1000 : 0
@@ -143,8 +164,9 @@ const latenciesUs = ({ session, showsBackgroundTraffic }: DisplayedRun): readonl
 const AUTO_STOP_MS = 2500
 
 /**
- * The longer wait that applies while a scheduled command has yet to fire. Idle playback accelerates, so this covers
- * about a simulated minute. A command that has not fired by then is assumed to wait for the learner.
+ * Replaces `AUTO_STOP_MS` while a scheduled command has yet to fire. Idle playback accelerates, so this covers about a
+ * simulated minute. If the command has not fired by then, its trigger is assumed to depend on something that the
+ * learner has yet to do.
  */
 const AUTO_STOP_WITH_PENDING_MS = 2 * AUTO_STOP_MS
 
@@ -154,7 +176,8 @@ const AUTO_STOP_WITH_PENDING_MS = 2 * AUTO_STOP_MS
  */
 const shouldAutoStop = ({ session, quietMs }: PlayingRun<DisplayedRun>): boolean => {
   const waiting = session.commandLog.filter(({ state }) => state === 'waiting')
-  // Play on, however long it takes, until timed key presses in `script` and a key's delayed commands have fired.
+  // Play on, however long it takes, while a timed command belongs to a key press. It may be a scripted key press, or a
+  // command that an earlier key press scheduled for later.
   const timed = waiting.filter(({ command }) => command.when.type === 'at')
   if (timed.some(({ isScheduledByKeyPress, command }) => isScheduledByKeyPress || command.do.verb === 'key'))
     return false
@@ -231,13 +254,15 @@ export const stepLab = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
   return stopLab(withSession(run, run.session.seek({ index: before === undefined ? 0 : before + 1 })))
 }
 
-/** Moves the run to the moment that a story line describes, and pauses there. */
+/** Moves the run to just after the event that a story line describes, and pauses playback there. */
 const goToStoryLine = (run: DisplayedRun, line: StoryLine): RunningLab =>
   stopLab(withSession(run, run.session.seek({ index: line.index + 1 })))
 
 /**
- * The position in `story` of the latest line that has already happened, or -1. A line's `index` numbers its event. A
- * line about a knob change has no event and carries the number of the next one, so only its time shows if it is past.
+ * The position in `story` of the latest line that has already happened, or -1.
+ *
+ * A line's `index` is normally the index of its event. A line about a knob change has no event, and borrows the index
+ * of the next event. For such a line, the time decides whether it has happened.
  */
 export const currentStoryLineIndex = ({ story, session }: Pick<RunningLab, 'story' | 'session'>): number =>
   story.findLastIndex(({ index, atUs }) => index < session.index || (index === session.index && atUs < session.nowUs))

@@ -25,7 +25,10 @@ interface PlacedEvent {
   readonly right: number
 }
 
-/** A message's path: across to the column `bend`, down to the row `bottom`, and on to `end` (undefined in flight). */
+/**
+ * The path of a message's arrow. It runs across to the column `bend`, down to the row `bottom`, and across to `end`.
+ * While the message is in flight, `end` is undefined.
+ */
 interface MessagePath {
   readonly start: PlacedEvent
   readonly end: PlacedEvent | undefined
@@ -33,7 +36,7 @@ interface MessagePath {
   readonly bottom: number
 }
 
-/** In columns. If the lanes were further apart, a row would be hard to follow by eye. */
+/** The most columns between two lanes. If the lanes were further apart, a row would be hard to follow by eye. */
 const MAX_LANE_SPACING = 24
 
 const labelOf = ({ name, stamp }: LaneEvent): string => sanitizeLine(`${name} ${stamp}`).trim()
@@ -76,7 +79,10 @@ const pathsOf = (
   return paths
 }
 
-/** Draws all of a message's arrow but its vertical segment: the parts at both ends, the label and the arrowhead. */
+/**
+ * Draws a message's arrow except for its vertical segment. That leaves the horizontal segments at both ends, the label
+ * and the arrowhead.
+ */
 const drawHorizontalSegments = (
   canvas: Canvas,
   { start, end, bend, bottom }: MessagePath,

@@ -39,9 +39,9 @@ const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequ
   Number(a.isOptional ?? false) - Number(b.isOptional ?? false) || (a.allocationOrder ?? 0) - (b.allocationOrder ?? 0)
 
 /**
- * Chooses the panels that fit, most important first. The first always gets a place, even if it has to be cropped. An
- * optional panel (`isOptional`) must also leave room for the required panels' ideal heights, and for a blank row after
- * each panel.
+ * Chooses the panels that fit, most important first. The most important panel always gets a place, even if it has to be
+ * cropped. A panel with `isOptional` is chosen only if room remains for the required panels' ideal heights, and for a
+ * blank row after each panel.
  */
 const selectFittingPanels = <P extends Panel>(
   requests: readonly HeightRequest<P>[],
@@ -58,11 +58,12 @@ const selectFittingPanels = <P extends Panel>(
 }
 
 /**
- * Shares out the rows among panels that stand one below the other, in four passes: minimum heights, a blank row between
- * panels, preferred heights (`ideal`), and maximum heights.
+ * Shares out the rows among panels that stand one below the other. Every panel first gets its minimum height. If enough
+ * rows remain, blank rows are put between the panels. The panels then grow to their `ideal` heights, and finally to
+ * their maximum heights.
  *
- * Required panels are served before optional ones, and lower `Panel.allocationOrder` values first. Even a required
- * panel is left out if its minimum no longer fits. The result keeps the order of `panels`.
+ * Panels with `isOptional` are served last. Apart from that, lower `allocationOrder` values are served first. Any
+ * panel, optional or not, is left out if its minimum no longer fits. The result keeps the order of `panels`.
  */
 export const layOutStack = <P extends Panel>(
   panels: readonly P[],

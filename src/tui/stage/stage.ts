@@ -31,7 +31,10 @@ export const storyViewOf = (running: DrawableLab, title = 'what happened'): Stor
   playing: running.playing,
 })
 
-/** How a screen wants a run shown. By default that is the whole story and `DEFAULT_VIEWS`, with nothing highlighted. */
+/**
+ * How a screen wants a run shown. By default the stage shows `DEFAULT_VIEWS` with the whole story, and highlights
+ * nothing.
+ */
 export type StageOptions = Partial<Omit<StageContext, 'running' | 'layout'>>
 
 const stageContextOf = (running: DrawableLab, layout: Layout, options: StageOptions): StageContext => ({

@@ -38,7 +38,10 @@ const drawTimelineRows = memoizeLast(
   },
 )
 
-/** Draws the timeline: the story with its heading, and a lane for each node beside it. */
+/**
+ * Draws the timeline, which is the story with a sequence diagram beside it. The diagram has a lane for each node, and
+ * its arrows line up with the story's lines.
+ */
 export const drawTimeline = (
   story: StoryView,
   lanes: LanesView,
@@ -50,7 +53,7 @@ export const drawTimeline = (
   ...drawTimelineRows(story.lines, story.current, lanes, width, height - 1, theme),
 ]
 
-/** A heading and three rows of the story. */
+/** The story panel's default minimum height, which fits a heading and three rows of text. */
 const MIN_ROWS = 4
 
 /** The story as a panel. With `lanes`, it is drawn as a timeline, with a lane for each node beside the text. */

@@ -15,7 +15,10 @@ export interface StoryView {
   readonly playing: boolean
 }
 
-/** A title, a horizontal line that fills the width, and `end`: `what happened ────── 1.03 s ▶`. */
+/**
+ * Draws a heading in which a horizontal line fills the width between `title` and `end`, as in `what happened ──────
+ * 1.03 s ▶`.
+ */
 export const headingRule = (title: string, end: string, width: number, theme: Theme): Line => {
   const used = title.length + end.length + 2
   return line(
@@ -40,7 +43,6 @@ const styleOf = (storyLine: StoryLine, index: number, current: number): Style =>
       ? 'strong'
       : 'plain'
 
-/** A story line with its time, in as many rows as it needs. */
 const rowsOf = (
   storyLine: StoryLine,
   index: number,
@@ -81,7 +83,8 @@ export const storyRows = (
   height: number,
   theme: Theme,
 ): readonly StoryRow[] => {
-  // A long run has hundreds of lines. Each takes at least a row, so skip those over `height` away from the current one.
+  // A long run has hundreds of story lines. Each takes at least one row, so only those within about `height` lines of
+  // the current line can be visible.
   const first = Math.max(0, view.current - height)
   const near = view.lines.slice(first, Math.max(0, view.current) + height + 2)
   const timeColumns = Math.max(MIN_TIME_COLUMNS, formatUsAsSeconds(Math.max(0, ...near.map(({ atUs }) => atUs))).length)
@@ -98,14 +101,16 @@ export const storyRows = (
   const below = Math.min(rows.length - 1 - last, Math.floor(height / 3))
   const end = Math.max(height, last + 1 + below)
   const shown = rows.slice(Math.max(0, end - height), end)
-  // Drop a story line that is only partly visible: one with a continuation row at the top or just below the bottom.
+  // Drop any wrapped story line that an edge of the panel would cut in two. Only a line's first row has `storyLine`
+  // set, so a null in the top row, or in the row just below the panel, reveals such a line.
   const cut = [shown[0], rows[end]].flatMap(row => (row !== undefined && row.storyLine === null ? [row.index] : []))
   return shown.filter(({ index }) => !cut.includes(index))
 }
 
 /**
- * The story for a screen reader, up to the current line, or in full if there is none. It has no running clock or moving
- * marker, so that only new lines change the text. After a rewind, it ends with `back at` and the current line.
+ * The story for a screen reader. It goes up to the current line, or is given in full if no line is current. It has no
+ * running clock or moving marker, so that only new lines change the text. After a rewind, it ends with `back at` and
+ * the current line.
  */
 export const describeStory = ({ title, lines, current }: StoryView, { glyph }: Theme): Line[] => {
   const sentences = lines.slice(0, current < 0 ? lines.length : current + 1).map(storyLine => {

@@ -3,7 +3,7 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf, type Pane, type Size } from '../screen/layout.ts'
-import { isDiagramOrChart, requestedPanels, showsRun } from './requested-panels.ts'
+import { isDiagramOrChart, requestedSections, showsRun } from './requested-sections.ts'
 
 /**
  * What the stage shows. The `tab` key cycles through these modes.
@@ -22,9 +22,12 @@ export interface TabDestination {
 }
 
 /**
- * Where `tab` leads next, or null if there is nothing else to see. It cycles through the panels in the page's `show:`
- * list, the map with the story (if a diagram or chart has displaced them), the timeline, and the prose (if the screen
- * is too small to show it beside the stage).
+ * Where `tab` leads next, or null if there is nothing else to see. The key cycles through these places:
+ *
+ * - the panels in the page's `show:` list;
+ * - the map with the story, if a diagram or chart has displaced them;
+ * - the timeline;
+ * - the prose, if the screen is too small to show it beside the stage.
  */
 export const nextTabDestination = (
   mode: StageMode,
@@ -38,7 +41,7 @@ export const nextTabDestination = (
   if (!isSideBySide && focus === 'prose') return { view: 'page', focus: 'stage', label: 'picture' }
   if (mode === 'timeline' || !hasRun) return { view: 'page', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const showsAll = isWide && showList.includes('map') && showList.includes('story')
-  if (mode === 'page' && requestedPanels(showList).some(isDiagramOrChart) && !showsAll)
+  if (mode === 'page' && requestedSections(showList).some(isDiagramOrChart) && !showsAll)
     return {
       view: 'map',
       focus: 'stage',
@@ -48,8 +51,9 @@ export const nextTabDestination = (
 }
 
 /**
- * The footer's hint for `tab`. A crowded footer drops low priorities first, so the hint gets 0 if it merely offers the
- * timeline, and 4 if it is the way to the map, the prose or the page's own panels.
+ * The footer's hint for `tab`. A crowded footer drops the hints with the lowest priority first. This hint gets a high
+ * priority if `tab` is the way to the map, the prose or the page's own panels. It keeps the default of 0 if the page is
+ * fully visible, and `tab` only offers the `timeline` mode as an extra.
  */
 export const tabHints = (
   destination: TabDestination | null,
@@ -67,8 +71,10 @@ export const tabHints = (
       ]
 
 /**
- * The `show:` list that the stage draws in this mode. `story` on its own is drawn as the timeline. The mode `map` keeps
- * the page's choice of what the machines' cards say (`cards=NAME`).
+ * The views that the stage draws in this mode, given the views that the page asks for (`showList`).
+ *
+ * The `timeline` mode needs only `story`, because the story panel adds the nodes' lanes when it is alone on the stage.
+ * The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).
  */
 export const viewsInStageMode = (mode: StageMode, showList: readonly ViewName[]): readonly ViewName[] => {
   if (mode === 'page') return showList

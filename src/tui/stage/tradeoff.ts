@@ -78,8 +78,8 @@ const findLabelPlace = (
 }
 
 /**
- * Draws a scatter plot with a point for each setting: latency from left to right, and the share of stale reads from
- * bottom to top.
+ * Draws a scatter plot with a point for each value of one knob. Latency increases from left to right, and the share of
+ * stale reads from bottom to top.
  */
 export const drawTradeoff = (points: readonly ShownPoint[], width: number, height: number, theme: Theme): Line[] => {
   const { glyph } = theme

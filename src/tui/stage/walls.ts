@@ -5,7 +5,10 @@ import type { MapPlacement } from './place-cards.ts'
 /** A straight line across the map that separates the two sides of a partition. */
 export interface PartitionWall {
   readonly box: Box
-  /** Each node's side, arbitrarily named `true` or `false`. A client is on its `homeServer`'s side, or else absent. */
+  /**
+   * The side of the line that each node is on, arbitrarily named `true` or `false`. A client is on the side of its
+   * `homeServer`. A client without a `homeServer` has no entry.
+   */
   readonly sideByNode: ReadonlyMap<string, boolean>
 }
 
@@ -26,8 +29,8 @@ export const connectedGroupsOf = (
 }
 
 /**
- * The column (`x`) or row (`y`) midway between two groups of boxes, or null unless all of `first` come before all of
- * `second` with a gap.
+ * The column (`x`) or row (`y`) midway between two groups of boxes. Null unless every box in `first` comes before every
+ * box in `second`, with a gap between the groups.
  */
 const dividingLine = (first: readonly Box[], second: readonly Box[], axis: 'x' | 'y'): number | null => {
   const end = Math.max(...first.map(box => box[axis] + (axis === 'x' ? box.width : box.height)))
@@ -36,8 +39,9 @@ const dividingLine = (first: readonly Box[], second: readonly Box[], axis: 'x' |
 }
 
 /**
- * The line to draw across the map for a network partition. Null unless links that are cut both ways split the machines
- * into exactly two groups, and one vertical or horizontal line can separate the groups.
+ * Finds the line to draw across the map for a network partition. The links that are cut both ways must split the
+ * machines into exactly two groups, and one vertical or horizontal line must be able to separate the groups. Otherwise
+ * the result is null.
  */
 export const findPartitionWall = ({ cuts, clients }: MapView, placement: MapPlacement): PartitionWall | null => {
   if (cuts.length === 0) return null

@@ -16,7 +16,8 @@ const MOUSE_OFF = '\x1b[?1006l\x1b[?1000l'
 const FATAL_SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const
 
 /**
- * If no shell controls the job, SIGTSTP is ignored and no SIGCONT follows. `suspend` resumes anyway after this long.
+ * How long `suspend` waits for SIGCONT before it resumes anyway. If no shell controls the job, SIGTSTP is ignored and
+ * no SIGCONT ever follows.
  */
 const STOP_TIMEOUT_MS = 100
 
@@ -27,7 +28,10 @@ interface RawInput {
 
 export interface AlternateScreenOptions {
   readonly stdin: RawInput
-  /** False for a screen reader, which stays on the normal screen but still needs raw mode and the clean-up on exit. */
+  /**
+   * Whether to switch to the alternate screen. False for a screen reader, which stays on the normal screen but still
+   * needs raw mode and the clean-up on exit.
+   */
   readonly switchesScreen: boolean
   /**
    * Called by `leave` before it restores the terminal. Not called when the program is only suspended, or hands the

@@ -17,7 +17,8 @@ export interface TerminalEnvironment {
   readonly stdoutIsTerminal: boolean
   readonly platform: string
   /**
-   * The result of the npm package is-unicode-supported, which on Windows is true only for the terminals that it knows.
+   * The result of the npm package is-unicode-supported. On Windows, it is true only for terminals that the package
+   * recognises.
    */
   readonly isUnicodeTerminal: boolean
   readonly hasAsciiFlag?: boolean
@@ -34,8 +35,9 @@ const localeIsUnicode = ({ env, platform }: TerminalEnvironment): boolean => {
 }
 
 /**
- * Whether the fonts can be assumed to have our symbols, which those of the old Windows console lack. Output to a file
- * or pipe needs no fonts. Git Bash's terminal (mintty) has the symbols, though `isUnicodeTerminal` is false there.
+ * Whether the terminal's fonts can be assumed to have our symbols. The fonts of the old Windows console lack them.
+ * Output to a file or pipe needs no fonts. Git Bash's terminal (mintty) has the symbols, though `isUnicodeTerminal` is
+ * false there.
  */
 const fontsHaveOurSymbols = ({ env, isUnicodeTerminal, stdoutIsTerminal }: TerminalEnvironment): boolean =>
   isUnicodeTerminal || !stdoutIsTerminal || env.TERM_PROGRAM === 'mintty'

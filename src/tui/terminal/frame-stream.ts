@@ -3,7 +3,7 @@ import sliceAnsi from 'slice-ansi'
 import type { Size } from '../screen/layout.ts'
 import { stringWidth } from '../width.ts'
 
-/** Where frames go: the part of a tty.WriteStream that is used. */
+/** The destination of frames. This is the part of `tty.WriteStream` that `FrameStream` uses. */
 export interface FrameSink {
   readonly columns?: number
   readonly rows?: number
@@ -19,9 +19,9 @@ const BEGIN_UPDATE = '\x1b[?2026h'
 const END_UPDATE = '\x1b[?2026l'
 
 /**
- * The stream that Ink gets as its standard output. Ink runs in its `debug` mode, in which it writes only whole frames,
- * and this stream passes on the rows that changed, as one synchronized update. Under backpressure it drops intermediate
- * frames, and writes the latest one when the terminal has drained.
+ * The stream that Ink gets as its standard output. Ink runs in its `debug` mode, in which it writes only whole frames.
+ * This stream passes on only the rows that changed, as one synchronized update. Under backpressure it drops
+ * intermediate frames, and writes the latest frame when the terminal has drained.
  */
 export class FrameStream extends EventEmitter {
   /** False, because Ink would otherwise write cursor sequences between the frames. */
@@ -113,12 +113,14 @@ const rowUpdate = (line: string, y: number, columns: number): string =>
   `\x1b[${y + 1}H${line}${stringWidth(line) < columns ? '\x1b[K' : ''}`
 
 /**
- * Draws the last row without writing to the bottom right cell, which makes old Windows consoles scroll. A full row is
- * written without its first characters. Inserting those afterwards (with ICH) pushes the rest into place.
+ * Draws the last row without writing to the bottom right cell, because writing there makes old Windows consoles scroll.
+ * A full row is first written without its leading characters. These are then inserted with the ICH (insert character)
+ * sequence, which pushes the rest into place.
  */
 const lastRowUpdateWithoutScrolling = (line: string, y: number, columns: number): string => {
   if (stringWidth(line) < columns) return rowUpdate(line, y, columns)
-  // Take two columns, because the first character may be a wide one.
+  // `head` is the part that is inserted afterwards. One column would be enough, but the first character may be two
+  // columns wide.
   const head = sliceAnsi(line, 0, 2)
   const width = stringWidth(head)
   return `\x1b[${y + 1}H${sliceAnsi(line, width, columns)}\r\x1b[${width}@${head}`

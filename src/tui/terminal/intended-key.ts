@@ -1,4 +1,7 @@
-/** The key that the user meant, despite caps lock or another layout, or advice for the user if that is uncertain. */
+/**
+ * The key that the user meant to press, allowing for caps lock or another keyboard layout. If that key is uncertain,
+ * this holds a hint to show to the user instead.
+ */
 export type IntendedKey = { readonly id: string } | { readonly hint: string }
 
 const pairs = (typed: string, intended: string): [string, string][] =>
@@ -16,8 +19,8 @@ const US_LAYOUT_KEYS = new Map([
 // cspell:enable
 
 /**
- * The symbols that AZERTY types on digit keys without shift. The digits are only suggested in a hint, never
- * substituted, because on other layouts these symbols are typos, which must not answer a question.
+ * Maps the symbols that AZERTY's digit keys type without shift to their digits. The digit is only suggested in a hint,
+ * and never substituted. On other layouts these symbols are typos, and a typo must not answer a question.
  */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 

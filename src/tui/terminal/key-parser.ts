@@ -62,7 +62,10 @@ export class KeyParser {
     return this.#take()
   }
 
-  /** Ends whatever is unfinished: an escape becomes the escape key, `ESC [` becomes alt+[, a paste is delivered. */
+  /**
+   * Ends any unfinished input, and returns the result. A lone ESC becomes the escape key, `ESC [` becomes alt+[, and a
+   * partial paste is delivered.
+   */
   flush(): TerminalInput[] {
     const state = this.#state
     this.#state = 'ground'

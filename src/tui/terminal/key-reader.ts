@@ -40,7 +40,10 @@ export class KeyReader {
     for (const input of inputs) this.#deliver(input)
   }
 
-  /** Stops waiting for the rest of an unfinished sequence or paste. It stays pending until the next `read`. */
+  /**
+   * Cancels the timeout for an unfinished sequence or paste. The parser keeps the partial input, and the next `read`
+   * continues it.
+   */
   stop(): void {
     this.#cancelTimer?.()
     this.#cancelTimer = undefined

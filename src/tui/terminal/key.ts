@@ -10,12 +10,11 @@ export interface Key {
   readonly text?: string
 }
 
-/** What a terminal sends. */
 export type TerminalInput =
   | { readonly kind: 'key'; readonly key: Key }
   /** The left mouse button was pressed on this cell, counted from 0. */
   | { readonly kind: 'click'; readonly column: number; readonly row: number }
-  /** Pasted text with `\n` line endings, which must never be treated as keys. */
+  /** Pasted text, with `\n` line endings. The text must never be treated as keys. */
   | { readonly kind: 'paste'; readonly text: string; readonly isTruncated: boolean }
 
 const SHIFT = 1

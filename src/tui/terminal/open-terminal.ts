@@ -30,7 +30,10 @@ export interface TerminalOptions {
   readonly onCrash?: (error: unknown) => void
 }
 
-/** The process's terminal while the tutor owns it, from `openTerminal` until `close`. */
+/**
+ * A handle on the process's terminal, which the tutor owns from `openTerminal` until `close`. It gives access to the
+ * screen, the mouse and the clipboard, and can restore the terminal.
+ */
 export interface Terminal {
   readonly capabilities: TerminalCapabilities
   /** The stream to which a renderer writes whole frames. It passes what has changed on to standard output. */
@@ -40,9 +43,14 @@ export interface Terminal {
   copy(text: string): void
   /** Turns the reporting of clicks on or off. While it is on, the mouse cannot select text in the terminal. */
   setMouseReporting(on: boolean): void
-  /** Registers a callback that `close`, or any other way out, calls just before the terminal is restored for good. */
+  /**
+   * Registers a callback to run just before the terminal is restored for good, whether by `close`, a signal or a crash.
+   */
   onClose(callback: () => void): void
-  /** Restores the terminal and reports an error of the renderer, like any other uncaught error. */
+  /**
+   * Handles an error from the renderer like an uncaught error: restores the terminal, and then passes the error to
+   * `onCrash`.
+   */
   crash(error: unknown): void
   /**
    * Lends the terminal to another program, such as an editor, until `use` returns. Resolves to null if the terminal is

@@ -1,7 +1,10 @@
 import { stripVTControlCharacters } from 'node:util'
 import { FrameStream } from './frame-stream.ts'
 
-/** A playing run changes the screen many times a second, so a frame is printed only after this long without change. */
+/**
+ * A frame is printed only after it has stayed unchanged for this long, because a playing run changes the screen many
+ * times a second.
+ */
 const DEBOUNCE_MS = 300
 
 /**

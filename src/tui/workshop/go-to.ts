@@ -3,7 +3,10 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Transition } from '../screen/transition.ts'
 
-/** Opens the exercise that was typed: "e2" is the second. After an unknown number, only the "e" stays typed. */
+/**
+ * Opens the exercise whose number was typed, so that "e2" opens the second exercise. If there is no such exercise, the
+ * input is reset to "e".
+ */
 const goToExercise = (typed: string, { course }: ScreenContext): Transition<string> => {
   const exercise = course.exercises[Number(typed.slice(1)) - 1]
   return exercise === undefined
@@ -38,5 +41,8 @@ export const onGoToKey = (input: string, { id, action }: PressedKey, context: Sc
   return { state: isGoToInput(typed) ? typed : input }
 }
 
-/** Whether the text is "2.5" (lesson 2, page 5), "e2" (exercise 2) or the like, or a possibly empty prefix of one. */
+/**
+ * Whether the text is a destination such as "2.5" (lesson 2, page 5) or "e2" (exercise 2), or the beginning of one. The
+ * empty text counts too.
+ */
 export const isGoToInput = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)

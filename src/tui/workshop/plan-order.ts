@@ -24,8 +24,9 @@ export const lessonBeforeExercise = (context: ScreenContext, exercise: string): 
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
 /**
- * The label of the enter key at the end of a lesson or exercise, when "next: <title>" does not fit. It is normally
- * "next". A workshop's plan mixes lessons and exercises, so there it is "next lesson" or, say, "the exercise".
+ * The label of the enter key at the end of a lesson or exercise, for when "next: <title>" does not fit. It is normally
+ * "next". A workshop's plan mixes lessons and exercises, so the label then says which comes next: "next lesson" for a
+ * lesson, and otherwise `nextTitle` in lower case.
  */
 export const shortNextLabel = ({ course }: ScreenContext, nextTitle: string): string => {
   if (!course.isWorkshopSelection) return 'next'

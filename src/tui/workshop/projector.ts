@@ -16,8 +16,10 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
 
 /**
  * The notice on the instructor's projected screen, which says what to do next. Null if there is nothing to say, or if
- * the warning about skipping an unfinished task has to stay visible. Only the stage pane reveals the next key to press,
- * so that the prose pane can stay on the projector without giving the solution away.
+ * the warning about skipping an unfinished task has to stay visible.
+ *
+ * The notice reveals the next key to press only while the stage has the focus. The prose can therefore stay on the
+ * projector without giving the solution away.
  */
 export const instructorHint = (state: LessonState, focus: Pane): string | null => {
   const { task, running } = state
@@ -43,8 +45,11 @@ const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
 }
 
 /**
- * The instructor's footer hint after a question is answered: pressing an option's digit explains that option. Null if
- * there is nothing to explain. The hint takes the place of `voteHints`, and so has the same shape.
+ * The instructor's key hint after a question is answered, which says that pressing an option's digit explains that
+ * option. Null if there is nothing to explain.
+ *
+ * The lesson screen handles this result and that of `voteHints` alike, so they have the same shape. Only a vote has an
+ * `instruction` (a sentence that tells the room what to do), so here it is null.
  */
 export const optionExplanationHints = (task: TaskState) => {
   const key = gradedOptions(task)
@@ -54,8 +59,9 @@ export const optionExplanationHints = (task: TaskState) => {
 }
 
 /**
- * Handles the instructor's keys on a question. Before anything is chosen, enter skips the question. Once it is
- * answered, a digit shows why the option with that number is right or wrong. Null if the key keeps its normal meaning.
+ * Handles the instructor's keys on a question. Before anything is chosen, enter skips the question. After the question
+ * is answered, a digit shows why the option with that number is right or wrong. Returns null if the key keeps its
+ * normal meaning.
  */
 export const onInstructorQuestionKey = (
   state: LessonState,

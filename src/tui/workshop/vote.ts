@@ -11,13 +11,15 @@ import type { WorkshopRole } from './workshop.ts'
 
 /**
  * How many times the learner has voted on this prediction: 0, 1 (before talking to a neighbour) or 2 (after). Null if
- * no vote is in progress: the run has started, or the learner is outside a workshop and has not pressed V to vote.
+ * no vote is in progress. That is the case once the run has started, and also outside a workshop until the learner
+ * presses V to vote.
  */
 const votesSoFar = (task: TaskState, role: WorkshopRole): number | null =>
   task.kind !== 'predict' || task.hasRunStarted ? null : (task.votes ?? (role === 'alone' ? null : 0))
 
 /**
- * In a workshop, restores how often the learner has voted on this prediction, and for what, from their saved progress.
+ * Restores the learner's votes on this prediction from their saved progress, if they are in a workshop. This covers
+ * both the number of votes cast and the option chosen.
  */
 export const withSavedVotes = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state

@@ -42,15 +42,15 @@ export const pasteUnlockCode = (state: LessonState, text: string, { workshop }: 
 const showVoteBanner = (state: LessonState): LessonTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
-  // Without an answer to show, start a vote. Setting `votes` is what turns voting on for a learner who has not joined a
-  // workshop. They then answer as a participant does: once before and once after talking to a neighbour.
+  // There is no answer to show yet, so start a vote. Outside a workshop, voting is off until `votes` has a value (see
+  // `votesSoFar`). The learner then votes as a participant does, once before and once after talking to a neighbour.
   if (task.chosen === null) return { state: withTask(state, task, { votes: 0 }) }
   const banner = {
     digit: task.order.indexOf(task.chosen) + 1,
     optionText: task.prediction.options[task.chosen]?.say ?? '',
   }
-  // The learner pressed another key since voting, so their next digit is no accidental double tap. A time of 0 puts
-  // their vote so far in the past that a second vote is accepted at once.
+  // The learner votes twice, and a second vote soon after the first is normally ignored as a double tap. The key press
+  // that opens this banner rules out a double tap, so move the first vote's time to 0, far in the past.
   return { state, workshop: { banner, firstVoteAtMs: 0 } }
 }
 
@@ -72,8 +72,8 @@ const onDebouncedVoteKey = (
 }
 
 /**
- * Handles a key press while the screen shows the instructor, in large letters, "DONE", "HELP" or the learner's vote on
- * a prediction. Any key closes this banner, except that `#` turns "DONE" into "HELP". On a vote, a digit also votes
+ * Handles a key press while the learner's screen is covered by a banner: "DONE", "HELP" or their vote on a prediction.
+ * Any key closes the banner, except that `#` turns "DONE" into "HELP". If the banner shows a vote, a digit also votes
  * again.
  */
 const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonTransition => {
@@ -84,9 +84,14 @@ const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext
 }
 
 /**
- * Handles the keys for teaching a lesson in a room: signalling to the instructor with a banner, unlocking a page at
- * which everybody waits, voting on a prediction, and the instructor's keys on a question. Banners and votes also work
- * outside a workshop. Returns null to leave the key to the lesson.
+ * Handles the keys for teaching a lesson in a room. Returns null to leave the key to the lesson. The keys can:
+ *
+ * - fill the learner's own screen with a banner, which the instructor can read from across the room;
+ * - unlock a page at which everybody waits;
+ * - vote on a prediction;
+ * - let the instructor skip or explain a question.
+ *
+ * Banners and votes also work outside a workshop.
  */
 export const onWorkshopKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonTransition | null => {
   const { workshop, progress } = context

@@ -10,22 +10,25 @@ export type WorkshopRole = 'alone' | 'participant' | 'instructor'
 
 /**
  * A message in large letters that fills a participant's screen, so that the instructor can read it from across the
- * room: "DONE", "HELP", or the number and text of the option that they voted for in a prediction.
+ * room. It is "DONE", "HELP", or the number and text of the option that the participant voted for in a prediction.
  */
 export type WorkshopBanner = 'done' | 'help' | { readonly digit: number; readonly optionText: string }
 
 /** The state of the features for teaching a group in one room. */
 export interface WorkshopState {
   readonly role: WorkshopRole
-  /** The message to the instructor that fills the screen until the next key press, if any. */
+  /** The banner that the learner is showing to the room, if any. It fills their own screen until the next key press. */
   readonly banner: WorkshopBanner | null
   /** The unlock codes that have been entered correctly. Their pages are no longer locked. */
   readonly acceptedUnlockCodes: readonly string[]
-  /** The digits typed so far on a locked page, where participants wait until the instructor reveals its code. */
+  /**
+   * The digits of an unlock code that have been typed so far. Participants wait on a locked page until the instructor
+   * reveals these digits.
+   */
   readonly typedUnlockDigits: string
   /**
-   * When the learner cast the first of their two votes on a prediction. A second vote right after it is ignored as a
-   * double tap. 0 turns that check off.
+   * When the learner cast the first of their two votes on a prediction. A second vote right after the first is ignored
+   * as a double tap. The value is 0 before any vote, and is reset to 0 when the next vote should be accepted at once.
    */
   readonly firstVoteAtMs: number
 }

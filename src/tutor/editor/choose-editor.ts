@@ -10,7 +10,7 @@ export interface Editor {
   readonly name: string
   /** Whether the editor opens its own window, and so does not need the terminal. */
   readonly isGraphical: boolean
-  /** The environment variable that names the editor, or null if it was auto-detected. */
+  /** The environment variable that names the editor, or null if the editor was detected automatically. */
   readonly variable: 'VISUAL' | 'EDITOR' | null
 }
 
@@ -28,16 +28,16 @@ const GRAPHICAL_EDITORS = new Set(
 )
 
 /**
- * The editors to try first in an editor's integrated terminal, by $TERM_PROGRAM. Forks of VS Code also report `vscode`.
- * They are tried even without a display, because they work over SSH.
+ * The editors to try first when netsplit runs in an editor's integrated terminal, keyed by $TERM_PROGRAM. Forks of VS
+ * Code also report `vscode`. These editors are tried even without a display, because they work over SSH.
  */
 const EDITORS_BY_TERMINAL = new Map([
   ['vscode', ['code', 'cursor', 'codium', 'windsurf', 'code-insiders']],
   ['zed', ['zed', 'zeditor']],
 ])
 /**
- * The editors to try, in order, if none is set and there is a display. `zed` is left out, because on Linux it may be
- * the ZFS event daemon.
+ * The editors to try, in order, if the user has set none and there is a display. `zed` is left out, because on Linux it
+ * may be the ZFS event daemon.
  */
 const FALLBACK_GRAPHICAL_EDITORS = [
   'code',
@@ -72,8 +72,8 @@ const hasDisplay = (env: Environment, platform: NodeJS.Platform): boolean =>
   platform === 'darwin' || platform === 'win32' ? !env.SSH_CONNECTION : Boolean(env.DISPLAY || env.WAYLAND_DISPLAY)
 
 /**
- * Quotes the path at the start of the command if it contains spaces and is an executable file, because people often
- * leave out those quotes.
+ * Quotes the executable's path at the start of the command, if that path contains spaces. People often leave out those
+ * quotes.
  */
 const withQuotedPath = (command: string): string => {
   const path = [...command.matchAll(/ |$/g)].map(({ index }) => command.slice(0, index)).findLast(isProgram)

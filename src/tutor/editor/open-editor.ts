@@ -32,8 +32,8 @@ export const openEditor = async (
     if (result?.error) return cannotStart
     return result?.status ? describeFailure(editor, result.status) : null
   }
-  // The editor is detached so that it outlives the terminal. On Windows it does that anyway, and detaching would open a
-  // second console.
+  // The editor is detached so that it outlives the terminal. On Windows it outlives the terminal anyway, and detaching
+  // would open a second console.
   spawn(command, { ...options, stdio: 'ignore', detached: !isWindows })
     .on('error', () => onFailure(cannotStart))
     .on('exit', status => {

@@ -6,7 +6,7 @@ import { replayPath } from '../../../src/lab/explore/replay-path.ts'
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../../../src/lab/explore/state-space-search.ts'
-import { showsFinding } from '../../../src/lab/session/shorten-run.ts'
+import { showsFinding } from '../../../src/lab/session/shrink-commands.ts'
 import { registry } from '../mini-labs.ts'
 
 /** Three servers of which n1 leads first and n3 never wants to. Entries travel one by one, as in the paper's figure. */

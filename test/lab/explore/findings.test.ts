@@ -8,7 +8,7 @@ import { type ExploreOptions, explore } from '../../../src/lab/explore/explore.t
 import { requestsToInterleave, searchStartUs } from '../../../src/lab/explore/requests.ts'
 import type { InjectableFault } from '../../../src/lab/explore/transitions.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { showsFinding } from '../../../src/lab/session/shorten-run.ts'
+import { showsFinding } from '../../../src/lab/session/shrink-commands.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 
 const cluster = (size: number, protocol: string, config = {}, more: Partial<LabDefinition> = {}): Lab =>

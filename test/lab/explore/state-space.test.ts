@@ -3,7 +3,7 @@ import { nodeId } from '../../../src/kernel/ids.ts'
 import type { ProtocolEntry } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { countOrders } from '../../../src/lab/explore/count-orders.ts'
+import { countInterleavings } from '../../../src/lab/explore/count-orders.ts'
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../../../src/lab/explore/state-space-search.ts'
@@ -61,10 +61,10 @@ test('two clients that read and write back do so in 6 orders, 4 of which lose an
   ]
   const bounds = { finding: 'lost-update', requests, faults: [], maxFaults: 0, deliversBeforeTimers: true } as const
   const runs = new StateSpace(createSearchOrigin(quietLab, {}, 0), bounds)
-  expect(countOrders(runs, 1000)).toEqual({ orders: 6, showing: 4 })
+  expect(countInterleavings(runs, 1000)).toEqual({ orders: 6, showing: 4 })
 })
 
 test('orders are not counted where timers go off without end', () => {
   const bounds = { finding: 'stale-read', requests: [], faults: [], maxFaults: 0, deliversBeforeTimers: true } as const
-  expect(countOrders(new StateSpace(createSearchOrigin(raftLab, {}, 0), bounds), 1e6)).toBeNull()
+  expect(countInterleavings(new StateSpace(createSearchOrigin(raftLab, {}, 0), bounds), 1e6)).toBeNull()
 })

@@ -8,11 +8,11 @@ import {
   ATLAS_HEADINGS,
   type AtlasPreset,
   type AtlasSystem,
-  COMPARISON_METHOD_NOTE,
-  comparisonHeading,
   explainPresetLabels,
   OVERLAPPING_REQUESTS_NOTE,
   presetsOf,
+  REAL_SERVER_METHOD_NOTE,
+  realServerComparisonHeading,
   SIMULATION_ASSUMPTIONS_NOTE,
 } from '../../../course/atlas/system.ts'
 import { plainText } from '../../../tui/line.ts'
@@ -64,8 +64,8 @@ const systemLines = (system: AtlasSystem): readonly string[] => [
   ...(system.comparedWith === null
     ? []
     : section(
-        comparisonHeading(system, system.comparedWith.version),
-        COMPARISON_METHOD_NOTE,
+        realServerComparisonHeading(system, system.comparedWith.version),
+        REAL_SERVER_METHOD_NOTE,
         '',
         system.comparedWith.says,
       )),
@@ -103,8 +103,8 @@ const systemJson = ({ mentionedAs: _, presets, ...system }: AtlasSystem) => ({
 })
 
 /**
- * The output of `netsplit atlas`: one real system in full, or a list of all if `system` is null. It simulates the
- * experiments whose results it shows. Throws UsageError for an unknown system.
+ * The output of `netsplit atlas`. It describes one real system in full, or lists all systems if `system` is null. The
+ * experiments whose results it shows are simulated on each call. Throws UsageError for an unknown system.
  */
 export const formatAtlas = (
   { system: query, json }: { readonly system: string | null; readonly json: boolean },

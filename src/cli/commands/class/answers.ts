@@ -5,7 +5,7 @@ import { predictionQuestionId } from '../../../course/review/question-history.ts
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
 import { type ResolvedQuizItem, resolveQuizItem, resolveQuizItems } from '../../../tui/quiz/resolved-items.ts'
 
-/** The questions and predictions of some lessons, keyed by lesson id and item id with a space between them. */
+/** The questions and predictions of some lessons. A key has the form "LESSON-ID ITEM-ID". */
 export type QuestionIndex = ReadonlyMap<string, ResolvedQuizItem>
 
 /**
@@ -35,8 +35,8 @@ export interface GradedAnswer {
 }
 
 /**
- * One person's answers to `questions`, in the order of their `events`. A prediction does not count if it was made after
- * they had seen its run (an `observed` event).
+ * One person's answers to `questions`, in the order of `events`. A prediction does not count if the person made it
+ * after watching the predicted run (an `observed` event).
  */
 export const gradedAnswersOf = (
   events: readonly ProgressEvent[],
@@ -72,8 +72,9 @@ export const gradedAnswersOf = (
 }
 
 /**
- * The ids of the misconceptions behind a person's wrong answers, which must be oldest first. Each maps to true if it is
- * still held, and to false if they have since given the right answer to a question that tests for it.
+ * The misconceptions that a person's wrong answers reveal, keyed by id. `answers` must be oldest first. The value is
+ * true if the misconception is still held, and false if the person has since correctly answered a question that tests
+ * for it.
  */
 export const misconceptionsIn = (answers: readonly GradedAnswer[]): ReadonlyMap<string, boolean> => {
   const held = new Map<string, boolean>()

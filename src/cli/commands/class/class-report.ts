@@ -1,6 +1,6 @@
 /**
- * The files from `netsplit progress export` are untrusted, so a report never quotes them. Every title, question and
- * answer in a report comes from the course itself.
+ * A participant with their graded answers. Their progress files are untrusted, so a report never quotes them. Every
+ * title, question and answer in a report comes from the course itself.
  */
 
 import { allLessons } from '../../../course/catalogue/course.ts'
@@ -30,8 +30,8 @@ const tally = (answers: readonly GradedAnswer[]) => ({
 })
 
 /**
- * The wrong option that the most people chose at least once. `answersByPerson` has each person's answers to one
- * question.
+ * The wrong option that was chosen by the most people, counting each person once. `answersByPerson` has each person's
+ * answers to one question.
  */
 const commonestMistake = (answersByPerson: readonly (readonly GradedAnswer[])[]) => {
   const item = answersByPerson.flat()[0]?.item
@@ -65,9 +65,9 @@ const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[
 }
 
 /**
- * A participant's progress in a lesson, for the class report. A workshop may use a shortened excerpt of the lesson,
- * which netsplit never records as finished. The report counts the excerpt as finished once the participant reaches its
- * last page.
+ * A participant's progress in a lesson, for the class report. A workshop may use a shortened excerpt of the lesson, and
+ * netsplit never records an excerpt as finished. The report counts the excerpt as finished once the participant reaches
+ * its last page.
  */
 const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress => {
   const recorded = lessonProgress(progress, lesson.id)
@@ -98,8 +98,9 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
     const { id, task } = page
     const goals = task.kind === 'goal' ? task.goals : []
     const cameThisFar = underWay.filter(({ furthest }) => furthest === index)
-    // People count as `stopped` (they gave up at this page's goal) only if most of the class got further and this is
-    // their latest lesson. Otherwise they may have run out of time, or followed the instructor to another lesson.
+    // People count as `stopped` if they gave up at this page's goal. That is assumed only if most of the class got
+    // further and this is the person's latest lesson. Otherwise they may have run out of time, or followed the
+    // instructor to another lesson.
     const majorityWentOn = people.filter(({ furthest }) => furthest > index).length > people.length / 2
     return {
       id,
@@ -139,9 +140,9 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
 }
 
 /**
- * The data of `netsplit class report`: the group's progress in every lesson that anybody has started, its
- * misconceptions, and its results in puzzles, exercises and incidents. With `withNames`, each count of people also
- * lists them. `--format json` prints the result as it is, so its fields must not change.
+ * Builds the data of `netsplit class report`: the group's progress in every lesson that anybody has started, the
+ * group's misconceptions, and its results in puzzles, exercises and incidents. With `withNames`, each count of people
+ * also lists their names. `--format json` prints the result as it is, so its fields must not change.
  */
 export const buildClassReport = (course: Course, people: readonly WorkshopParticipant[], withNames: boolean) => {
   const countPeople: PeopleCounter = counted => ({

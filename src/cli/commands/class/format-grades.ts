@@ -11,7 +11,7 @@ import { toPrintableText } from '../../workshop/plain-text.ts'
 import type { Grade } from './grades.ts'
 
 const TEXT_WIDTH = 79
-/** The outcome beside a student's name gets at least this width, even if a long name then makes the row overflow. */
+/** The minimum width of the outcome beside a student's name. A row with a long name may therefore overflow. */
 const MIN_OUTCOME_COLUMNS = 40
 
 const describeOutcome = ({ status, runs, rules, error }: Grade, exercise: Exercise, folder: string): string => {
@@ -76,7 +76,10 @@ export const formatGradesText = (
   return `${toPrintableText(sections.join('\n\n'), unicode)}\n`
 }
 
-/** Text with only these letters may still be converted by a spreadsheet, as 1e5, Mar-1 and 9 pm are. */
+/**
+ * Matches the letters that can be part of a number, date or time, as in 1e5, Mar-1 and 9 pm. A spreadsheet may convert
+ * a cell that has digits and no other letters.
+ */
 const LETTERS_IN_NUMBERS_AND_DATES = /(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*|[ap]m|e/gi
 
 const spreadsheetWouldConvert = (text: string): boolean =>
@@ -85,7 +88,7 @@ const spreadsheetWouldConvert = (text: string): boolean =>
 
 /**
  * Formats text as a CSV cell. Text that a spreadsheet would convert to a formula, a number, a date or a boolean gets a
- * leading apostrophe, because quotes do not prevent that.
+ * leading apostrophe, because quotes do not prevent the conversion.
  */
 const textCell = (raw: string): string => {
   const text = sanitizeLine(raw)

@@ -33,9 +33,9 @@ const exercisesOf = (course: Course): readonly Exercise[] =>
   uniqueById([...course.exercises(), ...(course.bundled?.exercises() ?? [])])
 
 /**
- * The exercises to grade for one value of `--about`, the option that limits what is graded. The value names an
- * exercise, a workshop file that assigns exercises, or a track or lesson, which selects the exercises set after its
- * lessons.
+ * The exercises to grade for one value of `--about`, the option that limits what is graded. `name` is an exercise, a
+ * workshop file that assigns exercises, a lesson or a track. A lesson selects the exercises that follow it in the
+ * course, and a track selects those of all its lessons.
  */
 const selectExercises = (name: string, course: Course): readonly Exercise[] => {
   const known = exercisesOf(course)
@@ -58,13 +58,16 @@ const selectExercises = (name: string, course: Course): readonly Exercise[] => {
 }
 
 /**
- * How many judge processes to run at once: one per processor core, but no more than fit in half of the memory if each
- * reaches `MAX_JUDGE_MEMORY_MB`.
+ * How many judge processes to run at once. There is one per processor core, unless that many could fill more than half
+ * of the memory, at `MAX_JUDGE_MEMORY_MB` each.
  */
 const judgeCount = (): number =>
   Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / (2 * MAX_JUDGE_MEMORY_MB * 2 ** 20))))
 
-/** Judges the solutions in parallel, and returns each entry's grade. After ctrl+c, the rest stay `unjudged`. */
+/**
+ * Judges the solutions in parallel, and returns each entry's grade. After ctrl+c, the remaining solutions stay
+ * `unjudged`.
+ */
 const judgeAll = async (
   entries: readonly SolutionToGrade[],
   seed: number,

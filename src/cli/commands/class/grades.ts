@@ -26,11 +26,10 @@ export interface Grade {
    * right name but the wrong extension.
    */
   readonly otherFiles: readonly string[]
-  /** How many simulated runs the judge tried. */
   readonly runs: number
   /**
-   * Each of the exercise's rules, where `broken` counts the runs that broke it. Null unless the status is `passed` or
-   * `failed`, because code that did not run cannot be said to keep any rule.
+   * The exercise's rules. Each entry's `broken` counts the runs that broke the rule. Null unless the status is `passed`
+   * or `failed`, because code that did not run cannot be said to keep any rule.
    */
   readonly rules: readonly { readonly id: string; readonly text: string; readonly broken: number }[] | null
   readonly error: CodeError | null
@@ -71,7 +70,8 @@ const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): re
 }
 
 /**
- * Chooses and reads a student's file for an exercise, without running it. Without `codeToJudge`, the grade is final.
+ * Chooses and reads a student's file for an exercise, without running it. The result has `codeToJudge` only if the
+ * judge must run the file. Otherwise, as for a missing file, the result's grade is already final.
  */
 export const prepareForGrading = ({ name, files, folders, misnamed }: Student, exercise: Exercise): SolutionToGrade => {
   const isForExercise = ({ exercises }: SubmittedFile): boolean => exercises.includes(exercise)

@@ -1,4 +1,4 @@
-/** A number of people, and with `--names` who they are. */
+/** A number of people. With `--names`, it also lists who they are. */
 export interface Headcount {
   readonly count: number
   readonly names?: readonly string[]

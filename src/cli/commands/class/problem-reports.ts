@@ -37,8 +37,11 @@ export const puzzleReports = (
   })
 
 /**
- * Reports on each exercise that somebody has attempted: who passed, and which rules were broken. For each rule,
- * `stopped` counts those who never passed and broke it in their last attempt. An error in the code counts as a rule.
+ * Reports on each exercise that somebody has attempted: who passed, and which rules (the properties that a solution
+ * must keep) were broken.
+ *
+ * A rule's `stopped` counts the people whom it kept from passing: they never passed, and their last attempt broke the
+ * rule. An error in the code is reported as one more broken rule.
  */
 export const exerciseReports = (
   exercises: readonly ExerciseSummary[],
@@ -72,8 +75,8 @@ export const exerciseReports = (
   })
 
 /**
- * A report on each incident that somebody has solved, from each person's first result. Progress has no record of
- * unsolved incidents.
+ * Reports on each incident that somebody has solved, using each person's first result. Unsolved incidents are left out,
+ * because saved progress does not record them.
  */
 export const incidentReports = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({
@@ -84,7 +87,8 @@ export const incidentReports = (people: readonly WorkshopParticipant[], countPeo
     .filter(id => isIncidentNumber(id) || isIncidentDate(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(id => {
-      // Progress stores only the text from `formatIncidentResult`, so the tries, diagnosis and tips are read from that.
+      // Progress stores only the text from `formatIncidentResult`, so the tries, diagnosis and tips are parsed from
+      // that text.
       const countMatching = (pattern: RegExp) =>
         countPeople(results.filter(({ incidents }) => pattern.test(incidents.get(id) ?? '')))
       return {

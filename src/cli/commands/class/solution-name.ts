@@ -3,15 +3,24 @@ import { type Exercise, exerciseFileName } from '../../../course/exercises/exerc
 import { hasExtension } from '../../../files/list-files.ts'
 import { normaliseStudentName } from '../../workshop/names-from-paths.ts'
 
-/** The parsed name of a submitted file, such as ada-pay-once.ts. */
+/** The name of a submitted file, such as ada-pay-once.ts, split into the exercise and the remaining text. */
 export interface ParsedFileName {
-  /** The exercises that the name fits. There can be several, because the stages of a project share a file name. */
+  /**
+   * The exercises that the name fits. There can be several, because the exercises of a multi-part project share one
+   * file.
+   */
   readonly exercises: readonly Exercise[]
-  /** What is left of the name, usually the student: "ada" in ada-pay-once.ts. Empty for pay-once.ts. */
+  /**
+   * The file name without the exercise's name. It usually names the student, like "ada" in ada-pay-once.ts. Empty for
+   * pay-once.ts.
+   */
   readonly rest: string
 }
 
-/** The names by which a file may refer to an exercise: its file name (shared by a project's stages) and its id. */
+/**
+ * The names by which a submitted file may refer to an exercise: the exercise's file name and its id. All exercises of a
+ * multi-part project have the same file name.
+ */
 export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerciseFileName(exercise), exercise.id]
 
 /**
@@ -24,8 +33,8 @@ const COMPANION_FILE_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z]
 const COPY_SUFFIX = /\s*\(\d+\)$|[ -]+copy(?: \d+)?$/i
 
 /**
- * The Canvas LMS prefixes a file with NAME_USER_FILE_, and adds LATE after the name for a late submission. USER and
- * FILE are numbers, and only USER is the same for all of a student's files.
+ * Matches the prefix NAME_USER_FILE_ that the Canvas learning platform gives a submitted file. A late submission has
+ * LATE after the name. USER and FILE are numbers. USER is the same for all of a student's files, but FILE is not.
  */
 const CANVAS_PREFIX = /^(.+?)(?:_late)?(_\d+)_\d+_$/i
 
@@ -40,7 +49,10 @@ const restOf = (before: string, after: string): string => {
   return parts.join('-').normalize() || trimSeparators(after)
 }
 
-/** Matches an exercise's name as whole words, in any case, with any separator or none. Such names need no escaping. */
+/**
+ * Matches an exercise's name as whole words, in upper or lower case, with any separator or none. Exercise names need no
+ * escaping in a regular expression.
+ */
 const patternOf = (exerciseName: string): RegExp =>
   new RegExp(`(?<![\\p{L}\\p{N}])${exerciseName.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
 

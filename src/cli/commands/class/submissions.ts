@@ -12,7 +12,6 @@ export interface SubmittedFile extends ParsedFileName {
 
 interface StudentSolutions {
   readonly name: string
-  /** The student's solutions. Empty if the student's folder has none. */
   readonly files: readonly SubmittedFile[]
   /** The folders that are named after the student. Empty if only file names identify the student. */
   readonly folders: readonly string[]
@@ -29,8 +28,8 @@ export interface Submissions {
   /** Sorted by name. */
   readonly students: readonly Student[]
   /**
-   * Files that may have been meant as solutions, but are neither in a student's folder nor .ts or .js files named after
-   * an exercise.
+   * The files outside the students' folders that may have been meant as solutions, but have the wrong extension or name
+   * no exercise.
    */
   readonly unrecognisedFiles: readonly string[]
 }
@@ -38,7 +37,10 @@ export interface Submissions {
 /** The students in a folder, assuming that each subfolder and each top-level solution belongs to one student. */
 interface StudentsInFolder extends Pick<Submissions, 'unrecognisedFiles'> {
   readonly students: readonly StudentSolutions[]
-  /** Whether a top-level file names no student, as with pay-once.ts. The whole folder is then probably one person's. */
+  /**
+   * Whether a top-level file names no student, as with pay-once.ts. The whole folder then probably belongs to one
+   * person.
+   */
   readonly hasAnonymousSolution: boolean
 }
 
@@ -76,7 +78,9 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
   }
 }
 
-/** Two solutions to the same exercise under different names show that a folder is not just one student's. */
+/**
+ * Whether a folder holds the work of several students, as shown by two solutions to one exercise under different names.
+ */
 const holdsSeveralStudents = ({ students, hasAnonymousSolution }: StudentsInFolder): boolean => {
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
   return !hasAnonymousSolution && new Set(solved).size < solved.length
@@ -97,9 +101,10 @@ const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSol
 /**
  * Works out who submitted which files for the `known` exercises.
  *
- * Normally each subfolder is one student's. But an unpacked archive, or a folder per class, adds a level. So if
- * `folder` has no solutions of its own, and in every subfolder several students have solved the same exercise, the
- * students are taken from one level down. With several classes, they are named CLASS/STUDENT.
+ * Normally each subfolder belongs to one student. But an unpacked archive, or a folder per class, adds a level, and the
+ * students are then taken from one level down. The extra level is assumed if `folder` has no solutions of its own and
+ * every subfolder holds several students' solutions to the same exercise. With several classes, students are named
+ * CLASS/STUDENT.
  */
 export const findSubmissions = (folder: string, known: readonly Exercise[]): Submissions => {
   const readName = createFileNameParser(known)

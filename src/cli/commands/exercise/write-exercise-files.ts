@@ -11,8 +11,7 @@ import { shellQuote } from '../../shell-quote.ts'
 
 /**
  * Writes the files for `netsplit exercise ID` and, without a terminal, prints where they are. `chosenFolder` is the
- * value of `--dir`. This runs before the tutor opens, so that an unwritable folder ends the command with a
- * ContentError.
+ * value of `--dir`. Call it before the tutor opens, so that an unwritable folder ends the command with a ContentError.
  *
  * Nothing is written if the tutor first has to ask whether to continue the learner's work in another folder.
  */
@@ -31,8 +30,9 @@ export const writeExerciseFiles = async (
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // The tutor skips asking which folder to use if this one is first in the recent list. Nobody could be asked here, so
-  // a folder with newer work is put first, and the tutor will still ask next time.
+  // If another folder has newer work, the tutor asks which folder to use, unless `folder` is first in the list of
+  // recent folders. Without a terminal, the learner has had no chance to choose. So put the other folder first, and the
+  // tutor will still ask.
   await recordRecentExerciseFolders(
     configDir,
     [...(newerFileElsewhere === null ? [] : [dirname(newerFileElsewhere)]), folder].map(canonicalFolderPath),

@@ -32,8 +32,8 @@ const unknownTermError = (query: string, course: Course): UsageError => {
 }
 
 /**
- * The courses in which to look for the page that teaches a term. With `--lessons` (`folder`), the bundled course comes
- * second, because a custom course inherits its glossary.
+ * The courses in which to look for the page that teaches a term. If `--lessons` gives a custom course in `folder`, the
+ * bundled course is searched second, because the custom course inherits the bundled glossary.
  */
 const coursePagesOf = (course: Course, folder: string | null): readonly CourseToSearch[] => [
   { pages: allPagesOf(course), folder },
@@ -42,7 +42,6 @@ const coursePagesOf = (course: Course, folder: string | null): readonly CourseTo
 
 interface LookupResult extends TermExplanation {
   readonly finding: FindingDefinition | null
-  /** The other terms that match the query. */
   readonly others: readonly string[]
 }
 

@@ -28,7 +28,9 @@ export interface TermExplanation {
 /** A course in which to look for the page that teaches a term. */
 export interface CourseToSearch {
   readonly pages: readonly PageWithLesson[]
-  /** The value of `--lessons` for the command that opens a page; null for the bundled course. */
+  /**
+   * The course's folder, or null for the bundled course. The printed `netsplit learn` command passes it to `--lessons`.
+   */
   readonly folder: string | null
 }
 
@@ -77,9 +79,9 @@ export interface FindingDefinition {
 }
 
 /**
- * A supplement to a glossary entry: the definition of the finding that the query names, such as `stale-read`. People
- * look findings up because `netsplit run` reports them by name, but the glossary may have only a broader term. Null if
- * the query names no finding, or if the entry itself defines the finding.
+ * The definition of the finding that the query names, such as `stale-read`, to print beside the matching glossary
+ * entry. People look findings up because `netsplit run` reports them by name, but the glossary may have only a broader
+ * term. Null if the query names no finding, or if the entry itself defines the finding.
  */
 export const findingDefinitionFor = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
   const detector = allDetectors.find(({ name }) => name !== id && isSameTerm(name, query))

@@ -43,11 +43,14 @@ interface NormalisedText {
   /** The letters and digits alone, in lower case, so that "time-out", "time out" and "timeout" are the same. */
   readonly compactForm: string
   readonly stems: readonly string[]
-  /** The joined `stems`, and the stem of `compactForm`. Two texts that share either are the same term. */
+  /**
+   * The forms that `isSameTerm` compares. One stems each word and then joins them. The other joins the words and then
+   * stems the result, so that it does not depend on where the spaces are.
+   */
   readonly stemmedForms: readonly string[]
 }
 
-/** One search looks at every glossary name several times. */
+/** The results of `normalise`. They are cached because one search looks at every glossary name several times. */
 const normalisedTextCache = new Map<string, NormalisedText>()
 
 const normalise = (text: string): NormalisedText => {
@@ -77,8 +80,10 @@ const hasAllStems = (text: string, stems: readonly string[]): boolean => {
 }
 
 /**
- * The entries that match the query, best first: those with a name that equals it except for case and punctuation, then
- * those with an inflected form of it, then those with a name that contains all its words.
+ * The entries that match the query, best first. An entry matches if one of its names:
+ * 1. equals the query, except for case and punctuation;
+ * 2. is an inflected form of the query; or
+ * 3. contains all of the query's words.
  */
 export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEntry[]): readonly GlossaryEntry[] => {
   const { compactForm, stems } = normalise(query)

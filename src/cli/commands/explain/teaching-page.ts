@@ -18,8 +18,8 @@ export const allPagesOf = (course: Course): readonly PageWithLesson[] =>
   })
 
 /**
- * The page that the glossary entry's `page` field refers to, as LESSON#PAGE. Undefined if the entry names none, or it
- * is not among `pages`.
+ * The page that the glossary entry names in its `page` field, in the form LESSON#PAGE. Undefined if the entry names no
+ * page, or the page is not among `pages`.
  */
 export const findReferencedPage = (
   { page: name }: GlossaryEntry,
@@ -27,11 +27,11 @@ export const findReferencedPage = (
 ): PageWithLesson | undefined => pages.find(({ lesson, page }) => `${lesson.id}#${page.id}` === name)
 
 /**
- * The page that teaches a term. In order of preference:
+ * The page that teaches a term. In order of preference, it is:
  * - the page that the entry refers to;
- * - a page that links to the term and has it as its title;
- * - one that links to it in its prose, if possible neither an optional page nor a puzzle;
- * - one that links to it under "More", the page's further reading;
+ * - a page that links to the term and has the term as its title;
+ * - a page whose prose links to the term, if possible neither an optional page nor a puzzle;
+ * - a page whose "More" section (its further reading) links to the term;
  * - any page with the term as its title.
  */
 export const findTeachingPage = (

@@ -3,7 +3,12 @@ import { allDetectors } from '../../../check/findings/detectors.ts'
 import type { InterruptibleWork } from '../../../check/interruptible-work.ts'
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
-import { countRequestOrders, type Exploration, explore, shortenCounterexample } from '../../../lab/explore/explore.ts'
+import {
+  countLabInterleavings,
+  type Exploration,
+  explore,
+  shortenCounterexample,
+} from '../../../lab/explore/explore.ts'
 import { describeMissingRequests } from '../../../lab/explore/missing-requests.ts'
 import { requestsToInterleave, searchStartUs } from '../../../lab/explore/requests.ts'
 import { INJECTABLE_FAULTS, type InjectableFault } from '../../../lab/explore/transitions.ts'
@@ -12,7 +17,7 @@ import { runLab } from '../../../lab/run/run-lab.ts'
 import type { RunInputs } from '../../../lab/run/run-state.ts'
 import { startRun } from '../../../lab/run/start-run.ts'
 import { formatRunCode } from '../../../lab/session/run-code.ts'
-import { countsAtEndOfRun } from '../../../lab/session/shorten-run.ts'
+import { isConfirmedAtEndOfRun } from '../../../lab/session/shrink-commands.ts'
 import type { StoryLine } from '../../../lab/story/story.ts'
 import type { ResolvedRun } from '../../resolve-run.ts'
 import { UsageError } from '../../usage-error.ts'
@@ -24,11 +29,14 @@ export interface ExploreCommandOptions {
   /** The kinds of fault that the search may inject, as typed after `--faults`. `exploreLab` validates them. */
   readonly faults: readonly string[]
   readonly maxFaults: number
-  /** The most steps in one run. A step is one event, such as a request, a delivery or a timeout. */
+  /** The maximum number of steps in one run. A step is one event, such as a request, a delivery or a timeout. */
   readonly maxSteps: number
   /** Whether messages arrive promptly, before any timer fires (`--prompt`). */
   readonly deliversBeforeTimers: boolean
-  /** Whether to also count the interleavings of events (`--count`), assuming no faults and prompt delivery. */
+  /**
+   * Whether to also count the orders in which the events can interleave (`--count`). The count assumes that there are
+   * no faults, and that messages arrive before any timer fires.
+   */
   readonly countOrders: boolean
 }
 
@@ -36,16 +44,23 @@ export interface ExploreCommandOptions {
 export interface ExploreReport {
   readonly lab: string
   readonly finding: FindingName
-  /** Whether the user specified one particular run, which was shrunk instead of searching others. */
+  /**
+   * Whether there was no search, because the user gave one particular run. That run was only cut down to the steps that
+   * cause `finding`.
+   */
   readonly wasOnlyShrunk: boolean
   readonly exploredStates: number
-  /** The number of steps in the counterexample (`found`), or else in the longest run explored. */
+  /**
+   * The number of steps (events, such as deliveries and timeouts) in the counterexample `found`. Without a
+   * counterexample, it is the number in the longest run explored.
+   */
   readonly depth: number
   /** Whether the search was exhaustive: within the bounds there is no counterexample, or none shorter than `found`. */
   readonly complete: boolean
   /**
-   * The result of `--count`. `orders` counts the interleavings of events in a fault-free run, and `showing` those in
-   * which `finding` occurs. Null if they were not counted, or there are too many.
+   * The result of `--count`. `orders` is the number of ways in which the events of a fault-free run can interleave, and
+   * `showing` is how many of these interleavings produce `finding`. Null if they were not counted, or there are too
+   * many.
    */
   readonly orderCounts: { readonly orders: number; readonly showing: number } | null
   readonly incompleteReason: string | null
@@ -72,8 +87,9 @@ const requireOneOf = <Name extends string>(word: string, names: readonly Name[],
 const MAX_STATES = 8_000_000
 
 /**
- * Decides between searching and shrinking. A search interleaves the client `requests`. A run code, a timed command or a
- * command that is not a request describes one particular run, which can only be shrunk, so `requests` is then null.
+ * Decides between searching and shrinking. A search tries the interleavings of the returned client `requests`. These
+ * are null if the user described one particular run, which can only be shrunk. That is the case for a run code, a timed
+ * command, or a command that is not a request.
  */
 const explorationInputOf = ({ lab, seed, settings, commands, endUs }: ResolvedRun, shrinkOnly: boolean) => {
   const requests = shrinkOnly ? null : requestsToInterleave(lab, commands)
@@ -123,7 +139,7 @@ export const exploreLab = (
       collectsDisplayData: true,
       incrementalChecks: false,
     })
-    const occurrence = run.findings.find(countsAtEndOfRun)
+    const occurrence = run.findings.find(isConfirmedAtEndOfRun)
     return {
       ...result,
       found: {
@@ -147,7 +163,7 @@ export const exploreLab = (
     deliversBeforeTimers: options.deliversBeforeTimers,
     limits: { depth: options.maxSteps, states: MAX_STATES },
   }
-  const orderCounts = options.countOrders ? countRequestOrders(search) : null
+  const orderCounts = options.countOrders ? countLabInterleavings(search) : null
   const whyImpossible = describeMissingRequests(search)
   const work = whyImpossible === null ? explore(search) : noSearch()
   return mapInterruptibleWork(work, exploration => ({ ...toReport(exploration), orderCounts, whyImpossible }))

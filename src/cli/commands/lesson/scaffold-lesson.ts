@@ -13,9 +13,9 @@ import { quotedPath, UsageError } from '../../usage-error.ts'
 const TEMPLATE_FOLDER = fileURLToPath(new URL('../lessons/template/my-lessons/first-steps', import.meta.url))
 
 /**
- * Copies the template lesson into a folder of lessons, adds it to `course.yaml` (which it creates if necessary), and
- * returns its id. `name` is LESSON or TRACK/LESSON. Never overwrites an existing lesson, and removes the new one again
- * on failure.
+ * Copies the template lesson into a folder of lessons, and returns the new lesson's id. `name` is LESSON or
+ * TRACK/LESSON. The lesson is added to `course.yaml`, which is created if necessary. Never overwrites an existing
+ * lesson, and removes the new lesson again on failure.
  */
 export const scaffoldLesson = async (folder: string, name: string): Promise<string> => {
   const courseFile = findFile(folder, 'course.yaml')

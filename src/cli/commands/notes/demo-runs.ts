@@ -28,8 +28,8 @@ const LET_RUN = 'let time run'
 
 const FRAME_MS = 200
 /**
- * How long a run may play, in a viewer's time rather than simulated time. Playback normally stops when the lab goes
- * idle, but a lab under load never does.
+ * The limit on a run's playback, as the wall-clock time that it would take in the tutor. Playback normally stops when
+ * the lab goes idle, but a lab under load never does.
  */
 const MAX_PLAYBACK_MS = 30_000
 
@@ -92,14 +92,15 @@ export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Runni
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // A restart replays `script`, which in `opening` is the solution. A later page must restart without the solution.
+  // `script` holds the commands that a restart replays, and so far these are the goal's solution. A later page may
+  // continue this run and restart it, so put the page's own script back.
   const running = withSession({ ...opening, script: pageRun.script }, session)
   return { running, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_RUN] }
 }
 
 /**
- * The keys that a page's prose sets in bold for the learner to press, in order. A key counts if it is in the page's
- * `keys`, or is space or u (undo). A key followed by "twice" is listed twice.
+ * The keys that a page's prose tells the learner to press, in order. They are recognised as bold text that is "space",
+ * "u" (undo) or one of the page's `keys`. A key followed by "twice" is listed twice.
  */
 const keysNamedBy = ({ blocks, keys }: Page): readonly string[] =>
   blocks.flatMap(blockTexts).flatMap(inlines =>
@@ -111,9 +112,9 @@ const keysNamedBy = ({ blocks, keys }: Page): readonly string[] =>
   )
 
 /**
- * Splits a page's key presses into one list for each run to draw. Changing some knobs restarts the run, so doing that
- * after space (which plays the run) starts a new list. With such a knob on m, "w space m w space" becomes "w space" and
- * "m w space".
+ * Splits a page's key presses into one list for each run to draw. Some knobs restart the run when they change. Pressing
+ * such a knob's key after space (which plays the run) starts a new list. For example, if m is such a key, "w space m w
+ * space" becomes "w space" and "m w space".
  */
 const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (readonly string[])[] => {
   const isRestartingKnob = (key: string): boolean =>
@@ -123,7 +124,8 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
   )
   const keyLists = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
   const firstRunActions = keyLists[0]?.filter(key => !isRestartingKnob(key)) ?? []
-  // A later list with only restarting knobs means "change this and try again", so it repeats the first run's actions.
+  // If the prose only changes knobs for a later run, it means "try the same again with this setting". So repeat the
+  // first run's actions: "w space m" becomes "w space" and "m w space".
   return keyLists.map((keys, index) =>
     index > 0 && keys.every(isRestartingKnob) ? [...keys, ...firstRunActions] : keys,
   )
@@ -134,7 +136,7 @@ const playKeys = (keys: readonly string[], from: RunningLab): DemoRun => {
   let running = from
   for (const key of keys.slice(0, keys.findLastIndex(candidate => candidate !== 'space') + 1)) {
     const { lab, nowUs, settings } = running.session
-    // Space plays the run, but only for half of the remaining time, to leave room for the keys that follow.
+    // A learner would pause the run to press the next key. Imitate that by playing only half of the remaining time.
     if (key === 'space') running = playUntil(running, (nowUs + lab.untilUs) / 2)
     else running = key === 'u' ? restartLab(running, settings) : onLabKey(running, key).running
     presses.push({ letter: key, atUs: nowUs })
@@ -148,8 +150,11 @@ const playKeys = (keys: readonly string[], from: RunningLab): DemoRun => {
 }
 
 /**
- * Presses the keys that a page's prose names, starting from `opening`, the run with which the page opens. Returns the
- * runs to draw: normally one, and another each time that a knob restarts a played run. Without keys, returns `opening`.
+ * Acts out a page's instructions by pressing the keys that are set in bold in its prose. `opening` is the run with
+ * which the page opens.
+ *
+ * Returns the runs to draw. There is normally one, but several if the prose plays a run and then changes a knob that
+ * restarts it. If the prose names no keys, the only run is `opening`.
  */
 export const runPageInstructions = (page: Page, opening: RunningLab): readonly DemoRun[] => {
   const runs: DemoRun[] = []

@@ -21,7 +21,10 @@ const preface = ({ now, note }: Glyphs): string =>
     ),
   ])
 
-/** Yields complete lessons as Markdown, one at a time. `scope` is the id of a track or a lesson, or null for all. */
+/**
+ * Yields complete lessons as Markdown, one at a time. `scope` is the id of a track or a lesson, or null for the whole
+ * course.
+ */
 export async function* renderFullNotes(
   course: Course,
   scope: string | null,

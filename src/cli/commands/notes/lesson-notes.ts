@@ -15,7 +15,7 @@ import {
   type TaskState,
   upcomingPredictionCommands,
 } from '../../../tui/lesson/lesson-state.ts'
-import { showsRun } from '../../../tui/stage/requested-panels.ts'
+import { showsRun } from '../../../tui/stage/requested-sections.ts'
 import type { RunningLab } from '../../../tui/stage/running-lab.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
 import { learnCommandLine } from '../../command-lines.ts'
@@ -34,7 +34,6 @@ import {
 } from './task-blocks.ts'
 
 export interface LessonPrintOptions {
-  /** Whether the drawings of the runs may use non-ASCII characters. */
   readonly unicode: boolean
   /** The value of `--lessons`, to repeat in the printed `netsplit learn` commands; null for the bundled course. */
   readonly folder: string | null
@@ -43,7 +42,9 @@ export interface LessonPrintOptions {
 interface PageContext extends LessonPrintOptions {
   readonly state: LessonState
   readonly theme: Theme
-  /** Maps the text of each panel printed in this lesson to its page's title, so that no panel is printed twice. */
+  /**
+   * The panels printed so far in this lesson, so that none is printed twice. Maps a panel's text to its page's title.
+   */
   readonly printedPanels: Map<string, string>
 }
 
@@ -53,7 +54,10 @@ const commandFor = ({ state, folder }: PageContext): Inline =>
 /** Removes the time ("1.5 s") from a panel's heading, so that a panel is not reprinted just for a new time. */
 const withoutTimeInHeading = (text: string): string => text.replace(/ [\u2500-]+ (now )?[\d.]+ s$/m, '')
 
-/** A caption such as "Here we let time run.", then the picture: the run's panels as text, except repeated ones. */
+/**
+ * The blocks that show a run. A caption says what was done, as in "Here we let time run.", and the run's panels follow
+ * as text. Panels that were already printed in this lesson are left out.
+ */
 const pictureBlocks = (
   { running, actionPhrases }: DemoRun,
   { state, theme, printedPanels }: PageContext,
@@ -73,8 +77,9 @@ const initialPictureBlocks = (context: PageContext, views?: readonly ViewName[])
   pictureBlocks({ running: context.state.running, actionPhrases: [] }, context, views)
 
 /**
- * A prediction's options, and the stage before the run starts. The panels of the run are normally still empty, so only
- * fixed diagrams are included, unless some commands have already run or the page shows the `logs` view.
+ * The blocks for a prediction's options, and for the stage before the run starts. The panels that show the run are
+ * normally still empty then, so only static diagrams are included. All panels are included if some commands have
+ * already run, or if the page shows the `logs` view.
  */
 const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context: PageContext): readonly Block[] => {
   const { views } = currentPageOf(context.state)
@@ -139,7 +144,7 @@ const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[
 
 const titleOf = ({ title, optional }: Page): string => (optional ? `${title} (optional)` : title)
 
-/** A page's "More" section. It is left out for a puzzle, because it discusses the solution. */
+/** A page's "More" section (its further reading). A puzzle's is left out, because it discusses the solution. */
 const moreOf = ({ more, task }: Page): readonly string[] =>
   more.length === 0 || task.kind === 'puzzle' ? [] : [renderMarkdownHeading(4, 'More'), renderMarkdown(more)]
 
@@ -153,7 +158,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
     .slice(index, end < 0 ? undefined : end)
     .flatMap(({ views }) => shownNames(views, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
-  // A prediction page lists the knobs that the learner may have changed, and finds them in earlier goals' solutions.
+  // A prediction page needs the goals too, because `describeRelevantKnobs` reads the knob settings of their solutions.
   const needsGoals = ['goal', 'predict'].includes(currentPageOf({ lesson, page: index }).task.kind)
   return { ...lab, panels, goals: needsGoals ? lab.goals : [] }
 }

@@ -22,8 +22,8 @@ export const runNotesWorker = (): void => {
 }
 
 /**
- * Yields each lesson as Markdown, in order. Every picture needs a simulated run, so the lessons are cached on disk and,
- * given several lessons and processor cores, rendered in worker threads.
+ * Yields each lesson as Markdown, in order. Every picture needs a simulated run, so the results are cached on disk. If
+ * there are several lessons and several processor cores, the lessons are rendered in worker threads.
  */
 export async function* renderNotesInParallel(
   lessons: readonly Lesson[],

@@ -8,8 +8,8 @@ import { storyRows } from '../../../tui/stage/story-rows.ts'
 import type { Theme } from '../../../tui/theme.ts'
 
 /**
- * The layout for drawing the stage in Markdown. The height is that on an 80x24 terminal, for which the panels are
- * designed. The width is greater, because no prose is printed beside the stage.
+ * The layout for drawing the stage in Markdown. The stage is as high as on an 80x24 terminal, for which the panels are
+ * designed. It is wider, because no prose is printed beside it.
  */
 const LAYOUT = { ...layoutOf({ columns: 80, rows: 24 }), stageColumns: 64 }
 
@@ -25,8 +25,8 @@ const textOf = (lines: readonly Line[], theme: Theme): string =>
     .replace(/^\n+|\n+$/g, '')
 
 /**
- * Each panel of the stage as plain text, for printed notes. `views` are those that the page asks for. A story in which
- * nothing has happened yet is left out, and one that does not fit is titled as an excerpt.
+ * Renders each panel of the stage as plain text, for printed notes. `views` are the views that the page asks for. The
+ * story is left out if nothing has happened yet, and is titled as an excerpt if it does not fit.
  */
 export const renderPanelsAsText = (
   running: RunningLab,

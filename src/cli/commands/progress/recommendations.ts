@@ -6,9 +6,12 @@ import { lessonToContinue } from '../../../tui/home/next-lesson.ts'
 
 /** The output of `netsplit progress --json`. This format is stable: fields may be added, but never changed. */
 export interface Recommendations {
-  /** What the home screen offers first, or null once all is finished. `netsplit learn ID` opens it. */
+  /** The lesson or route to continue with, or null once everything is finished. `netsplit learn ID` opens it. */
   readonly next: { readonly id: string; readonly title: string } | null
-  /** The lessons whose questions went badly, weakest first, judged by the latest answer to each question. */
+  /**
+   * The lessons whose questions went badly, weakest first. Only the latest answer to each question counts. The printed
+   * output calls these lessons "Weak topics".
+   */
   readonly weakTopics: readonly {
     readonly id: string
     readonly title: string

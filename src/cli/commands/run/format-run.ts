@@ -129,7 +129,10 @@ export const formatRunStory = ({ story }: Pick<RunReport, 'story'>, unicode: boo
   return `${formatTable(rows, ['right', 'left'], '').join('\n')}\n`
 }
 
-/** The output of `netsplit run --format json`: the report without its `story`, on one line. */
+/**
+ * The output of `netsplit run --format json`: the report without its `story`, on one line. The field `phenomena` holds
+ * the findings.
+ */
 export const formatRunJson = (report: RunReport): string => {
   const { code, lab, seed, nowUs, trace, history, phenomena, verdicts, goals, skipped } = report
   return `${JSON.stringify({ code, lab, seed, nowUs, trace, history, phenomena, verdicts, goals, skipped })}\n`

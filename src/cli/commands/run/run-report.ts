@@ -9,8 +9,8 @@ import type { ResolvedRun } from '../../resolve-run.ts'
 const CHECKER_STEP_BUDGET = 500_000
 
 /**
- * Simulates the run and returns the data of `netsplit run`. `--format json` prints every field except `story`, and that
- * format is stable: fields may be added, but never changed. `phenomena` is its name for the findings.
+ * Simulates the run and returns the data of `netsplit run`. The field `phenomena` holds the findings. `--format json`
+ * prints every field except `story`, and that format is stable: fields may be added, but never changed.
  */
 export const buildRunReport = ({ lab, seed, settings, commands, endUs }: ResolvedRun) => {
   const run = runLab(lab, { seed, settings, commands, untilUs: endUs }, { trace: true, collectsDisplayData: true })

@@ -21,19 +21,20 @@ export interface LabSweepReport {
   /** The total number of runs, one per seed. It is less than requested after ctrl+c. */
   readonly trials: number
   readonly findings: readonly FindingProportion[]
-  /** The latency of successful reads, or null if none succeeded. */
+  /** The latency of successful reads, or null if none succeeded. `writeMs` is the same for writes. */
   readonly readMs: LatencyPercentiles | null
-  /** The latency of successful writes, or null if none succeeded. */
   readonly writeMs: LatencyPercentiles | null
-  /** The commands that some runs could not carry out, with the number of such runs and the reason from one of them. */
+  /**
+   * The commands that could not be carried out in some runs. Each entry counts those runs, and gives an example reason.
+   */
   readonly skipped: readonly { readonly command: string; readonly runs: number; readonly why: string }[]
   /** The fraction of non-linearizable runs, with its confidence interval. Null if the lab does not check this. */
   readonly notLinearizable: NonLinearizableProportion | null
 }
 
 /**
- * The store that `netsplit sweep staleness` models: the name of a set of published latency measurements, `n` replicas,
- * and read and write quorums of `r` and `w`.
+ * The quorum store that `netsplit sweep staleness` models. It has `n` replicas, a read quorum of `r` and a write quorum
+ * of `w`. `latency` names a set of published latency measurements.
  */
 export type QuorumStoreOptions = Readonly<{ latency: PublishedLatencyName; n: number; r: number; w: number }>
 
@@ -125,8 +126,8 @@ export const formatLabSweep = (report: LabSweepReport, unicode: boolean): string
 }
 
 /**
- * The text output of `netsplit sweep staleness`: the probability that a read sees a write, against the time since that
- * write completed. If R + W > N, it just says that every read does.
+ * The text output of `netsplit sweep staleness`. It lists the probability that a read sees a write, by the time since
+ * that write completed. If R + W > N, it just says that every read sees the write.
  */
 export const formatStalenessReport = (
   { trials, pConsistent, t999Ms, read999Ms, write999Ms }: StalenessReport,
@@ -165,8 +166,9 @@ const formatCsv = (rows: readonly (readonly (string | number | null)[])[]): stri
   rows.map(row => `${row.map(cell => cell ?? '').join(',')}\n`).join('')
 
 /**
- * A row for each finding: in how many `runs` it occurred out of all `trials`, that fraction `p` with its 95 %
- * confidence interval (`lo` to `hi`), and the first `seed` that shows it.
+ * Formats a sweep as CSV, with a row for each finding. `runs` counts the runs that showed the finding, out of `trials`.
+ * `p` is that fraction, and `lo` to `hi` is its 95 % confidence interval. `seed` is the first seed that showed the
+ * finding.
  */
 export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string =>
   formatCsv([
@@ -175,8 +177,8 @@ export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string 
   ])
 
 /**
- * A row for each delay `tMs` after a write: the fraction `p` of reads that see the write, with its 95 % confidence
- * interval (`lo` to `hi`).
+ * Formats the report as CSV, with a row for each delay `tMs` after a write. `p` is the fraction of reads that see the
+ * write, and `lo` to `hi` is its 95 % confidence interval.
  */
 export const formatStalenessCsv = ({ trials, pConsistent }: StalenessReport): string =>
   formatCsv([['tMs', 'trials', 'p', 'lo', 'hi'], ...pConsistent.map(({ tMs, p, lo, hi }) => [tMs, trials, p, lo, hi])])

@@ -5,7 +5,8 @@ import { UsageError } from '../../usage-error.ts'
 
 /**
  * Throws UsageError if no client would send a request, because `netsplit sweep` would run for minutes and find nothing.
- * A lab with no key that sends a request is let through, since the error could suggest no remedy.
+ * The error suggests keyboard keys to press with `--do`. If none of the lab's keys sends a request, there is nothing to
+ * suggest, so nothing is thrown.
  */
 export const requireClientActivity = (lab: Lab, inputs: RunInputs): void => {
   const isIdle = [inputs.commands ?? [], lab.script, startRun(lab, inputs).workloadStates].every(

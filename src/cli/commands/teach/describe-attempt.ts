@@ -34,7 +34,10 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: RunRecipe): st
   return [...knobs, ...keys].join(', ') || 'Just letting it run'
 }
 
-/** The goal's typical wrong attempts, without those that need a knob that the learner cannot change on this page. */
+/**
+ * The goal's typical wrong attempts that are possible on this page. Attempts that need an unavailable knob are left
+ * out.
+ */
 const mistakesOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
   wrongAttempts.filter(({ settings }) =>
     lab.knobs.every(
@@ -44,8 +47,9 @@ const mistakesOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Go
   )
 
 /**
- * Describes the typical wrong attempts at a goal for the instructor: what the learner does, and why it fails. An
- * attempt that differs from the solution only in its timing is called "The right keys at the wrong time".
+ * Describes a goal's typical wrong attempts, as listed by the lab's author, for the instructor. Each text says what the
+ * learner does and why it fails. An attempt that presses the same keyboard keys as the solution, but with other timing,
+ * is called "The right keys at the wrong time".
  */
 export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   const inputsWithoutTiming = (run: RunRecipe): string =>
@@ -54,7 +58,8 @@ export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly str
     commands.flatMap(scheduled => (page.keys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
   const setup = otherCommands(goal.solution)
   return mistakesOn(lab, page, goal).map(wrong => {
-    // If the attempt differs from the solution in more than this page's keys can reproduce, say only why it fails.
+    // A learner cannot reproduce an attempt that needs another seed, or an extra command that no key on this page
+    // gives. So say only why such an attempt fails.
     if (wrong.seed !== goal.solution.seed || otherCommands(wrong).some(command => !setup.includes(command)))
       return wrong.because
     if (inputsWithoutTiming(wrong) !== inputsWithoutTiming(goal.solution))

@@ -107,7 +107,10 @@ const aboutCopies = ({ handedOutFiles }: WorkshopContext): string => {
   return ` They also need a copy of ${formatFileNames(handedOutFiles)}.${rename} Run all commands, including yours, in the folder that contains ${handedOutFiles.length > 1 ? 'them' : 'it'}.${solutions}`
 }
 
-/** The notes for a workshop's instructor ("leader" in print), as paragraphs: what to say and do, with the answers. */
+/**
+ * Renders the notes for a workshop's instructor as paragraphs. They cover what to say and do, and include the answers.
+ * The printed text calls the instructor "the leader".
+ */
 export const renderInstructorNotes = (workshop: WorkshopContext): readonly string[] => {
   const { learnArgument, plan } = workshop
   const kinds = plan.slots.flatMap((slot): string[] =>

@@ -9,7 +9,7 @@ import { openPage } from '../../../tui/lesson/lesson-state.ts'
 import { onLabKey, onRunControlKey } from '../../../tui/stage/lab-keys.ts'
 import type { RunningLab } from '../../../tui/stage/running-lab.ts'
 
-/** Bounds each loop in this file that simulates key presses, in case what it waits for never happens. */
+/** The iteration limit for the loops that simulate key presses, in case a loop's exit condition is never met. */
 const MAX_STEPS = 40
 
 const stepUntil = (from: RunningLab, storyText: string): RunningLab => {
@@ -22,9 +22,9 @@ const stepUntil = (from: RunningLab, storyText: string): RunningLab => {
 }
 
 /**
- * Describes the key presses that reach a goal, as in "Press p, then w, then space." To find them, opens the page and
- * repeatedly does what `adviceForGoal` suggests. Null if that does not reach the goal, for example because the screen
- * gives no cue for the right moment.
+ * Describes the key presses that reach a goal, as in "Press p, then w, then space." It finds them by opening the page
+ * and repeatedly doing what `adviceForGoal` suggests. Null if following that advice does not reach the goal, for
+ * example because the screen gives no cue for the right moment.
  */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const pageIndex = lesson.pages.indexOf(page)

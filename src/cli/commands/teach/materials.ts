@@ -10,13 +10,17 @@ import { findFile } from '../../../files/list-files.ts'
 export interface HandedOutFile {
   /** The name under which to hand the file out. The commands in the handout refer to this name. */
   readonly name: string
-  /** Whether `name` differs from the original's, which for example might not work in every shell. */
+  /**
+   * Whether the instructor must rename the file to `name` before handing it out, for example because the original name
+   * would not work in every shell.
+   */
   readonly needsRenaming: boolean
 }
 
 /**
- * The files that a workshop's participants need, and the arguments that open the workshop beside those files. These are
- * printed in the handout, so they never include the instructor's own folder paths.
+ * The files that a workshop's participants need, and the command-line arguments that open the workshop from a folder
+ * with those files. The handout prints the file names and the arguments, so neither ever includes the instructor's own
+ * folder paths.
  */
 export interface WorkshopMaterials {
   readonly handedOutFiles: readonly HandedOutFile[]
@@ -56,8 +60,8 @@ interface MaterialsRequest {
 }
 
 /**
- * Works out which files the instructor has to hand out, and under which names. The handout's commands name these files
- * and may be printed in ASCII, so `toPrintable` applies the same conversion to the names.
+ * Works out which files the instructor has to hand out, and under which names. `toPrintable` must convert text just as
+ * the handout is converted for printing (for example to ASCII), so that the file names match the printed commands.
  */
 export const workshopMaterialsOf = (
   { name: target, folder, selection: plannedSelection, exercises = [] }: MaterialsRequest,
@@ -82,15 +86,16 @@ export const workshopMaterialsOf = (
   }
 
   const argumentFor = (path: string): string => {
-    // A lesson uses its course's glossary and misconceptions, so participants get the whole course folder. Only that
-    // folder can be renamed, so the track and lesson folders within it must already have portable names.
+    // A lesson uses its course's glossary and misconceptions, so participants get the whole course folder. The folders
+    // inside it keep their names, so this works only if the track's and the lesson's folder names are safe in every
+    // shell.
     const courseFolder = join(path, '..', '..')
     const inner = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')
     if (isInCourse && inner.every(name => toPortableName(name) === name))
       return [handOut(courseFolder), ...inner].join('/')
     const name = handOut(path)
-    // Without ./, `netsplit learn` would open the track, route or lesson that has this name as its id.
+    // If the file's name is also the id of a track, route or lesson, prefix ./ so that `netsplit learn` opens the file.
     return isId(name) ? `./${name}` : name
   }
 

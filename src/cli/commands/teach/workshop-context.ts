@@ -11,12 +11,15 @@ export interface WorkshopContext extends WorkshopMaterials {
   readonly misconceptions: Misconceptions
   /** The command that starts netsplit (`--launch`), such as "node netsplit". Null for plain "netsplit". */
   readonly launchCommand: string | null
-  /** How many progress files from an earlier workshop `--times` supplied, to measure how long each page takes. */
+  /**
+   * The number of progress files given with `--times`. They come from an earlier workshop, and show how long each page
+   * takes.
+   */
   readonly pastProgressFileCount: number
 }
 
 /**
- * A command line for participants to paste, such as "node netsplit --lessons my-course review" for the `args` "review".
+ * A command line for participants to paste, such as "node netsplit --lessons my-course review" if `args` is "review".
  * Print it on a line of its own, so that it is never wrapped.
  */
 export const pasteableCommand = ({ launchCommand, lessonsArgument }: WorkshopContext, args: string): string =>
@@ -37,7 +40,10 @@ export const goToInputFor = (activity: Activity): string =>
       ? `e${activity.number}`
       : ''
 
-/** An example of what to type after the @ ("go to") key, such as "2.5", and its meaning, "lesson 2, page 5". */
+/**
+ * An example of what to type after the @ ("go to") key. `place` is the input, such as "2.5", and `meaning` explains it,
+ * as in "lesson 2, page 5".
+ */
 export const sampleGoToText = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
   const lesson = slots.find((slot): slot is PagesActivity & WorkshopSlot => 'pages' in slot)
   if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }

@@ -69,7 +69,6 @@ export const legacyLabSchema = labSchema
     claims: z.array(z.looseObject({ id: z.string(), run, expect: z.json().optional() })).default([]),
   })
 
-/** A lab in the legacy file format. */
 export type LegacyLab = z.infer<typeof legacyLabSchema>
 /** The overrides that a legacy lab applies while a knob has a certain value. */
 export type LegacyPatch = z.infer<typeof patch>

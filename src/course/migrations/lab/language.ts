@@ -11,8 +11,8 @@ export const migrateScript = (text: string): string =>
   text.replace(/\bisolate(?=\s*\()/g, 'cut').replace(/([@&]\s*)after(?=\s*\()/g, '$1when')
 
 /**
- * Parses a legacy script. An invalid one yields no commands, because validating the migrated file reports the error
- * later, with its position.
+ * Parses a legacy script. An invalid script yields no commands and no error. The error is reported later, with its
+ * position, when the migrated file is validated.
  */
 export const parseLegacyScript = (text: string): readonly ScheduledCommand[] => {
   try {
@@ -74,9 +74,11 @@ const CONDITION_SHAPES: readonly ConditionShape[] = [
 ]
 
 /**
- * Converts a condition to the current text syntax. The legacy format also allowed an object, such as `{ node: n1, is:
- * leader }` for `n1 is leader`, or a list of conditions that must all hold. An object of unknown shape becomes JSON,
- * which the current parser rejects.
+ * Converts a condition to the current text syntax. Besides text, the legacy format allowed two other forms:
+ * - An object. For example, `{ node: n1, is: leader }` means `n1 is leader`.
+ * - A list of conditions that must all hold.
+ *
+ * An object of unknown shape is written as JSON, which the current parser rejects.
  */
 export const migrateCondition = (condition: Json): string => {
   if (typeof condition === 'string') return condition

@@ -14,17 +14,20 @@ export interface MigrationReport {
 
 /** The YAML of a lab after any migration, ready to be validated in the current format. */
 export interface LabSource {
-  /** Even after a migration, its line numbers refer to the file as its author wrote it. */
+  /** The lab's YAML. Even after a migration, `locate` returns lines of the file as its author wrote it. */
   readonly yaml: YamlFile
   /** Absent if the lab was already in the current format. */
   readonly migration?: MigrationReport
 }
 
-/** A migrated lab. It keeps the original, whose goals and predictions are needed to migrate the lesson's pages. */
+/**
+ * A migrated lab. It also holds the original lab (`legacyLab`), whose goals and predictions are needed to migrate the
+ * lesson's pages.
+ */
 export interface MigratedLab extends LabSource {
   readonly migration: MigrationReport
   readonly legacyLab: LegacyLab
-  /** Why each goal, prediction or claim that needs a removed feature was dropped. */
+  /** The goals, predictions and claims that were dropped because they need a removed feature, each with the reason. */
   readonly droppedTasks: DroppedTaskReasons
 }
 
@@ -39,8 +42,9 @@ const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // A client that is `at` a node inherits that node's links, and reaches the node over a low-latency link. A `links`
-  // entry between two nodes of the same place would override that link, so leave such clients out.
+  // Work out which nodes stand for each place (a named set of nodes) in the new `links`. Suppose that alice is `at` n1,
+  // and both are in the same place. Alice inherits the links of n1, and has a low-latency connection to n1. A `links`
+  // entry for traffic within the place would override that connection, so alice is not listed.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -59,11 +63,11 @@ const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
 }
 
 /**
- * Builds the `cards` templates that reproduce a legacy card: a line for each data key in use, and one for each fact (a
- * labelled value that the protocol reports) that `show` lists for the node's role.
+ * Builds the `cards` templates that reproduce the legacy cards. A card gets a line for each data key that the lab uses,
+ * and a line for each fact that `show` lists for the node's role.
  *
- * A card shows a missing `x` as the text "no x", if the lab's text replacements (`words`) have that entry. Legacy cards
- * left such a line out, so the text is replaced with ''.
+ * A legacy card hid a line whose value was missing. The current format hides the line for a missing `x` if the lab's
+ * `words` map "no x" to '', so such an entry is added for every key and fact.
  */
 const migrateCards = (lab: LegacyLab): object => {
   const scripts = [

@@ -8,8 +8,8 @@ import { migrateOption, REMOVED_PROTOCOLS, withJoinedApiFields } from './options
 import { removedFeatureMessage, type UnsupportedInputs } from './unsupported-inputs.ts'
 
 /**
- * The stand-in for a protocol that netsplit no longer has. Commands may still name a node that ran one, so the node has
- * to stay in the lab. As a name registry that nobody queries, it does nothing.
+ * The stand-in for a removed protocol. A node that ran a removed protocol has to stay in the lab, because commands may
+ * still name it. The node runs a name registry instead, which does nothing because nobody queries it.
  */
 const IDLE_PROTOCOL = 'name-registry'
 
@@ -17,8 +17,8 @@ interface Context {
   readonly lab: LegacyLab
   readonly log: MigrationLog
   /**
-   * Called when the YAML at `path` needs a feature that netsplit no longer has. It throws if the lab needs the feature
-   * to start. If only a later knob setting needs it, that knob value is dropped instead.
+   * Called when the YAML at `path` needs a removed feature. It throws if the lab cannot start without the feature. If
+   * only a knob value other than the initial value needs the feature, it drops that knob value instead.
    */
   readonly onRemovedFeature: (path: YamlPath, feature: string) => void
 }
@@ -32,8 +32,9 @@ export const legacyNodesOf = (lab: LegacyLab): readonly (LegacyLab['nodes'][stri
   Object.entries(lab.nodes).flatMap(([pattern, node]) => expandNodePatterns([pattern]).map(id => ({ ...node, id })))
 
 /**
- * The name that an entry of `roles` (a configuration shared by several nodes) gets in the migrated lab. A role named
- * like a node is renamed, because `NAME.option` under a knob's `set` would otherwise be ambiguous.
+ * The name that an entry of `roles` (a configuration shared by several nodes) gets in the migrated lab. A role with the
+ * same name as a node gets the suffix `-role`. Otherwise `NAME.option` under a knob's `set` could mean either the role
+ * or the node.
  */
 export const migratedRoleName = (lab: LegacyLab, role: string): string =>
   Object.hasOwn(lab.roles, role) && legacyNodesOf(lab).some(({ id }) => id === role) ? `${role}-role` : role
@@ -67,7 +68,10 @@ const migrateConfig = (
   )
 }
 
-/** The removed `resolver` protocol does not count here. It is harmless unless queried, which `migrateConfig` checks. */
+/**
+ * The nodes that run a removed protocol, except for `resolver`. A resolver matters only if another node is configured
+ * to query it, and `migrateConfig` reports that case.
+ */
 const nodesWithRemovedProtocol = (lab: LegacyLab): readonly { id: string; role: string; feature: string }[] =>
   legacyNodesOf(lab).flatMap(({ id, role }) => {
     const protocol = lab.roles[role]?.protocol ?? ''
@@ -110,8 +114,8 @@ const migratePatch = (context: Context, { roles = {}, nodes = {}, ...rest }: Leg
 }
 
 /**
- * Drops each knob value that needs a removed feature, and records the feature in `removedFeatureByInput` under
- * `knob=value`. Throws ContentError if that value is the knob's initial one.
+ * Migrates the knobs, and drops each knob value that needs a removed feature. The feature is recorded in
+ * `removedFeatureByInput` under `knob=value`. Throws ContentError if a knob's initial value would have to be dropped.
  */
 const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, string>): object =>
   mapValues(context.lab.knobs, (knob, name) => ({
@@ -133,8 +137,8 @@ const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, st
   }))
 
 /**
- * Drops each key binding whose script selects a knob value that needs a removed feature, and records the feature in
- * `removedFeatureByInput` under the key's letter.
+ * Migrates the key bindings, and drops each binding whose script selects a dropped knob value. The removed feature is
+ * recorded in `removedFeatureByInput` under the key's letter.
  */
 const migrateKeyBindings = ({ lab, log }: Context, removedFeatureByInput: Record<string, string>): object =>
   mapValues(lab.keys ?? {}, (key, letter) => {

@@ -2,11 +2,20 @@ import type { Json } from '../../../kernel/json.ts'
 import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
 import { protocolsByName } from '../../../protocols/registry.ts'
 
-/** The options that a protocol no longer has. Legacy labs may still set them. */
+/**
+ * The options of one protocol that legacy labs may set but that do not exist in the current format, grouped by how the
+ * migration treats them.
+ */
 interface RemovedOptions {
-  /** Options that have become constants, with their values. Any other value is overridden, with a notice. */
+  /**
+   * Options that have become constants, each with the constant's value. A lab that sets another value still runs: it
+   * gets the constant and a notice.
+   */
   readonly nowConstant?: ProtocolConfig
-  /** Options that enabled a removed feature, with the only value that still works. Any other value is refused. */
+  /**
+   * Options that enabled a removed feature, each with the only value that still works. A lab or knob value that sets
+   * any other value cannot be run.
+   */
   readonly onlySupportedValues?: ProtocolConfig
   /** Options that had no effect unless a removed feature was enabled. They are dropped silently. */
   readonly ignored?: readonly string[]
@@ -95,7 +104,10 @@ interface MigratedOption {
 
 const listOf = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : [])
 
-/** Whether primary-backup's legacy `order` is sorted by name, now the only order in which backups become primary. */
+/**
+ * Whether the legacy option `order` of the primary-backup protocol lists the nodes sorted by name. No other list can be
+ * migrated, because backups always take over in the order of their names.
+ */
 const isSortedByName = (order: Json): boolean =>
   `${listOf(order)
     .map(String)
@@ -131,8 +143,8 @@ export const migrateOption = (protocolNames: readonly string[], option: string, 
 
 /**
  * Merges the three parallel lists in a legacy config of the `api` protocol (`fields`, `fieldContents` and `fieldBytes`)
- * into one `fields` list, with entries such as `name json 100`. `base` is the config that `config` overrides, and
- * supplies the lists that `config` lacks.
+ * into one `fields` list, with entries such as `name json 100`. A list that `config` lacks is taken from `base`, the
+ * config that it overrides.
  */
 export const withJoinedApiFields = (config: ProtocolConfig, base: ProtocolConfig): ProtocolConfig => {
   const { fields: _, fieldBytes: _bytes, fieldContents: _contents, ...rest } = config

@@ -9,13 +9,19 @@ export interface OriginalKnob {
   readonly values: readonly string[]
 }
 
-/** The knob values and key bindings ("inputs") of a legacy lab that the migration dropped for a removed feature. */
+/**
+ * The knob values and key bindings that the migration dropped from a legacy lab because they need a removed feature.
+ * Both are called inputs here, because a learner selects or presses them.
+ */
 export interface UnsupportedInputs {
-  /** The removed feature that each dropped knob value (`pool=kept`) or key binding (`k`) needs. */
+  /**
+   * The name of the removed feature that each dropped input needs. A knob value is keyed as `knob=value`, such as
+   * `pool=kept`, and a key binding by its letter, such as `k`.
+   */
   readonly removedFeatureByInput: Readonly<Record<string, string>>
   /**
-   * The knobs from which values were dropped, with all their values. Pressing a knob's key cycles through its values,
-   * so the full list is needed to tell which value a press in an old run selected.
+   * The knobs that lost values in the migration, each with its full original list of values. Pressing a knob's key
+   * cycles through that list, so the list is needed to tell which value a press in an old run selected.
    */
   readonly originalKnobs: readonly OriginalKnob[]
 }

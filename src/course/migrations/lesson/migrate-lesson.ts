@@ -45,7 +45,7 @@ const migrateItems = (items: readonly Item[], log: MigrationLog, { droppedTasks 
  * - The text of a quiz question about a prediction (`stem`) goes into the prediction's own question (`ask`).
  * - The explanations of the options go into the expandable "More" section of the page that reveals the answer.
  *
- * It also clears the correct option's misconceptions, which are the beliefs behind a wrong answer.
+ * It also clears the misconceptions of the correct option, because only a wrong answer can stem from a misconception.
  */
 const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson => {
   const lab = labOf(lesson.lab)
@@ -68,7 +68,7 @@ const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson 
 
 /**
  * Wraps `labRunner.measure` so that a legacy lesson still loads if one of its lab's `claims` was dropped or has become
- * false. The wrapper then returns a placeholder, and adds an explanation for the learner to `remarks`.
+ * false. For such a claim, the wrapper returns "(not measured)" and adds an explanation for the learner to `remarks`.
  */
 const measureClaimOrPlaceholder =
   (labRunner: LabRunner, { legacyLab }: MigratedLab, remarks: Set<string>) =>
@@ -98,8 +98,9 @@ const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
 }
 
 /**
- * Migrates a lesson in the legacy format. The lab and quiz are converted at once, and the pages when `loadLesson` calls
- * the methods of the result. Whatever cannot be migrated is listed in the first page's "More" section.
+ * Migrates a lesson in the legacy format. The lab and quiz are converted immediately. The pages are converted later,
+ * when `loadLesson` calls the methods of the returned `LessonSource`. Whatever cannot be migrated is listed in the
+ * first page's "More" section.
  */
 export const migrateLesson = (
   frontMatterYaml: YamlFile,

@@ -1,6 +1,8 @@
 import type { MigrationLog, YamlPath } from '../migration-log.ts'
 
-/** The legacy lesson format numbered its misconceptions. This maps each number to the current name, if there is one. */
+/**
+ * The current name of each misconception, keyed by its number in the legacy lesson format. Some numbers have no name.
+ */
 const NAMES: Readonly<Record<string, string>> = {
   M1: 'pick-two-of-three',
   M2: 'consistent-stores-stop',

@@ -71,13 +71,22 @@ interface MigratedTask {
   readonly task: PageTask
   /** Text to append to the page's prose. */
   readonly blocks?: readonly Block[]
-  /** The rows that the goals or options take up. They stay free when a page that is too long is split. */
+  /**
+   * How many screen rows the goals or the prediction's options take up. If the page has to be split, these rows are
+   * reserved on the part that carries the task.
+   */
   readonly screenRows?: number
   /** The knob settings with which the page's run starts, as `name=value` pairs. */
   readonly knobSettings?: string
-  /** A legacy prediction's `watch` field: `numbers` puts the bar charts on the stage instead of the story. */
+  /**
+   * The view that a legacy prediction asks for in its `watch` field. The value `numbers` puts the bar charts on the
+   * stage instead of the story. Any other value shows the story.
+   */
   readonly legacyView?: unknown
-  /** The keyboard keys that the task may need, mixed with words from its tips. `keyboardKeysToOffer` filters them. */
+  /**
+   * Strings that may be keyboard keys that the task needs. They include the words of a goal's tips, because a tip may
+   * say which key to press. `keyboardKeysToOffer` keeps only the keys that the lab binds.
+   */
   readonly keyboardKeyCandidates?: readonly string[]
 }
 
@@ -124,7 +133,8 @@ const keyboardKeyCandidatesOf = (
       command.verb === 'key' ? command.key : command.verb === 'set' ? (knobs[command.knob]?.key ?? []) : [],
     ),
     ...Object.keys(run.knobs ?? {}).flatMap(name => knobs[name]?.key ?? []),
-    // Any word of a tip may name a key, except "a", "A" and "I". Words that the lab does not bind are dropped later.
+    // Any word of a tip may name a key. Skip "a", "A" and "I", which are ordinary English words. Words that the lab
+    // does not bind are dropped later.
     ...`${tips}`.split(/[\s,.;:()]+/).filter(word => !/^[aAI]$/.test(word)),
   ]
 }
@@ -150,7 +160,10 @@ const migrateTask = (page: LegacyPage, lab: MigratedLab): MigratedTask => {
   return { task: page.kind === 'quiz' ? { kind: 'questions' } : READ }
 }
 
-/** The keys for a migrated page's footer, which legacy pages did not list: those that its prose or its task uses. */
+/**
+ * Chooses the keyboard keys that a migrated page offers in its footer. Legacy pages did not list their keys, so this
+ * picks the keys that the page's prose mentions or that its task uses.
+ */
 const keyboardKeysToOffer = (
   page: LegacyPage,
   { keyboardKeyCandidates = [] }: MigratedTask,

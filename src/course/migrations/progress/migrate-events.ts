@@ -3,10 +3,14 @@ import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
 import { OLD_PAGE_REDIRECTS } from './old-pages.ts'
 import { CHANGED_QUESTIONS } from './old-questions.ts'
 
-// Progress events in the legacy format refer to lessons that have since been rewritten. They are migrated when they are
-// read, never on disk, so it does not matter whether they come from a progress.json, the journal or an export.
+// This file migrates progress events in the legacy format, which refer to lessons that have since been rewritten. The
+// events are migrated when they are read, never on disk, so it does not matter whether they come from a progress.json,
+// the journal or an export.
 
-/** The new lesson of each goal, prediction or question whose old lesson was split, keyed by `OLD_LESSON ITS_ID`. */
+/**
+ * The lesson to which each goal, prediction or question moved when its old lesson was split. The key is the id of the
+ * old lesson, a space, and the id of the goal, prediction or question.
+ */
 const MOVED_TO_LESSON: ReadonlyMap<string, string> = new Map([
   ['failures/byzantine longest-chain', 'failures/proof-of-work'],
   ['fallacies/secure own-room', 'fallacies/behind-the-firewall'],
@@ -32,18 +36,19 @@ export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
   if (event.lesson === RETIRED_LESSON && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
-  // The question's options have changed, so the stored indexes would point at options that the learner never chose.
-  // Drop them, but keep whether the answer was right.
+  // If the question's options have changed, the stored indexes would point at options that the learner never chose.
+  // Drop the indexes, but keep whether the answer was right.
   if (event.kind === 'answered' && CHANGED_QUESTIONS.get(event.lesson)?.includes(event.item))
     return { ...event, lesson, answer: { kind: 'choices', choices: [] } }
   return { ...event, lesson }
 }
 
 /**
- * The current id of the page that a `position` event (saved whenever the learner opens a page) refers to.
+ * The current id of the page that a `position` event refers to. Such an event is saved whenever the learner opens a
+ * page.
  *
- * `migrateEvent` does not translate legacy page ids, because these events are also used to measure reading times, and
- * the time for an old page does not apply to its replacement.
+ * Legacy page ids are translated here rather than in `migrateEvent`, because `position` events are also used to measure
+ * reading times. The time spent on an old page does not apply to its replacement.
  */
 export const pageToReopen = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page

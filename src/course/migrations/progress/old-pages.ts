@@ -1,9 +1,10 @@
 /**
- * Which legacy pages each current page replaces, for resuming a lesson: lesson id → current page id → legacy pages.
- * These are separated by spaces, and named by the first words of their ids: `quiz` matches `quiz-anything`.
+ * Where to resume a lesson if the learner's saved position is a legacy page. The table is keyed by lesson id and then
+ * by the id of a current page. Each value lists the legacy pages that redirect to that current page, separated by
+ * spaces. A legacy page is named by the first words of its id, so `quiz` matches `quiz-anything`.
  *
- * A legacy page redirects to the current page with the same task or subject, or else to the same page as its
- * predecessor. Redirects to the start of a lesson are not listed.
+ * A legacy page redirects to the current page with the same task or subject. If there is none, it has the same target
+ * as the legacy page before it. Redirects to the start of a lesson are not listed.
  */
 export const OLD_PAGE_REDIRECTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {

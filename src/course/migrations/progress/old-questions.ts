@@ -1,4 +1,7 @@
-/** The questions whose options were added to, removed or reordered after the legacy format, by lesson id. */
+/**
+ * The ids of the questions whose options differ from those in the legacy release, by lesson id. Options may have been
+ * added, removed or reordered.
+ */
 export const CHANGED_QUESTIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['cap/availability', ['which-line']],
   ['cap/consistency', ['legal-pairs', 'stale-line']],

@@ -47,7 +47,7 @@ export const installDomEventClasses = ({ define }: RealmHost): void => {
   define(globalThis, { Event: RealmEvent, EventTarget: RealmEventTarget, DOMException: Exception })
 }
 
-/** Adds `AbortController` and `AbortSignal`, in simulated time. It must run after `installDomEventClasses`. */
+/** Adds `AbortController` and `AbortSignal`, whose timeouts use simulated time. Call `installDomEventClasses` first. */
 export const installAbort = ({ currentRuntime, define }: RealmHost): void => {
   const abort = (signal: Signal, reason: unknown = new DOMException('This operation was aborted', 'AbortError')) => {
     if (signal.aborted) return signal

@@ -1,7 +1,7 @@
 /**
- * Calls `onHandled` for every rejection that reaches a handler passed to `then`, so that a typo hidden by `.catch()` is
- * noticed like one in a `catch` block. Patching `then` is enough, because `catch`, `allSettled`, `any` and `race` all
- * call it.
+ * Calls `onHandled` for every rejection that reaches a handler passed to `then`. A ReferenceError or TypeError that the
+ * solution swallows with `.catch()` can then be reported, as it is for a `catch` block. Patching `then` is enough,
+ * because `catch`, `allSettled`, `any` and `race` all call it.
  */
 export const watchHandledRejections = (onHandled: (error: unknown) => void): void => {
   const { then } = Promise.prototype
@@ -18,9 +18,8 @@ export const watchHandledRejections = (onHandled: (error: unknown) => void): voi
 }
 
 /**
- * Protects the built-in objects, which all machines and runs share. It applies `Object.seal` to them, so that no
- * property can be added or deleted. It returns a function that restores overwritten properties, such as `Math.random`,
- * between runs.
+ * Seals the built-in objects, which all machines and runs share, so that no property can be added or deleted. Returns a
+ * function to call between runs, which restores overwritten properties such as `Math.random`.
  *
  * `Object.freeze` would need no restoring, but would also forbid `this.name = ...` in a subclass of Error.
  */
@@ -38,7 +37,7 @@ export const sealAndSnapshotBuiltIns = (): (() => void) => {
       .map(key => ({ object, key, value: object[key] })),
   )
   return () => {
-    // An index loop, because the array iterator may be one of the things to restore.
+    // Use an index loop, because the array iterator may be one of the things to restore.
     for (let index = 0; index < originals.length; index++) {
       const { object, key, value } = originals[index]!
       if (object[key] !== value) object[key] = value

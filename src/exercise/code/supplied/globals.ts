@@ -9,8 +9,8 @@ export const installSimulatedTime = ({ currentRuntime, define }: RealmHost): voi
         ? currentRuntime().startTimer(ms, () => action(...values), repeats)
         : currentRuntime().halt('A timer takes a function first; to wait, use "await machine.sleep(ms)".')
   const stop = (id: number): void => currentRuntime().stopTimer(id)
-  // Timers are numbers, as in a browser, but people call `.unref()` on them as in Node. No timer keeps a run alive, so
-  // `ref` and `unref` need only return the timer.
+  // Timers are numbers, as in a browser, but people call `.unref()` on them as in Node. The scenario decides when a run
+  // ends, whatever timers are pending, so `ref` and `unref` need only return the timer.
   function returnThis(this: number): number {
     return this
   }
@@ -51,7 +51,7 @@ export const makeIntlAtomicsAndGcDeterministic = ({ currentRuntime, define }: Re
     currentRuntime().halt('Atomics cannot wait in simulated time; use "await machine.sleep(ms)".')
   define(Atomics, { wait, waitAsync: wait })
   // A real WeakRef would make a run depend on when garbage is collected. The language never guarantees collection, so
-  // this one may simply hold on to its target.
+  // this replacement may simply hold on to its target.
   class StrongRef {
     readonly #target: unknown
     constructor(target: unknown) {
@@ -104,7 +104,7 @@ export const installConsoleAndClone = ({ currentRuntime }: RealmHost): void => {
   Object.assign(globalThis, { structuredClone: (value: unknown) => clone(value, new Map()) })
 }
 
-/** Advice for the learner, by the name of a global that a simulated machine does not have. */
+/** Advice for a learner who uses a global that simulated machines lack, keyed by the global's name. */
 export const MISSING_GLOBAL_HINTS: Readonly<Record<string, string>> = {
   fetch: 'use machine.call to reach another machine',
   process: 'use machine.id for its name, performance.now for the time and console.log to print',

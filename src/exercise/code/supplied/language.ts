@@ -1,6 +1,7 @@
 import type { RealmHost } from './realm-host.ts'
 
-// Polyfills for what Node 20 lacks. Newer versions get them too, so that a verdict cannot depend on the version.
+// This file has polyfills for what Node 20 lacks. They are installed on newer versions too, so that a verdict cannot
+// depend on the version of Node.
 
 /** Polyfills the static methods that Node 20 lacks, such as `Map.groupBy` and `Promise.withResolvers`. */
 export const installStaticMethods = ({ define, isError }: RealmHost): void => {
@@ -136,8 +137,8 @@ export const installTerminalIteratorHelpers = ({ define }: RealmHost): void => {
 }
 
 /**
- * Removes the features that only newer versions of Node have and that have no polyfill here. WebAssembly is removed
- * too, because compiling it takes wall-clock time, which would make runs nondeterministic.
+ * Removes the features that exist only in newer versions of Node and have no polyfill here. WebAssembly is removed too,
+ * because compiling it takes wall-clock time, which would make runs nondeterministic.
  */
 export const removeUnsupportedBuiltIns = (): void => {
   const remove = (target: object, names: string): void => {
@@ -157,7 +158,8 @@ export const removeUnsupportedBuiltIns = (): void => {
   remove(RegExp, 'escape')
   remove(Uint8Array, 'fromBase64 fromHex')
   remove(Uint8Array.prototype, 'setFromBase64 setFromHex toBase64 toHex')
-  // These symbols cannot be deleted from newer versions of Node, so add them to older ones to make all alike.
+  // These symbols cannot be deleted from newer versions of Node, so add them to older versions to make all versions
+  // alike.
   for (const name of ['dispose', 'asyncDispose'])
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol(`Symbol.${name}`) })
 }

@@ -36,7 +36,7 @@ const timersModule = (): object => ({
 
 const timerPromisesModule = ({ currentRuntime }: RealmHost): object => {
   type Options = { readonly signal?: AbortSignal | undefined }
-  // `wait` creates this error in advance, while the learner's call is still on the stack for the stack trace.
+  // `wait` creates this error in advance, so that the error's stack trace includes the learner's call.
   const abortError = (): Error =>
     Object.assign(new Error('The operation was aborted'), { name: 'AbortError', code: 'ABORT_ERR' })
   const wait = (ms: unknown = 1, value?: unknown, { signal }: Options = {}): Promise<unknown> =>
@@ -73,7 +73,10 @@ const timerPromisesModule = ({ currentRuntime }: RealmHost): object => {
   }
 }
 
-/** Node's `assert` does the comparing, but its messages vary by version and a run must not, so they are replaced. */
+/**
+ * The stand-in for `node:assert`. It uses Node's comparisons but its own error messages, because Node's messages vary
+ * by version, and a run must be the same on every version.
+ */
 const assertModule = (host: RealmHost, name: string): object => {
   class AssertionError extends Error {
     override readonly name = 'AssertionError'
@@ -123,8 +126,8 @@ export const findModuleFactory = (name: string): (typeof MODULES)[string] | unde
   lookup(MODULES, name.replace(/^node:/, ''))
 
 /**
- * Wraps a module's exports so that every form of import works. Reading a missing export throws a helpful error, because
- * `undefined` would only confuse.
+ * Wraps a module's exports so that every form of import works. Reading a missing export throws an error that lists the
+ * available exports, because `undefined` would only confuse the learner.
  */
 export const toImportableModule = (moduleExports: object, name: string): object => {
   const known = Object.keys(moduleExports).join(', ')

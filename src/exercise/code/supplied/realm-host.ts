@@ -17,7 +17,7 @@ export interface MachineRuntime {
   /** The simulated time since the machine last started, as `performance.now` returns it. */
   uptimeMs(): number
   random(): number
-  /** Returns the timer's id. `ms` is whatever the code has passed, and need not be a number. */
+  /** Starts a timer and returns its id. `ms` is whatever the machine's code has passed, and need not be a number. */
   startTimer(ms: unknown, action: () => unknown, repeats: boolean): number
   stopTimer(id: number): void
   log(values: readonly unknown[]): void
@@ -25,7 +25,10 @@ export interface MachineRuntime {
   halt(text: string): never
 }
 
-/** For loading `assert` and `crypto` on demand. Few solutions need them, and every save starts a new process. */
+/**
+ * Loads `assert` and `crypto` on demand. Few solutions need them, and start-up time matters because the judge starts a
+ * new process whenever the learner saves.
+ */
 const lazyRequire = createRequire(import.meta.url)
 
 /**
@@ -34,7 +37,10 @@ const lazyRequire = createRequire(import.meta.url)
  */
 export const createRealmHost = (currentRuntime: () => MachineRuntime) => ({
   currentRuntime,
-  /** Adds or replaces properties. Like built-in ones they are not enumerable, so `for...in` does not see them. */
+  /**
+   * Adds or replaces properties of `target`. Like built-in properties they are not enumerable, so `for...in` does not
+   * see them.
+   */
   define: (target: object, properties: object): void => {
     for (const [key, value] of Object.entries(properties))
       Object.defineProperty(target, key, { value, writable: true, enumerable: false, configurable: true })

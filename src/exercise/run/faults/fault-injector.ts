@@ -41,16 +41,16 @@ export class FaultInjector {
   schedule(faults: readonly ScenarioFault[]): void {
     for (const fault of faults) {
       if (isTriggeredFault(fault)) continue
-      // A clock that is wrong from the start cannot wait to be scheduled, or the machine would boot with the right
-      // time.
+      // Apply a clock fault for time 0 at once. A scheduled callback would run only after the machine had booted with
+      // the right time.
       if (fault.kind === 'clock' && !fault.atMs) this.inject(fault)
       else this.#simulation.at(fault.atMs ?? 0, () => this.inject(fault))
     }
   }
 
   /**
-   * Called after each action of a machine, such as a send. If that triggers a crash or pause, the fault is injected
-   * once the current event is over. `typeOrKey` is a message's or `world.note`'s type, a disk key, or '' for a disk
+   * Called after each action of a machine, such as a send. If the action triggers a crash or pause, the fault is
+   * injected once the current event is over. `typeOrKey` is the type of a message or note, a disk key, or '' for a disk
    * sync.
    */
   afterAction(machine: string, action: MachineFault['after'], typeOrKey: string): void {
@@ -59,8 +59,8 @@ export class FaultInjector {
   }
 
   /**
-   * Injects a fault now, and schedules its end. For a crash, a pause or a cut that takes effect, it returns a function
-   * that ends it early.
+   * Injects a fault now, and schedules its end. For a crash, a pause or a cut that takes effect, the result is a
+   * function that ends the fault early.
    */
   inject(fault: Fault): EndFault | undefined {
     const simulation = this.#simulation

@@ -2,14 +2,18 @@ import type { Fault, Run } from '../../../../lessons/exercises/netsplit-judge.d.
 import { isTriggeredFault, type ScenarioFault } from '../scenario.ts'
 import type { Simulation } from '../simulation.ts'
 
-/** Records a run's faults: as `occurrences` for the correctness checks, and as `deterministicFaults` for replay. */
+/**
+ * Records the faults of a run in two forms. `occurrences` is for the exercise's rules to check. `deterministicFaults`
+ * is for repeating the run, and replaces each fault that strikes by chance with the exact strikes that it made.
+ */
 export class FaultLog {
   /** One entry for each injected fault, with its start and end. The exercise's checks read it as `Run.faults`. */
   readonly occurrences: Run['faults'] = []
   /**
-   * Faults that reproduce this run, and that shrinking can remove one at a time. A random fault becomes one fault for
-   * each message, write or other injection point that it hit. Faults with a fixed time or a `when` trigger that has
-   * fired are listed unchanged.
+   * Faults that reproduce this run, and that shrinking can remove one at a time:
+   * - A fault with a fixed time is always listed, unchanged.
+   * - A fault with a `when` trigger is listed unchanged once the trigger has fired.
+   * - A random fault becomes one fault for each message or action that it struck.
    */
   readonly deterministicFaults: ScenarioFault[]
   readonly #simulation: Simulation
@@ -19,7 +23,7 @@ export class FaultLog {
     this.deterministicFaults = faults.filter(fault => !isTriggeredFault(fault))
   }
 
-  /** Like `add`, for a fault that ends by itself, such as a delay. Keeps the run going for at least `forMs`. */
+  /** Logs a fault that starts now and ends by itself, such as a delay. Keeps the run going for at least `forMs`. */
   addAndExtendRun(fault: Fault, forMs: number): void {
     this.#simulation.extendScenarioUntil(this.add(fault, forMs).endMs)
   }

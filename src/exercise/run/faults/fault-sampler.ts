@@ -10,8 +10,9 @@ import type { FaultLog } from './fault-log.ts'
 type InScenario<Kind> = ScenarioFault & Kind
 
 /**
- * A fault's ordinal selects its random stream. Most faults are numbered in the scenario's order. A fault with a `when`
- * trigger gets this offset plus the number of its wave (`when.turn`), so that the two kinds never collide.
+ * Each message fault has an ordinal, which selects its stream of random numbers. Most faults are numbered in the
+ * scenario's order. A fault that waits for a note gets this offset plus its `when.turn` instead, so that the two ranges
+ * never collide. Faults with the same `when.turn` share a stream.
  */
 const FIRST_TRIGGERED_ORDINAL = 1_000_000
 
@@ -25,8 +26,10 @@ const matchesPacket = ({ between, from, to, answers }: MessageFault, packet: Exe
   (answers === undefined || answers === (packet.call !== null))
 
 /**
- * Makes the random decisions of a run: each message's latency, and where the scenario's faults strike. Each message,
- * and each action of a machine such as a disk sync, is an injection point, with an id that seeds its random samples.
+ * Makes the random decisions of a run: each message's latency, and where the scenario's faults strike.
+ *
+ * An injection point is a place where a fault can strike: a message, or an action of a machine such as a disk sync. The
+ * id of an injection point seeds the random decisions about it.
  */
 export class FaultSampler {
   readonly #exercise: Exercise
@@ -34,13 +37,16 @@ export class FaultSampler {
   readonly #simulation: Simulation
   readonly #log: FaultLog
   /**
-   * The message faults, each with the number of its random stream. The key is the id of the message to which a fault is
-   * pinned, or '' if it may strike any. A replay pins one fault to each affected message, and those can be thousands,
-   * so a linear search would be slow.
+   * The message faults, each paired with the ordinal that selects its random numbers. The key is the id of the one
+   * message that the fault targets, or '' if the fault may strike any message. A replayed scenario has a separate fault
+   * for each affected message, and there can be thousands, so a linear search would be slow.
    */
   readonly #messageFaults = new Map<string, (readonly [number, InScenario<MessageFault>])[]>()
   readonly #afterActionFaults: readonly InScenario<MachineFault>[]
-  /** How often each kind of message or action has occurred, per `Simulation.correlationId`. */
+  /**
+   * How often each kind of message or machine action has occurred so far. The counts are kept separately for each
+   * origin, such as a client request, so that removing one request does not renumber the messages of the others.
+   */
   readonly #injectionPointCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
 
@@ -60,7 +66,10 @@ export class FaultSampler {
     this.#afterActionFaults = faults.filter(isAfterActionFault)
   }
 
-  /** Puts a message fault into force, from now for its `forMs`. It is called when the fault's `when` trigger fires. */
+  /**
+   * Puts a message fault into force, starting now and lasting for its `forMs`. Called when the fault's `when` trigger
+   * fires.
+   */
   activate(fault: InScenario<MessageFault>): void {
     const atMs = this.#simulation.nowMs
     const active = { ...fault, atMs, untilMs: atMs + (fault.forMs ?? 0) }
@@ -93,7 +102,8 @@ export class FaultSampler {
       if (!this.#tryStrike(fault, Infinity, injectionPointHash, ordinal)) continue
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, ordinal))
-      // `NoteTriggeredFaults` has already listed a fault with a `when` trigger, once for all of its messages.
+      // Record this strike, so that a replay can repeat it without relying on chance. A fault with a `when` trigger
+      // needs no such record, because `NoteTriggeredFaults` has already added the whole fault to the list.
       if (fault.when === undefined) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.lateMs += byMs
       this.#log.addAndExtendRun({ ...fault, from: [from], to: [to], type, byMs }, Math.max(byMs, fate.lateMs))
@@ -104,8 +114,8 @@ export class FaultSampler {
   }
 
   /**
-   * Returns the crash or pause that strikes after a machine's action, if any. The caller must inject it. `typeOrKey` is
-   * a message's or `world.note`'s type, a disk key, or '' for a disk sync.
+   * Returns the crash or pause that strikes after a machine's action, if any. The caller must inject that fault.
+   * `typeOrKey` is the type of a message or note, a disk key, or '' for a disk sync.
    */
   faultAfter(machine: string, action: MachineFault['after'], typeOrKey: string): ScenarioFault | undefined {
     let injectionPointId: string | undefined
@@ -124,9 +134,11 @@ export class FaultSampler {
   }
 
   /**
-   * Returns the id of the current message or action, such as "the second 'charge' call from shop to bank that request 3
-   * led to". Counting per request keeps the other ids, and so the random faults and latencies that they seed, unchanged
-   * when shrinking removes a request.
+   * Returns the id of the current message or machine action, such as a disk sync. An id means, for example, "the second
+   * 'charge' call from shop to bank that request 3 led to".
+   *
+   * Messages are counted per request. If shrinking removes request 2, the messages of request 3 therefore keep their
+   * ids, and with them their random faults and latencies.
    */
   #nextInjectionPointId(what: string): string {
     const name = `${this.#simulation.correlationId} ${what}`
@@ -136,8 +148,9 @@ export class FaultSampler {
   }
 
   /**
-   * Whether the fault may strike here and now. It is in force from `atMs` to `untilMs`, which defaults to `stormMs`,
-   * exercise.yaml's name for the time at which faults stop. No fault strikes during the scenario's `finalRequests`.
+   * Whether the fault may strike the given message or action at the current time. A fault is in force from `atMs` to
+   * `untilMs`, which defaults to the time at which the exercise's faults stop (`stormMs`). No fault strikes during the
+   * final requests that end a run.
    */
   #isDue(fault: InScenario<Aimed>, injectionPointId: string, type: string): boolean {
     if ((fault.injectionPointId ?? injectionPointId) !== injectionPointId || (fault.type ?? type) !== type) return false
@@ -145,8 +158,8 @@ export class FaultSampler {
     return !isInFinalPhase && nowMs >= (fault.atMs ?? 0) && nowMs < (fault.untilMs ?? this.#exercise.stormMs)
   }
 
-  // Decides whether a fault that is due strikes. It does so with probability `chance`, and at most `times` times in a
-  // run. A fault that is pinned to an injection point always strikes.
+  // Decides whether a fault that is due strikes. It strikes with probability `chance`, and at most `times` times in a
+  // run. A fault with an `injectionPointId` repeats one strike from an earlier run, so it always strikes.
   #tryStrike(fault: InScenario<Aimed>, defaultTimes: number, injectionPointHash: Word64, ordinal: number): boolean {
     if (fault.injectionPointId !== undefined) return true
     const strikeCount = this.#strikeCounts.get(fault) ?? 0

@@ -7,22 +7,31 @@ import type { FaultLog } from './fault-log.ts'
 
 type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
-/** Replaces `$0`, `$1` and so on in a fault with the entries of `machines`, wrapping around. */
+/**
+ * Replaces the placeholders `$0`, `$1` and so on, which the exercise's author writes in a fault in place of machine
+ * names. `machines` starts with the machine that the triggering note is about, followed by its peers. An index beyond
+ * the end wraps around.
+ */
 const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]): Fault =>
   JSON.parse(
     JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(machines[index % machines.length])),
   )
 
 /**
- * Injects the faults that have a `when` trigger, such as "crash `$0` once it is elected", and so do not depend on the
- * solution's timing. The trigger is a `world.note` about a machine, and `$0` stands for that machine.
+ * Injects the faults that wait for a note, such as "crash `$0` once it is elected". Such faults do not depend on the
+ * solution's timing. A fault's `when` field names the type of `world.note`, and `$0` stands for the machine that the
+ * note is about.
  *
- * Faults come in waves, numbered by `when.turn`: crash the first leader, say, and then cut off the second. Each wave
- * waits for a new note, and its faults strike together. If shrinking removes a wave, the later ones move up.
+ * The faults take turns, in the order of `when.turn`: crash the first leader, say, and then cut off the second. Each
+ * turn waits for a new note, and all faults of that turn strike together. The turn numbers may have gaps, because
+ * shrinking a failing scenario removes faults.
  */
 export class NoteTriggeredFaults {
   #waiting: readonly NoteTriggeredFault[]
-  /** Ends each fault of the latest wave that lasts only until the next wave (`when.untilNextTurn`). */
+  /**
+   * Functions that end the current faults which have `when.untilNextTurn`. They are called when the faults of the next
+   * turn strike.
+   */
   #endOnNextWave: (() => void)[] = []
   readonly #exercise: Exercise
   readonly #simulation: Simulation
@@ -46,8 +55,9 @@ export class NoteTriggeredFaults {
   }
 
   /**
-   * Called for each `world.note`, such as "elected", about `machine`. Starts the next wave of faults if it is waiting
-   * for this type of note, its `atMs` has come, and the time at which the exercise's faults stop (`stormMs`) has not.
+   * Called for each `world.note` about `machine`, such as "elected". Starts the faults of the next turn (`when.turn`)
+   * if they are waiting for this type of note. A note is ignored if it comes before that turn's `atMs`, or once the
+   * exercise's faults have stopped (`stormMs`).
    */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation
@@ -70,7 +80,10 @@ export class NoteTriggeredFaults {
       })
   }
 
-  /** The machines that run the same code as `machine`, in the order of exercise.yaml, rotated to start with it. */
+  /**
+   * The machines that run the same code as `machine`, in the order of exercise.yaml, rotated so that `machine` comes
+   * first.
+   */
   #peersStartingWith(machine: string): readonly string[] {
     const { machines } = this.#exercise
     const group = Object.keys(machines).filter(id => machines[id]?.runs === machines[machine]?.runs)

@@ -32,8 +32,8 @@ export const createMachineRuntime = (
   dateMs: () => EPOCH_MS + Math.floor(code.wallClockUs / 1000),
   uptimeMs: () => code.uptimeMs(),
   random: () => random.next(),
-  // `bind` adds no stack frame, unlike an arrow function. A stack trace holds only a few frames, and must reach the
-  // solution's line.
+  // These two functions may report an error, and find the solution's line in a stack trace that holds only a few
+  // frames. Use `bind`, because an arrow function would add a frame.
   startTimer: timers.start.bind(timers),
   halt: code.halt.bind(code),
   stopTimer: id => timers.stop(id),
@@ -45,8 +45,8 @@ export const createMachineRuntime = (
 })
 
 /**
- * Creates the `machine` object that an exercise's code receives. It validates its arguments, because that code is not
- * type-checked.
+ * Creates the `machine` object that an exercise's code receives. Its methods validate their arguments, because that
+ * code is not type-checked.
  */
 export const createMachineApi = (
   code: MachineProcess,
@@ -99,8 +99,9 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * A hint to append to the error about a malformed reply, or ''. An awaited call takes time. So if the machine made a
- * call at the very instant of its reply, it has probably forgotten an `await`.
+ * Returns a hint to append to the error about a malformed reply, or ''. If the replying machine made a call at the same
+ * instant as it sent the reply, it cannot have waited for that call's result. It has then probably forgotten an
+ * `await`.
  */
 const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): string => {
   const unawaited = calls.find(
@@ -111,7 +112,10 @@ const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): stri
     : ''
 }
 
-/** A machine's handlers for client requests and custom faults, by type. Its code registers them with `world.on`. */
+/**
+ * A machine's handlers for client requests and for faults that the exercise defines itself, by type. The machine's code
+ * registers them with `world.on`.
+ */
 export type ScenarioInputHandlers = Map<string, (body: unknown) => unknown>
 
 /** The parts of a run that the exercise's own machines, such as clients, can reach, and the solution cannot. */

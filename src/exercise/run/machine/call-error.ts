@@ -4,8 +4,8 @@ import { type CodeError, toShortLine } from '../../code/code-error.ts'
 import { describeThrown, type Realm } from '../../code/realm.ts'
 
 /**
- * The message, source line and time of a call's timeout or refusal. The error's stack trace would be useless, because
- * netsplit creates the error, and not the calling code.
+ * The error text, source line and time of a call's timeout or refusal. The error's stack trace would be useless,
+ * because the error is created inside netsplit, away from the code that made the call.
  */
 interface CallErrorReport extends CodeError {
   readonly atMs: number
@@ -14,8 +14,9 @@ interface CallErrorReport extends CodeError {
 const reports = new WeakMap<object, CallErrorReport>()
 
 /**
- * Creates the error for a call's timeout or refusal. `code` is 'timeout' or the code given to `machine.refuse`, with
- * its `details`. In place of a stack trace, the error has `report`, which `callErrorReportOf` returns.
+ * Creates the error for a call's timeout or refusal. `code` is 'timeout', or the code that was given to
+ * `machine.refuse` along with `details`. The error has no stack trace. Its location is in `report`, which
+ * `callErrorReportOf` retrieves.
  */
 export const createCallError = (realm: Realm, code: string, details: unknown, report: CallErrorReport): CallError => {
   const { Error: RealmError } = realm.intrinsics
@@ -30,7 +31,10 @@ export const createCallError = (realm: Realm, code: string, details: unknown, re
 const causesOf = (error: unknown): unknown[] =>
   types.isNativeError(error) && 'errors' in error && Array.isArray(error.errors) ? error.errors : []
 
-/** The report of an error from `createCallError`, or of the first if `Promise.any` has wrapped only such errors. */
+/**
+ * The text, source line and time of an error from `createCallError`. If `Promise.any` has wrapped several errors and
+ * all are call errors, the result describes the first of them. Undefined for any other error.
+ */
 export const callErrorReportOf = (error: unknown): CallErrorReport | undefined => {
   if (!types.isNativeError(error)) return undefined
   const causes = causesOf(error)
@@ -39,7 +43,8 @@ export const callErrorReportOf = (error: unknown): CallErrorReport | undefined =
 
 /**
  * Describes and locates an exception in a machine's code. The AggregateError of `Promise.any` has no line and no useful
- * message, so this reports its first cause that may be a bug, that is, not a timeout or refusal.
+ * message. In its place, this reports the first wrapped error that is not a timeout or refusal, since that error may be
+ * a bug.
  */
 const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeError => {
   const location = realm.locationOf(error, file)

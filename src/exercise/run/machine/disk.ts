@@ -5,11 +5,14 @@ import type { Recorder } from '../recorder.ts'
 import type { Simulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
-/** The disk of one machine. The simulator decides what a crash leaves of its contents. */
+/** The disk of one machine. The simulator decides which of its contents survive a crash. */
 export class MachineDisk {
   /**
-   * The pending syncs, oldest first. The simulator merges all syncs requested during one event. It creates a new
-   * `outbox` for each event, so comparing outboxes shows whether two syncs are merged.
+   * The pending syncs, oldest first, with one entry for each `synced` event to come. The simulator answers all syncs
+   * requested during one event with a single `synced` event, so they share an entry. Each event has a new `outbox`,
+   * which therefore identifies the event.
+   *
+   * `correlationId` names what led to the sync, such as a client request, and is restored when the sync finishes.
    */
   readonly #syncs: { readonly outbox: unknown; readonly correlationId: string; readonly waiting: (() => void)[] }[] = []
   readonly #contents: DiskContents

@@ -34,8 +34,8 @@ interface RunEnvironment {
 }
 
 /**
- * One machine, from a start to the next crash. It builds the machine's timers, disk and messaging, and routes each
- * event to one of them or to the machine's code.
+ * One machine, from a start to the next crash. This class builds the machine's timers, disk and messaging, and routes
+ * each event to one of those parts or to the machine's code.
  */
 export class MachineIncarnation implements MachineEventHandler {
   readonly #environment: RunEnvironment

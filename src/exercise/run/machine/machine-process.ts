@@ -10,8 +10,8 @@ import { uncaughtErrorOf } from './call-error.ts'
 import type { Quota, QuotaResource } from './quota.ts'
 
 /**
- * The program that runs on one simulated machine, from a start to the next crash. It finds the source line that is
- * running, charges messages, timers and the like to the solution's `Quota`, and reports errors.
+ * The program that runs on one simulated machine, from a start to the next crash. This class finds the source line that
+ * is running, reports errors, and charges resources such as messages and timers to the solution's `Quota`.
  */
 export class MachineProcess {
   readonly id: string
@@ -23,8 +23,8 @@ export class MachineProcess {
   /** The machine's wall clock at the start of the current event, including any jumps that faults have caused. */
   wallClockUs = 0
   /**
-   * Whether the machine's main function, which may be async, is still running. Until it ends, a message without a
-   * handler is held back rather than reported.
+   * Whether the machine's main function, which may be async, is still running. While it is, a message without a handler
+   * is held back instead of being treated as an error.
    */
   isStarting = true
   /** The latest callback given to `machine.inspect`. */
@@ -70,8 +70,11 @@ export class MachineProcess {
   }
 
   /**
-   * The line of the learner's code that is running. Null in other code and in unrecorded runs, as stack traces are
-   * slow. Given a message type or disk key, it prefers a line such as `retry('charge')` to a line inside `retry`.
+   * The line of the solution that is running. Null if this machine does not run the solution. Also null in unrecorded
+   * runs, because stack traces are slow.
+   *
+   * `typeOrKey` is a message type or a disk key. A line that mentions it is preferred: for `charge`, the result is the
+   * line of `retry('charge')` rather than a line inside `retry`.
    */
   line(typeOrKey?: string): number | null {
     return this.#lineFinder === null
@@ -90,9 +93,11 @@ export class MachineProcess {
   }
 
   /**
-   * Converts a value to JSON, and charges its length to the quota on data sent and stored. If it cannot be converted,
-   * halts the code with an error that begins `The message "charge"`, for example, at the running line or
-   * `fallbackLine`.
+   * Converts a value to JSON, and charges its length to the quota on data sent and stored.
+   *
+   * If the value is not valid JSON, this halts the code with an error. The error begins with `errorPrefix` and the
+   * quoted `typeOrKey`, as in `The message "charge"`. It points at the running line, or at `fallbackLine` if that is
+   * unknown.
    */
   serialize(value: unknown, errorPrefix: string, typeOrKey: string, fallbackLine: number | null = null): string {
     const problem = findJsonProblem(value)

@@ -23,7 +23,10 @@ interface Handler {
 export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
-  /** The message that arrived last. It takes the blame when the exercise's code rejects a malformed message. */
+  /**
+   * The message that arrived last. If the exercise's own code reports a malformed message, the error points at the line
+   * that sent this one.
+   */
   lastReceived: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
   /** Messages that arrived before the starting machine had a handler for them. */
@@ -65,7 +68,10 @@ export class MachineMessaging {
     return this.#transmit(kind, to, type, code.serialize(body, 'The message', type), code.line(type), null)
   }
 
-  /** Sends a call and resolves with the result. Rejects with a `CallError` after a timeout or an error reply. */
+  /**
+   * Sends a request and resolves with the body of its reply. Rejects with a `CallError` after a timeout or an error
+   * reply.
+   */
   call(to: unknown, type: unknown, body: unknown, timeoutMs: unknown): Promise<unknown> {
     const { realm } = this.#code
     const request = this.send('call', to, type, body)
@@ -88,15 +94,18 @@ export class MachineMessaging {
     })
   }
 
-  /** Creates the error for a timeout or refusal that arises now, at `line` of this machine's file. */
+  /**
+   * Creates the error for a call that has just timed out or been refused. `line` is a line of this machine's source
+   * file.
+   */
   createError(code: string, details: unknown, text: string, line: number | null): CallError {
     const { realm, module } = this.#code
     return createCallError(realm, code, details, { file: module.file, line, text, atMs: this.#simulation.nowMs })
   }
 
   /**
-   * Hands a message to its handler, or a reply to the call that waits for it. A reply to a call that has ended is
-   * ignored.
+   * Hands a message to its handler, or a reply to the call that is waiting for it. A reply is ignored if its call has
+   * already ended, for example with a timeout.
    */
   receive(packet: ExercisePacket): void {
     this.#network.onArrival(packet, packet.call?.line ?? this.handlers.get(packet.type)?.line ?? null)
@@ -142,7 +151,10 @@ export class MachineMessaging {
     else this.#reply(packet, 'refusal', { code, details }, report.line)
   }
 
-  /** Reports a handler's exception. A TypeError at the instant of a `machine.call` suggests a missing `await`. */
+  /**
+   * Reports an exception that a handler has thrown. If it is a TypeError and a call has only just been sent, the report
+   * suggests a missing `await`.
+   */
   #reportThrown(error: unknown): void {
     const { realm, module } = this.#code
     const { text, ...location } = uncaughtErrorOf(error, realm, module.file)
@@ -159,7 +171,8 @@ export class MachineMessaging {
     const known = [...this.handlers.keys()].map(other => toShortLine(other, 40))
     const similar = isSolution ? [...this.handlers].find(([other]) => isLikelyTypo(type, other)) : undefined
     if (similar !== undefined) {
-      // The typo may be in the send or in the handler, so the error gives both lines if the solution contains both.
+      // The typo may be at the sender or at the handler, so the error cites both lines. If the sender is not the
+      // learner's code, `line` is null and only the handler's line is cited.
       const handler = `"${toShortLine(similar[0], 40)}"${line === null ? '' : ` (line ${similar[1].line})`}`
       const text = `${id} has no handler for the message "${name}", only for ${handler}; make the spelling match.`
       realm.monitor.report({ file: solution.file, line: line ?? similar[1].line }, text)

@@ -12,8 +12,9 @@ import type { Simulation } from '../simulation.ts'
 export type QuotaResource = 'messages' | 'logs' | 'timers' | 'syncs' | 'characters'
 
 /**
- * For each resource, the limit for a run and the error message for exceeding it. A run of over ten simulated seconds
- * gets a multiple of the limit (`Simulation.limitMultiplier`). In the message, `#` stands for the run's actual limit.
+ * The limit per run for each resource, and the error message for exceeding it. A run that lasts over ten simulated
+ * seconds gets a multiple of the limit (`Simulation.limitMultiplier`). In the message, `#` stands for the run's actual
+ * limit.
  */
 const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   messages: [30_000, 'The code floods the network with over # messages in one run; wait between attempts.'],
@@ -40,8 +41,8 @@ export class Quota {
   /** Adds `amount` to what has been used. Returns an error message if the total exceeds the limit, otherwise null. */
   spend(resource: QuotaResource, amount: number): string | null {
     this.used[resource] += amount
-    // Recording thousands of messages or log lines is slow. Send a heartbeat for every thousandth, so that a flood ends
-    // in a quota error rather than being killed as a hang.
+    // Recording thousands of messages or log lines is slow. After every 1,000 uses of a resource, tell the watchdog
+    // that the code is not stuck. A flood then ends in a quota error, instead of being killed as a hang.
     if (resource !== 'characters' && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
     const [limit, message] = LIMITS[resource]
     const max = limit * this.#simulation.limitMultiplier

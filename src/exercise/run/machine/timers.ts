@@ -2,12 +2,17 @@ import { toShortLine } from '../../code/code-error.ts'
 import type { Simulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
-/** A machine with more pending timers and calls than this is halted, as its code probably lacks an `await`. */
+/**
+ * The most timers and calls that a machine may have pending. Code that starts more is halted, as it probably lacks an
+ * `await`.
+ */
 const MAX_PENDING_TIMERS = 5000
 
 interface Timer {
   readonly action: () => unknown
-  /** Identifies the client request or other origin that led to the timer. The timer's action inherits it. */
+  /**
+   * Identifies what caused the timer to be set, such as a client request. The timer's action runs under the same id.
+   */
   readonly correlationId: string
   readonly everyMs: number | null
 }
@@ -40,7 +45,7 @@ export class MachineTimers {
     if (this.#pending.delete(id)) this.#code.outbox.cancelTimer(`${id}`)
   }
 
-  /** Runs the timer's action, on the simulator's `timer` event. */
+  /** Runs the timer's action. Called when the simulator delivers a `timer` event. */
   fire(id: number): void {
     const { action, correlationId, everyMs } = this.#pending.get(id)!
     this.#simulation.correlationId = correlationId
@@ -51,7 +56,8 @@ export class MachineTimers {
 
   #arm(id: number, ms: number): void {
     this.#code.spend('timers')
-    // As in Node, a timer takes at least a millisecond, so time passes in a loop that sleeps.
+    // Clamp the delay to roughly the range of Node's timers, 1 ms to 2^31 ms. The minimum ensures that a loop of
+    // zero-length sleeps still advances the simulated clock.
     const us = Math.min(Math.max(1, ms), 2 ** 31) * 1000
     this.#code.outbox.setTimer(`${id}`, { minUs: us, maxUs: us })
   }

@@ -60,7 +60,10 @@ export const gaugesPanelSchema = z.strictObject({
   caption: liveLabelSchema.describe('A sentence below the gauges.').optional(),
 })
 
-/** An unparsed number for a gauge: a constant, a metric such as `latency of bob`, or a total of events or bytes. */
+/**
+ * The source of one number in a gauge's formula (`GaugeAmountDefinition`), as written in a lab file. It is a constant,
+ * a measure such as `latency of bob`, or a total of events or bytes.
+ */
 export type GaugeOperandDefinition = DeepReadonly<z.infer<typeof operand>>
 /**
  * A quantity on a gauge, as written in a lab file. It is one of:

@@ -22,5 +22,8 @@ export const liveLabelSchema = z.union([...choice.options, z.array(choice).min(1
   error: 'write a string, {text, when, tint}, or a list of these',
 })
 
-/** The unparsed form of a live label: a text template in a panel that is re-evaluated as the run plays. */
+/**
+ * A live label as written in a lab file. A live label is a text template in a panel, and is re-evaluated as the run
+ * plays.
+ */
 export type LiveLabelDefinition = DeepReadonly<z.infer<typeof liveLabelSchema>>

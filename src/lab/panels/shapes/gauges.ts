@@ -13,21 +13,32 @@ export interface GaugePart {
 /** A horizontal bar that shows a quantity, and optionally a limit that the quantity should stay below. */
 export interface Gauge {
   readonly label: Label
-  /** Drawn end to end. A part above zero is always visible, however small. */
+  /**
+   * The segments of the bar, drawn one after another. A segment whose amount is above zero is always visible, however
+   * small.
+   */
   readonly parts: readonly GaugePart[]
-  /** Whether to name the parts with callout lines instead of a legend, if they fit and no other gauge has names. */
+  /**
+   * Whether to label each part with a line that points at it, instead of using a legend. The legend is still used if
+   * the pointers do not fit, or if another gauge also has named parts.
+   */
   readonly hasPointers?: boolean | undefined
-  /** The amount that fills the width, unless the parts or the limit exceed it. Equal values give equal scales. */
+  /**
+   * The amount at which the bar fills the whole width. The scale grows if the parts or the limit exceed this amount.
+   */
   readonly max: number
   /** A line across the bar with its meaning below it, such as `budget $300`. */
   readonly limit?: { readonly amount: number; readonly label: string } | undefined
-  /** The reading, with its meaning: `2.1 s left`, `8 of 10 busy`. */
+  /** The gauge's reading as text, such as `2.1 s left` or `8 of 10 busy`. */
   readonly value: Label
-  /** A line below the bar. An empty text reserves the line, which keeps the height steady. */
+  /** A line of text below the bar. An empty text reserves the line, which keeps the height steady. */
   readonly note?: Label | undefined
 }
 
-/** A stack of gauges. If some must give way to "and 3 more", those with `bad` or `highlight` text are kept first. */
+/**
+ * A stack of gauges. If they do not all fit, some are replaced by a line such as "and 3 more". Gauges with `bad` or
+ * `highlight` text are the last to be left out.
+ */
 export interface GaugesShape {
   readonly kind: 'gauges'
   readonly gauges: readonly Gauge[]

@@ -6,7 +6,10 @@ export interface GridCell extends Label {
   readonly filled?: boolean | undefined
   /** Draws a `filled` cell with a dashed outline and no background, for data such as an uncommitted entry. */
   readonly tentative?: boolean | undefined
-  /** A second line of text, or a suffix if the panel is short of rows. An empty text still reserves the space. */
+  /**
+   * A second line of text. If the panel is short of rows, it is appended to the first line. An empty text still
+   * reserves the space.
+   */
   readonly detail?: Label | undefined
 }
 
@@ -17,15 +20,15 @@ export interface GridRow {
   /** Drawn to the right of the row, or below it if there is no room. */
   readonly note?: Label | undefined
   /**
-   * True draws a box around the row's cells, with `note` as its label. False draws none but reserves the space, so that
-   * nothing moves when a box appears. Undefined reserves nothing.
+   * Whether to draw a box around the row's cells, with `note` as its label. If false, the box's space is still
+   * reserved, so that nothing moves when a box appears. If undefined, no space is reserved.
    */
   readonly framed?: boolean | undefined
   /** A request to the next row and its response, drawn as two labelled arrows between the rows. */
   readonly exchange?: { readonly down: GridCell; readonly up: GridCell } | undefined
 }
 
-/** Rows and columns of cells. Columns are counted from 0. */
+/** A table of cells with row and column headings, such as the servers' Raft logs. Columns are counted from 0. */
 export interface GridShape {
   readonly kind: 'grid'
   /** The text in the top left corner, which says what the columns are, such as `index`. */
@@ -33,19 +36,23 @@ export interface GridShape {
   readonly columns: readonly GridCell[]
   readonly rows: readonly GridRow[]
   /**
-   * A box around the columns with these indexes, to draw attention to them, with a label below. If `columns` is empty,
-   * only the label is shown, but the box's space is still reserved.
+   * A box that is drawn around some columns to call attention to them, with a label below. `columns` lists their
+   * indexes. If the list is empty, only the label is shown, but the box's space is still reserved.
    */
   readonly frame?: { readonly columns: readonly number[]; readonly label: Label } | undefined
-  /** A vertical line to the right of column `after`. The label says what lies to its left. */
+  /** A vertical line to the right of column `after`. The label describes the columns to the left of the line. */
   readonly divider?: { readonly after: number; readonly label: Label } | undefined
   /**
-   * Set if the columns form a sequence, like a log. They then scroll instead of shrinking to fit. `focus` is the column
-   * to keep in view (default: the first boxed by `frame`, or else the last). `earlier` and `later` count the columns
-   * that are left out before and after `columns`.
+   * Set if the columns form a sequence, like the entries of a log. They then scroll instead of shrinking to fit.
+   * - `focus` is the index of the column to keep in view. It defaults to the first of `frame.columns`, or else to the
+   *   last column.
+   * - `earlier` and `later` count the items of the sequence that are left out before and after `columns`.
    */
   readonly sequence?: { readonly focus?: number; readonly earlier?: number; readonly later?: number } | undefined
-  /** `headWidth`, `cellWidth` and `noteWidth` are minimums, where there is room, so that columns stay in place. */
+  /**
+   * The minimum width of the row headings, which keeps the columns from shifting when the text changes. It is ignored
+   * if there is not enough room. `cellWidth` and `noteWidth` do the same for the cells and the rows' notes.
+   */
   readonly headWidth?: number | undefined
   readonly cellWidth?: number | undefined
   readonly noteWidth?: number | undefined

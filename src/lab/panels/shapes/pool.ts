@@ -16,8 +16,10 @@ export interface PoolShape {
   readonly workers: readonly PoolWorker[]
   /** The label of the vertical line that a worker's bar reaches when its call times out. */
   readonly timeoutLabel: string
-  /** The most workers that may wait for one service. It is drawn as a line below the first `limit` rows. */
+  /**
+   * The limit on how many workers may wait for the same service. It is drawn as a line below the first `limit` workers.
+   */
   readonly bulkhead?: { readonly limit: number; readonly label: Label } | undefined
-  /** The sender of each queued request, front first, as an index into `callers`. */
+  /** The senders of the queued requests, as indexes into `callers`, starting at the front of the queue. */
   readonly queuedCallerIndexes: readonly number[]
 }

@@ -27,7 +27,7 @@ export const MARK_SYMBOLS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
 /** A symbol for something that happens at one moment. Its label is shown where there is room. */
 export interface PointMark extends Label {
   readonly atUs: number
-  /** Which symbol to draw, from the lab file's key `sign`. */
+  /** Which symbol to draw, such as a tick for `ok` or a cross for `bad`. */
   readonly sign: (typeof MARK_SYMBOLS)[number]
 }
 
@@ -48,7 +48,10 @@ export interface VerticalLine extends Label {
 export interface PrecedenceLine {
   readonly earlierBar: SpanBar
   readonly laterBar: SpanBar
-  /** Written on an `OrderAxis`, such as `Alice is done`. A `TimeAxis` needs the space for its ticks. */
+  /**
+   * A label for the line, such as `Alice is done`. It is shown on an `OrderAxis`, but omitted on a `TimeAxis`, whose
+   * ticks take up the space.
+   */
   readonly text: string
 }
 
@@ -57,9 +60,15 @@ export interface TimeAxis {
   readonly kind: 'time'
   readonly fromUs: number
   readonly toUs: number
-  /** The length of bars that must look equal despite rounding. If possible, it gets a whole number of columns. */
+  /**
+   * A duration that several bars share, such as the round-trip time of repeated calls. If possible, the scale is chosen
+   * so that this duration is a whole number of columns. Rounding then cannot make those bars look unequal.
+   */
   readonly unitUs?: number | undefined
-  /** If set, the axis is to scale only up to `toUs`. A break (`//`) follows, and then this time at the right edge. */
+  /**
+   * The time at the right edge of an axis that has a break. If set, the axis is to scale only up to `toUs`, where a
+   * `//` marks the break.
+   */
   readonly endAfterBreakUs?: number | undefined
 }
 
@@ -76,14 +85,15 @@ export interface SpansShape {
   /** A `TimeAxis` draws durations to scale. An `OrderAxis` makes each bar as wide as its text. */
   readonly axis: TimeAxis | OrderAxis
   readonly rows: readonly SpanRow[]
-  /** Vertical lines through all rows. */
+  /** Vertical lines that are ruled through all rows, such as a deadline. */
   readonly rules?: readonly VerticalLine[] | undefined
+  /** A line in the gap between two bars, which shows that the first ended before the second started. */
   readonly gap?: PrecedenceLine | undefined
   /** Whether each row takes a single line of the screen, with no blank line between rows. */
   readonly isDense?: boolean | undefined
   /** The number of rows to keep room for, so that the height stays the same as rows are added. */
   readonly reservedRows?: number | undefined
-  /** How many earlier bars or marks exist but are not in `rows`. The panel shows only their number. */
+  /** How many earlier bars or marks are left out of `rows`. The panel shows only this count. */
   readonly earlier?: number | undefined
 }
 

@@ -5,9 +5,12 @@ export interface TreeNode {
   readonly id: string
   /** The ids of its parents, which come before it in `TreeShape.nodes`: none for a root, several for a merge. */
   readonly parents: readonly string[]
-  /** A tint of `dim` or `highlight` marks a path through the tree, so it also colours the line from the parent. */
+  /**
+   * The text in the box. If its tint is `dim` or `highlight`, the line from the parent gets that tint too, so that a
+   * whole route from the root can be faded or highlighted.
+   */
   readonly label: Label
-  /** Labels the line that leads here, such as the answer to the parent's question. */
+  /** The label on the line that leads to this box, such as the answer to the parent's question. */
   readonly edge?: Label | undefined
   readonly notes: readonly Label[]
 }
@@ -21,7 +24,7 @@ export interface TreeShape {
 /** One element of a `TreeBranch`, such as a block of a blockchain. */
 export interface BranchNode {
   readonly label: Label
-  /** The node is on an abandoned branch, and is drawn hollow and faint. */
+  /** Whether the node is on an abandoned branch, like an orphaned block. Such a node is drawn hollow and faint. */
   readonly isDropped?: boolean | undefined
   /** A callout above the node. A node with a callout stays visible when its neighbours are collapsed into a count. */
   readonly labelAbove?: Label | undefined
@@ -30,11 +33,17 @@ export interface BranchNode {
 
 /** One row of a `BranchesShape`: consecutive tree nodes, from the root or a fork to a leaf. */
 export interface TreeBranch {
-  /** The index in `BranchesShape.branches` of the branch from which this one forks. Parents come first there. */
+  /**
+   * The index in `BranchesShape.branches` of the branch from which this one forks. It is lower than this branch's own
+   * index.
+   */
   readonly parent?: number | undefined
   /** The depth of the branch's first node in the tree. The root has depth 0. */
   readonly startDepth: number
-  /** Never empty. If `startDepth` is 0, the first is the tree's root, which is drawn as plain text. */
+  /**
+   * The branch's nodes, of which there is at least one. If `startDepth` is 0, the first is the tree's root, which is
+   * drawn as plain text.
+   */
   readonly nodes: readonly BranchNode[]
   readonly caption: Label
 }

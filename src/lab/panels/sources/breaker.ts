@@ -44,7 +44,10 @@ const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: State
   }
 }
 
-/** Creates the data source of a state diagram of the circuit breaker for calls from `node` to `to`. */
+/**
+ * Creates the data source of a panel that shows a circuit breaker as a state diagram. The breaker guards the calls from
+ * `definition.node` to `definition.to`.
+ */
 export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'breaker'>, StateChange> = (
   definition,
   lab,

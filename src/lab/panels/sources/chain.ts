@@ -18,7 +18,7 @@ const HIDE_WHEN_BLOCKS_BEHIND = 3
 
 /** A server of the blockchain, with its copy of the chain. */
 type Peer = BlockchainDetails & { readonly id: NodeId }
-/** Oldest block first. */
+/** Consecutive blocks of a chain, oldest first. */
 type ChainSegment = readonly BlockDetails[]
 
 /**
@@ -41,10 +41,12 @@ const sharedLength = (a: ChainSegment, b: ChainSegment): number =>
   a.findLastIndex((block, index) => block.id === b[index]?.id) + 1
 
 /**
- * The chains to draw, from the genesis block to each leaf of the block tree. A stale fork is left out, unless it holds
- * a payment: the panel shows that the reorganisation reverted it.
+ * The chains to draw, from the genesis block to each leaf of the block tree. A fork that no peer follows is left out
+ * once it has fallen far enough behind. It stays if it holds a payment, so that the panel can show that the payment was
+ * reverted.
  *
- * Forks are ordered by who mined their first block: as in `peers`, but attackers last. So a growing fork keeps its row.
+ * Forks are sorted by the miner of their first block, so that a fork keeps its row as it grows. Honest miners come
+ * before attackers, and otherwise the order is that of `peers`.
  */
 const visiblePathsOf = (
   blocks: readonly BlockDetails[],
@@ -184,8 +186,9 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
       const note = effects.find(effect => effect.type === 'note' && effect.text === NOTES.delivers)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
-      // The protocol traces `delivers` (hands over the goods) for every payment that a merchant sees confirmed, without
-      // checking the payee. The panel marks only the deliveries that this merchant was paid for.
+      // The protocol does not check the payee: a merchant hands over the goods, and adds a `delivers` note to the
+      // trace, for any payment that it sees confirmed. The panel marks a delivery only if the payment was to this
+      // merchant.
       const isPaidToMerchant = merchant?.blocks.some(({ payments }) =>
         payments.some(({ op, value }) => op === merchant.fulfilledPayments.at(-1) && value === note.node),
       )

@@ -14,7 +14,10 @@ import type { Gauge, GaugePart } from '../shapes/gauges.ts'
 
 type Definition = PanelDefinitionOf<'gauges'>
 type GaugeDefinition = Definition['gauges'][number]
-/** Sums over the events so far, such as the bytes delivered: one for each of `GaugeCompileContext.increments`. */
+/**
+ * Sums over the events so far, such as the bytes delivered. There is one sum for each function in
+ * `GaugeCompileContext.increments`.
+ */
 type RunningTotals = readonly number[]
 /** Computes a value from the run each time that the panel is drawn. */
 type Evaluator<Value> = (run: RunView, pageContext: PanelPageContext, totals: RunningTotals) => Value
@@ -57,7 +60,10 @@ const compileParts = (
   }
 }
 
-/** Splits a one-part bar at the limit, and makes the excess red. Named parts keep their colours from the legend. */
+/**
+ * Splits a one-part bar at the limit, and makes the excess red. Named parts are left unchanged, because their colours
+ * must match the legend.
+ */
 const markExcess = (parts: readonly GaugePart[], limit: number): readonly GaugePart[] =>
   parts.flatMap(part =>
     part.name === undefined

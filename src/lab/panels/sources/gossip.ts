@@ -9,7 +9,10 @@ import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Label } from '../label.ts'
 
-/** A message from a node that has the update being gossiped, according to the panel's `knows` condition. */
+/**
+ * A message from a node that has the update being gossiped. The panel's `knows` condition decides whether a node has
+ * the update.
+ */
 interface GossipMessage {
   readonly from: NodeId
   readonly to: NodeId
@@ -34,7 +37,10 @@ interface Lane {
 }
 
 const INITIAL_SPREAD: Spread = { informed: [], origins: [], messages: [] }
-/** To keep the diagram short, messages to nodes that already have the update are left out beyond this count. */
+/**
+ * Once the diagram has this many messages in total, it records only those that bring the update to a new node. This
+ * keeps the diagram short.
+ */
 const MESSAGE_SOFT_LIMIT = 9
 const ROUND_HEADING = 'round '
 const LEGEND: readonly Label[] = [
@@ -44,8 +50,9 @@ const LEGEND: readonly Label[] = [
 ]
 
 /**
- * The round in which to draw a new message from `sender`. Nodes do not gossip in lockstep, so the panel starts a new
- * round whenever the sender has already sent a message, or only just learnt the update, in the current one.
+ * The round in which to draw a new message from `sender`. Nodes do not gossip in lockstep, so the rounds are the
+ * panel's own invention. A new round starts if the sender has already sent a message in the current round, or learnt
+ * the update in that round.
  */
 const roundOf = (sender: NodeId, earlier: readonly GossipMessage[]): number => {
   const last = earlier.at(-1)?.round ?? 1
@@ -55,7 +62,9 @@ const roundOf = (sender: NodeId, earlier: readonly GossipMessage[]): number => {
   return startsNewRound ? last + 1 : last
 }
 
-/** Assigns each node the screen column of its lane, which runs down from the middle of its name in the first line. */
+/**
+ * Assigns each node the screen column of its lane, a vertical line that runs down from the middle of the node's name.
+ */
 const lanesOf = (nodes: readonly NodeId[], displayName: (node: NodeId) => string): readonly Lane[] =>
   nodes.map((node, index) => {
     const left = nodes.slice(0, index).reduce((sum, earlier) => sum + displayName(earlier).length + 1, 0)

@@ -14,7 +14,7 @@ import type { NodeLog } from './logs-grid.ts'
 interface Countdown {
   readonly fromUs: number
   readonly firesUs: number
-  /** Whether a message from a leader started the timer, as opposed to a vote or a restart. */
+  /** Whether the timer was last reset by a message from a leader, rather than by an election or a restart. */
   readonly isByLeader: boolean
 }
 

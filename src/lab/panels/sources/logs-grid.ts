@@ -6,16 +6,19 @@ import type { GridCell, GridShape } from '../shapes/grid.ts'
 /** A node's Raft log, with what the logs panel shows about the node. */
 export interface NodeLog extends LogDetails {
   readonly node: NodeId
-  /** Such as `leader`, or `down`. */
+  /** The node's Raft role, such as `leader`. A node that is not running has its status here instead, such as `down`. */
   readonly role: string
-  /** Whether cut links separate the node from a majority of the servers. A crashed server counts as reachable. */
+  /**
+   * Whether cut links separate the node from a majority of the servers. Only the links matter, not whether those
+   * servers are up.
+   */
   readonly isCutOff?: boolean
   readonly tint?: LabelColour | undefined
 }
 
 /**
- * The first entry that any node committed at an index. `inTerm` is that node's current term when it did, which may be
- * later than the entry's own term.
+ * The entry at a log index, as recorded when a node first committed that index. `inTerm` is the term that the node was
+ * in at that moment, which may be later than the entry's own term.
  */
 interface Commit {
   readonly index: number
@@ -31,7 +34,10 @@ interface TermColour {
 /** What the logs panel draws. `commits`, `termColours` and `refusedVote` are remembered from earlier events. */
 export interface ClusterLogs {
   readonly logs: readonly NodeLog[]
-  /** The latest entries that any node has committed. The logs cannot tell, since a crash resets the commit index. */
+  /**
+   * The latest entries that any node has committed. They cannot be derived from `logs`, because a crash resets a node's
+   * commit index.
+   */
   readonly commits: readonly Commit[]
   readonly termColours: readonly TermColour[]
   /** The latest vote that was refused because the candidate's log was behind. The grid's caption explains it. */
@@ -62,10 +68,10 @@ const lacksEntry = (log: LogDetails, index: number, { term }: LogEntryDetails): 
   index >= log.firstIndex && entryAt(log, index)?.term !== term
 
 /**
- * Extends `commits`, the record of what any node has committed so far, with the later entries that this log has
- * committed. Keeps the last `MAX_COMMITS`, and returns the same array if nothing is new.
+ * Returns `commits`, the entries that any node has committed so far, extended by the later entries that `log` has
+ * committed. Keeps only the last `MAX_COMMITS`. Returns the same array if nothing is new.
  */
-export const recordLogCommits = (commits: readonly Commit[], log: LogDetails): readonly Commit[] => {
+export const withNewCommits = (commits: readonly Commit[], log: LogDetails): readonly Commit[] => {
   const from = Math.max(lastCommitted(commits) + 1, log.firstIndex)
   if (log.commitIndex < from) return commits
   const entries = log.entries.slice(from - log.firstIndex, log.commitIndex - log.firstIndex + 1)
@@ -75,10 +81,10 @@ export const recordLogCommits = (commits: readonly Commit[], log: LogDetails): r
 }
 
 /**
- * Returns `termColours` with the next colour assigned to the term of the log's last entry, if that term is the highest
- * yet. A term without entries thus uses up no colour. Returns the same array if nothing is new.
+ * Returns `termColours`, extended by a colour for the term of the log's last entry. A term without entries thus uses up
+ * no colour. Returns the same array unless that term is higher than all the terms that have a colour.
  */
-export const recordTermColours = (termColours: readonly TermColour[], log: LogDetails): readonly TermColour[] => {
+export const withNewTermColour = (termColours: readonly TermColour[], log: LogDetails): readonly TermColour[] => {
   const [term = 0, last] = [log.entries.at(-1)?.term, termColours.at(-1)]
   if (term <= (last?.term ?? 0)) return termColours
   const next = last === undefined ? 0 : TERM_COLOURS.indexOf(last.tint) + 1
@@ -86,8 +92,8 @@ export const recordTermColours = (termColours: readonly TermColour[], log: LogDe
 }
 
 /**
- * A caption for a committed entry that is missing from a log that must have it. A leader of a later term must have it
- * (Leader Completeness), and so must a node that has committed its index (State Machine Safety).
+ * A caption for a committed entry that is missing from a log that must contain it. A leader of a later term must have
+ * the entry (Leader Completeness), and so must any node whose commit index has reached it (State Machine Safety).
  */
 const lostCommitCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
   for (const log of logs) {
@@ -128,7 +134,7 @@ const conflictCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption 
 
 /**
  * A caption that counts the copies of the first uncommitted entry. If all entries are committed, it counts the copies
- * of the last one, unless that is a no-op.
+ * of the last entry instead. A committed no-op gets no caption.
  */
 const replicationCaption = ({ logs, commits, entryText }: ClusterLogs): LogCaption | undefined => {
   const holders = (index: number, entry: LogEntryDetails): number =>

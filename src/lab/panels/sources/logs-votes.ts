@@ -39,7 +39,10 @@ const tailOf = (node: NodeId, { term, firstIndex, entries }: LogDetails): Tail =
   return { node, lastIndex: firstIndex + length - 1, entries: entries.slice(Math.max(0, length - MAX_ENTRIES), length) }
 }
 
-/** The panel's state is at most two votes: the latest granted, and the latest refused for an out-of-date log. */
+/**
+ * Updates the votes that the votes panel remembers. There are at most two: the latest vote granted, and the latest vote
+ * refused because the candidate's log was out of date.
+ */
 const observe = (
   before: readonly Vote[] | undefined,
   { cause, effects, atUs }: TraceEvent,
@@ -102,8 +105,9 @@ const gridOf = (vote: Vote, textOf: (entry: LogEntryDetails) => string): GridSha
 }
 
 /**
- * Creates the data source of a panel that explains Raft's election restriction. It shows the latest granted vote and
- * the latest vote refused because of the candidate's log. For each, the candidate's log is drawn above the voter's.
+ * Creates the data source of a panel that explains Raft's election restriction. It shows the latest vote granted, and
+ * the latest vote refused because the candidate's log was out of date. For each vote, the candidate's log is drawn
+ * above the voter's.
  */
 export const createVotesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'votes'>, readonly Vote[]> = (
   { title = 'who gets a vote?', entries },

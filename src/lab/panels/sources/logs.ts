@@ -7,7 +7,7 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { type ClusterLogs, createLogsGrid, type NodeLog, recordLogCommits, recordTermColours } from './logs-grid.ts'
+import { type ClusterLogs, createLogsGrid, type NodeLog, withNewCommits, withNewTermColour } from './logs-grid.ts'
 
 type Observed = Pick<ClusterLogs, 'commits' | 'termColours' | 'refusedVote'>
 
@@ -17,15 +17,16 @@ const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, r
   const log = cause.type === 'act' ? undefined : run.details(cause.node).log
   if (log === undefined) return before
   const observed = before ?? NOTHING_YET
-  const [commits, termColours] = [recordLogCommits(observed.commits, log), recordTermColours(observed.termColours, log)]
+  const [commits, termColours] = [withNewCommits(observed.commits, log), withNewTermColour(observed.termColours, log)]
   if (cause.type === 'deliver' && effects.some(effect => effect.type === 'note' && effect.text === NOTES.refusesVote))
     return { commits, termColours, refusedVote: { voter: cause.node, candidate: cause.message.from } }
-  // A new commit means that the election is over, so `refusedVote` is left out, which removes its caption.
+  // A new commit shows that a leader is in place. The new state therefore omits `observed.refusedVote`, so that the
+  // panel stops explaining the refused vote.
   if (commits !== observed.commits) return { commits, termColours }
   return termColours === observed.termColours ? before : { ...observed, termColours }
 }
 
-/** The Raft log of every server that has one. For a node that is down, it is what its disk holds. */
+/** The Raft log of every server that has one. For a server that is down, the log is read from its disk. */
 export const nodeLogsOf = (run: RunView, { colourOf }: PanelPageContext): readonly NodeLog[] => {
   const logs = run.servers.flatMap(node => {
     const { log } = run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)
@@ -39,7 +40,10 @@ export const nodeLogsOf = (run: RunView, { colourOf }: PanelPageContext): readon
   })
 }
 
-/** A log entry as text: `no-op` or a command such as `x=1`. The style `client` gives the sender's name instead. */
+/**
+ * Formats a log entry as `no-op` or as a command such as `x=1`. With the style `client`, a command is shown as the name
+ * of the client that sent it.
+ */
 export const formatLogEntry = (
   { command }: LogEntryDetails,
   { history, lab }: RunView,

@@ -7,18 +7,30 @@ import type { RunView } from '../../run/run-view.ts'
 
 /** One read or write of a quorum store, and the replies that its coordinator has collected for it. */
 export interface QuorumOperation {
-  /** The client's operation as it was on reaching the coordinator. The history has its current outcome, by id. */
+  /**
+   * The client's operation, as it was when it reached the coordinator. For its current outcome, look up its id in the
+   * run's history.
+   */
   readonly request: Operation
   readonly coordinator: NodeId
   /** How many replies make a quorum: R for a read, W for a write. */
   readonly requiredReplies: number
   /** The nodes that the coordinator has asked so far, possibly including itself. */
   readonly asked: readonly NodeId[]
-  /** The first `requiredReplies` of `asked` to reply. If the coordinator asked itself, its own reply is immediate. */
+  /**
+   * The nodes whose replies count towards the quorum: the earliest to reply, up to `requiredReplies` of them. A
+   * coordinator that asks itself counts as replying immediately.
+   */
   readonly quorumMembers: readonly NodeId[]
-  /** The key's value at each node just after the request arrived there. The panel shows it only for reads. */
+  /**
+   * The value that each node held for the key just after the request arrived there. The panel shows these values only
+   * for reads.
+   */
   readonly storedValues: { readonly [node: string]: Json }
-  /** Why an asked node was unreachable (`down`, `cut off`) when the coordinator last dealt with this operation. */
+  /**
+   * For each asked node that is unreachable, the reason, such as `down` or `cut off`. It is updated whenever the
+   * coordinator handles an event for this operation.
+   */
   readonly unreachableReasons: { readonly [node: string]: string }
   /** The nodes that got this write from a repair instead of from its coordinator. */
   readonly repaired: readonly NodeId[]
@@ -110,8 +122,9 @@ const updateOperation = (operation: QuorumOperation, event: TraceEvent, run: Run
 }
 
 /**
- * Updates the quorum panel's state: each client's latest write and latest read, in the order in which they reached
- * their coordinators. Returns `before` if the event concerns none of them.
+ * Returns the operations that the quorum panel remembers after an event. These are each client's latest write and
+ * latest read, in the order in which they reached their coordinators. Returns `before` if the event affects none of the
+ * operations.
  */
 export const observeQuorumOperations = (
   before: readonly QuorumOperation[] | undefined,

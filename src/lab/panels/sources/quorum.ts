@@ -15,8 +15,8 @@ import { formatStoredValue } from '../value-text.ts'
 import { observeQuorumOperations, type QuorumOperation, unreachableReason } from './quorum-operations.ts'
 
 /**
- * What the quorum panel draws: the latest write of one key and the reads after it, each in its own column. Undefined
- * stands for a request that has not been made yet, whose column is empty and headed "next write" or "next read".
+ * What the quorum panel draws: the latest write of one key and the reads after it, each in its own column. An undefined
+ * write or read has not been requested yet. Its column is empty, and headed "next write" or "next read".
  */
 interface QuorumContext extends PanelPageContext {
   readonly run: RunView
@@ -43,7 +43,8 @@ const createContext = (
       ...operation,
       request: run.history.findLast(({ id }) => id === operation.request.id) ?? operation.request,
     }))
-  // Start with the first operation that had not ended when the learner began to watch the run.
+  // The panel leaves out the oldest operations if they ended during the page's set-up, before the learner began to
+  // watch.
   const first = forKey.findIndex(
     ({ request }) => (request.returnedUs ?? request.gaveUpUs ?? Infinity) > pageContext.setupEndUs,
   )
@@ -60,7 +61,10 @@ const createContext = (
   }
 }
 
-/** A stored value's label: cyan for the value of `write` and magenta for others, unless `colourOf` has a colour. */
+/**
+ * The label of a stored value. Unless `colourOf` assigns a colour, the value of the key's latest write is cyan, and any
+ * other value is magenta.
+ */
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): Label => {
   const text = run.lab.words[formatStoredValue(value)] || formatStoredValue(value)
   if (value === null) return { text }
@@ -69,7 +73,7 @@ const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): Label
 
 /**
  * The label of a value with its version, as in `B v2` for the key's second write. The version is left out if the panel
- * has `versions` off, or if a second read needs the space.
+ * has `versions` off. It is also left out, to save space, if two reads are shown side by side.
  */
 const versionedLabel = (context: QuorumContext, value: Json): Label => {
   const { run, key, hasVersions, reads } = context

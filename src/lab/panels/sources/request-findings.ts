@@ -3,7 +3,8 @@ import type { RunView } from '../../run/run-view.ts'
 
 /**
  * The default label of each finding that the requests panel can show beside an operation. An operation with several
- * findings gets the first in this list. `causal` is no `FindingName`: it stands for a violation of causal consistency.
+ * findings gets the label that comes first here. `causal` stands for a violation of causal consistency, and is not a
+ * `FindingName`.
  */
 export const REQUEST_FINDING_LABELS = {
   causal: 'effect seen, cause missing',
@@ -32,7 +33,7 @@ const MAX_OCCURRENCES = 100
  * The findings to mark in the requests panel, in the order of `REQUEST_FINDING_LABELS`.
  *
  * `labels` holds the lab file's own label for each kind of finding, and an empty label hides that kind. Causal
- * consistency is expensive to check, so it is checked only if it has a label there.
+ * consistency is expensive to check, so it is checked only if `labels.causal` is set.
  */
 export const requestFindingsOf = (
   run: RunView,

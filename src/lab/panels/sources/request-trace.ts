@@ -9,7 +9,7 @@ export interface TracedCall {
   readonly parent: MessageId | undefined
   readonly requestArrivedUs?: number
   readonly reply?: MessageRecord
-  /** When the reply arrived, or either message was lost. */
+  /** When the call ended, because its reply arrived or because its request or reply was lost. */
   readonly endedUs?: number
   readonly isLost?: boolean
 }
@@ -33,7 +33,7 @@ export interface RequestTrace {
   readonly isDone: boolean
 }
 
-/** The purposes of messages that start a call, each with the purpose of its reply. */
+/** Maps the purpose of a message that starts a call to the purpose of its reply. */
 const REPLY_PURPOSES: { readonly [purpose in MessagePurpose]?: MessagePurpose } = {
   request: 'reply',
   replicate: 'acknowledge',
@@ -48,8 +48,9 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
   REPLY_PURPOSES[message.info.purpose] === info.purpose
 
 /**
- * Whether a message is part of this trace. A message usually names its request in `info.op`. One that does not, such as
- * an acknowledgement that covers several requests, belongs if it is already being followed or answers one of the calls.
+ * Whether a message is part of this trace. Most messages name their client request in `info.op`, but some do not, such
+ * as an acknowledgement that covers several requests. Such a message belongs to the trace if it is listed in
+ * `inFlight`, or if it answers one of the trace's calls.
  */
 const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord): boolean =>
   message.info.op === undefined
@@ -58,8 +59,10 @@ const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord
 
 /**
  * Adds a sent message to the trace, as a reply or as a new call. A reply does not name its call, so it is matched with
- * the oldest unanswered call between the same two nodes. A message with the purpose `control` counts as a call only if
- * the client sends it, which is taken to be a connection handshake.
+ * the oldest unanswered call between the same two nodes.
+ *
+ * A `control` message from the client is assumed to be a connection handshake, and counts as a call. A `control`
+ * message from any other node does not start a call.
  */
 const withSentMessage = (trace: RequestTrace, message: MessageRecord, maxCalls: number): RequestTrace => {
   const { calls } = trace

@@ -29,10 +29,10 @@ interface RequestsContext extends PanelPageContext {
 /** How many of the latest requests are drawn. Earlier ones are only counted. */
 const MAX_REQUESTS = 100
 /**
- * An operation with a finding, such as a stale read, is pinned while it is among this many latest operations. The
- * operation that proves it wrong is pinned too, so that neither bar is left out when space is short.
+ * How many of the latest operations are searched for a finding to keep in view, such as a stale read. The panel pins
+ * that operation and the one that proves it wrong, so that neither bar is left out when space is short.
  */
-const PINNED_FOR_REQUESTS = 3
+const PINNING_WINDOW_SIZE = 3
 /** The screen columns available to the panel's title and the remark beside it (`Picture.aside`) together. */
 const HEADING_COLUMNS = 42
 
@@ -77,8 +77,8 @@ const rowsOf = (
   }))
 
 /**
- * A linearization point for each operation, in microseconds; empty unless the history is linearizable. Each lies midway
- * between the earliest and the latest moment that the checker's order allows.
+ * A linearization point for each operation, in microseconds. Each point lies midway between the earliest and the latest
+ * moment that the checker's order allows. The map is empty unless the history is linearizable.
  */
 const pointsOf = (run: RunView): ReadonlyMap<Operation, number> => {
   const holds = run.verdict('linearizable').answer === 'holds'
@@ -101,7 +101,7 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
   const ops = all.slice(-MAX_REQUESTS)
   const findings = requestFindingsOf(run, labels)
   const latest = ops
-    .slice(-PINNED_FOR_REQUESTS)
+    .slice(-PINNING_WINDOW_SIZE)
     .flatMap(op => findings.find(({ anomalousOp }) => anomalousOp === op.id) ?? [])
     .at(-1)
   const [culprit, witness] = [latest?.anomalousOp, latest?.contradictingOp].map(id => ops.find(op => op.id === id))
@@ -146,9 +146,9 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
 }
 
 /**
- * Looks in a counterexample to sequential consistency for two clients that each wrote one key and then found the
- * other's key empty. Draws those four requests as a cycle of "must come before", or returns undefined if there are no
- * such clients.
+ * Draws a counterexample to sequential consistency as a cycle of four requests, each of which must come before the
+ * next. This works if two clients each wrote one key and then found the other client's key empty. Returns undefined for
+ * any other counterexample.
  */
 const cycleOf = (counterexample: History, context: RequestsContext): Shape | undefined => {
   const pairs = counterexample.flatMap((read, index) => {
@@ -208,8 +208,8 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
 }
 
 /**
- * A remark such as `old value: A`, for a read that returns a value written before the first of `ops`. Next to writes of
- * other values, the result would otherwise seem to come from nowhere.
+ * A remark such as `old value: A`, which explains a read of a value that was written before the requests that the panel
+ * shows (`ops`). Without it, the learner might see only a write of B, and wonder where A came from.
  *
  * Returns undefined if there is no such read, or if the remark does not fit beside `title`.
  */

@@ -9,8 +9,8 @@ import { compileLiveLabel } from '../live-label.ts'
 import { markLatestTransition, type StateChange, trackStateChange } from '../state-change.ts'
 
 /**
- * Creates the data source of a panel that shows a state machine from the lab file. Of the states whose condition holds,
- * the last in the file is current. If there is none, the first state without a condition is.
+ * Creates the data source of a panel that shows a state machine from the lab file. The current state is the last one in
+ * the file whose condition holds. If no condition holds, the current state is the first one that has no condition.
  */
 export const createStatesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'states'>, StateChange> = (
   { title, rows, transitions },

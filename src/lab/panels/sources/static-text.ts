@@ -2,8 +2,8 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 
 /**
- * Creates the data source of a panel of fixed text, which lab files call `kind: still`. Each word gets the colour, if
- * any, that `PanelPageContext.colourOf` gives it, so that a node's name looks as it does elsewhere.
+ * Creates the data source of a panel of fixed text, which lab files call `kind: still`. Words are coloured by
+ * `PanelPageContext.colourOf`, so that a node's name looks as it does in other panels.
  */
 export const createStaticTextDataSource: PanelDataSourceFactory<PanelDefinitionOf<'still'>> = ({
   title,

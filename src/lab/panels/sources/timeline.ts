@@ -18,18 +18,25 @@ type Definition = PanelDefinitionOf<'timeline'>
 type RowDefinition = Definition['rows'][number]
 
 /**
- * The history of one series in the timeline: a row's bars, one kind of point mark, or a vertical line. An entry with a
- * label starts a bar or sets a mark. An entry without a label only ends the previous bar.
+ * The recorded past of one series in the timeline. A series is a row's bars, one of a row's kinds of mark, or a
+ * vertical line. An entry with a label starts a bar or sets a mark. An entry without a label only ends the previous
+ * bar.
  */
 interface SeriesHistory {
   readonly entries: readonly { readonly atUs: number; readonly label: Label | undefined }[]
   /** How many of the oldest bars or marks were discarded to stay within `MAX_HISTORY_ENTRIES`. */
   readonly droppedCount: number
-  /** Whether a mark's `when` condition held after the previous event. It must turn false before the next mark. */
+  /**
+   * Whether a mark's `when` condition held after the previous event. The condition must turn false again before it can
+   * set another mark.
+   */
   readonly wasConditionTrue: boolean
 }
 
-/** Returns a series' history after an event. Series have no ids, so this function is also the key of its history. */
+/**
+ * Records an event in one series of the timeline, and returns the updated `SeriesHistory`. Series have no ids, so each
+ * is identified by its recorder function, which serves as the key in `SeriesHistories`.
+ */
 type Recorder = (history: SeriesHistory, event: TraceEvent, run: RunView) => SeriesHistory
 type SeriesHistories = ReadonlyMap<Recorder, SeriesHistory>
 
@@ -44,9 +51,15 @@ interface Row {
 const EMPTY_HISTORY: SeriesHistory = { entries: [], droppedCount: 0, wasConditionTrue: false }
 /** How many entries each series keeps, because a panel's state must be bounded. */
 const MAX_HISTORY_ENTRIES = 300
-/** Bars up to this length are not drawn. A row's text that changes just as a page opens would leave a sliver. */
+/**
+ * A finished bar is hidden unless its visible part is longer than this. Otherwise, a bar that ends just after the start
+ * of the axis would be drawn as a sliver.
+ */
 const MIN_BAR_US = 10
-/** The axis grows to at most this multiple of the time from its start to the last change in any row. */
+/**
+ * Limits how far the axis grows once nothing changes, so that idle time does not squeeze the bars. If the last change
+ * came 2 s after the start of the axis, the axis stops growing at about 3 s.
+ */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: Label = { text: '' }
 
@@ -60,7 +73,10 @@ const append = (
   wasConditionTrue,
 })
 
-/** Evaluates a label while an event is recorded. The lesson page is unknown then, so only the lab's colours apply. */
+/**
+ * Evaluates a label while an event is recorded. The run does not know which lesson page will show it, so the label can
+ * get a colour from the lab file, but not a page's highlighting.
+ */
 const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): Label | undefined =>
   labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })
 
@@ -86,8 +102,8 @@ const createMarkRecorder = (
     when === undefined
       ? null
       : parseAt([...path, 'when'], () => parseCondition(when.replaceAll('*', node ?? '*'), lab.names))
-  // A condition on the state sets a point mark only when it becomes true. A condition on messages is about a single
-  // event, so it sets a mark every time that it holds.
+  // A condition on the run's state, such as a node being down, sets a mark only when it turns true. A condition on
+  // messages is about a single event, so it sets a mark every time that it holds.
   const isEdgeTriggered = condition !== null && !isAboutMessages(condition)
   const matchesEffect = (effect: TraceEffect): boolean =>
     ((effect.type === 'note' && effect.text === note) || (effect.type === 'completed' && effect.outcome === outcome)) &&
@@ -163,7 +179,8 @@ const axisOf = (definition: Definition, histories: SeriesHistories, startUs: num
 
 /**
  * Creates the data source of a timeline panel. Each row has a text that is computed from the run, and every change of
- * that text starts a new bar. The lab file's `marks` are symbols for single events, and its `rules` are vertical lines.
+ * that text starts a new bar. A row's `marks` are symbols for single events. The panel's `rules` are vertical lines,
+ * each drawn at a fixed time or at the moment when its condition first holds.
  */
 export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesHistories> = (
   definition,

@@ -8,9 +8,11 @@ import { compileLiveLabel } from '../live-label.ts'
 import type { TreeNode } from '../shapes/tree.ts'
 
 /**
- * Creates the data source of a panel that shows the path that the run takes through a tree from the lab file. The path
- * spreads down from the roots, and stops before any tree node (even a root) whose `when` condition is false. Tree nodes
- * off the path are dimmed, and those on it are highlighted if they have a condition.
+ * Creates the data source of a panel that draws a tree from the lab file, such as a decision tree, and shows which of
+ * its nodes apply to the run.
+ *
+ * A tree node applies if it is a root or one of its parents applies, provided that its `when` condition, if any, holds.
+ * Nodes that apply and have a condition are highlighted. Nodes that do not apply are dimmed.
  */
 export const createTreeDataSource: PanelDataSourceFactory<PanelDefinitionOf<'tree'>> = (definition, lab, path) => {
   const nodes = definition.nodes.map(({ id, from = [], label, edge, notes = [], when }, index) => {

@@ -3,9 +3,15 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import type { RunView } from '../../run/run-view.ts'
 
-/** An entry in a node's cache or name registry. The panel remembers former entries to show what became of them. */
+/**
+ * An entry that is, or used to be, in a node's cache or name registry. The TTL panel remembers entries that are gone,
+ * so that it can show what became of them.
+ */
 export interface TrackedTtlEntry extends ExpiringEntry {
-  /** `removed` means that the running node dropped the entry, and `lost` that the entry did not survive a crash. */
+  /**
+   * Whether the node still has the entry. It is `removed` if the node dropped it while running, and `lost` if it did
+   * not survive a crash.
+   */
   readonly status: 'present' | 'removed' | 'lost'
   /** The sender and arrival time of the message that last refreshed the TTL, if any message has. */
   readonly refresh: { readonly from: NodeId; readonly atUs: number } | undefined
@@ -14,10 +20,13 @@ export interface TrackedTtlEntry extends ExpiringEntry {
 /** The current and former entries of each node's cache or name registry, sorted by name. */
 export type TtlEntriesByNode = ReadonlyMap<NodeId, readonly TrackedTtlEntry[]>
 
-/** How many `removed` or `lost` entries the panel remembers for each node. */
+/** For each node, how many entries the panel remembers after the node has dropped them or lost them in a crash. */
 const MAX_FORMER_ENTRIES = 20
 
-/** Updates a node's tracked entries after one of its events. */
+/**
+ * Returns what the TTL panel knows about a node's cache or name registry after an event at that node. The result holds
+ * the node's current entries, and those in `before` that it has since dropped or lost.
+ */
 export const trackTtlEntries = (
   before: readonly TrackedTtlEntry[],
   node: NodeId,
@@ -32,7 +41,8 @@ export const trackTtlEntries = (
   const status = cause.type === 'start' ? 'lost' : 'removed'
   const former = before
     .filter(({ name }) => !present.some(entry => entry.name === name))
-    // After a restart, the only former entries to show are those lost in a crash.
+    // After a restart, the panel shows which entries the crash destroyed. It forgets those that the node had already
+    // dropped before the crash.
     .filter(entry => cause.type !== 'start' || entry.status !== 'removed')
     .map((entry): TrackedTtlEntry => (entry.status === 'present' ? { ...entry, status } : entry))
   return [...present, ...former.slice(-MAX_FORMER_ENTRIES)].sort((a, b) => (a.name < b.name ? -1 : 1))

@@ -32,13 +32,16 @@ const NETWORK_STYLE = { text: '', tint: 'cyan', alt: 'travelling' } as const
 const MACHINE_STYLE = { text: '', tint: 'magenta', alt: 'processing', isShaded: true } as const
 const WAITING_STYLE = { text: '', tint: 'dim', isThin: true } as const
 /**
- * A phase of a call (see `barsOf`) gets no bar if it takes at most this fraction of the call. Even a bar of one screen
- * column would make it look far longer than it is.
+ * A phase of a call, such as the request's time in transit, gets no bar if it takes at most this fraction of the call.
+ * Even a bar of one screen column would make such a phase look far longer than it is.
  */
 const MIN_PHASE_FRACTION = 0.03
 /** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
-/** The axis gets a break (`//`) if a request lasts more than this many times the part that is drawn to scale. */
+/**
+ * The axis gets a break (`//`) only if a request lasts more than this many times as long as the period that must be
+ * drawn to scale. `axisOf` chooses that period.
+ */
 const AXIS_BREAK_RATIO = 1.5
 
 /** Calls whose durations differ by less than this fraction count as equally long. */
@@ -47,8 +50,8 @@ const DURATION_TOLERANCE = 0.01
 const formatDuration = (us: number): string => formatQuantity(us / 1000, 'ms')
 
 /**
- * The bars of one call: the request in transit, the time at the callee (a thin line while it waits for its own calls),
- * and the reply in transit.
+ * The bars of one call, which show the request in transit, the time at the callee, and the reply in transit. The time
+ * that the callee spends waiting for its own calls is drawn as a thin line.
  */
 const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): readonly SpanBar[] => {
   const { sentUs, id } = call.message
@@ -81,7 +84,10 @@ const barsOf = (call: TracedCall, { calls, endUs, isDone }: TracedRequest): read
   return [...bars, bars.length === 0 && !isPending && !call.isLost ? { ...last, text: note.text } : { ...last, note }]
 }
 
-/** The duration of the client's first two completed calls, if they are equally long. See `TimeAxis.unitUs`. */
+/**
+ * The duration of the client's first two completed calls, if they are equally long. The axis is scaled to this duration
+ * (`TimeAxis.unitUs`), so that rounding does not give equal calls bars of different widths.
+ */
 const repeatedCallDurationUs = ({ calls }: TracedRequest): number | undefined => {
   const [first, second] = calls.flatMap(({ parent, isLost, endedUs, message }) =>
     parent === undefined && !isLost && endedUs !== undefined ? [endedUs - message.sentUs] : [],
@@ -89,7 +95,7 @@ const repeatedCallDurationUs = ({ calls }: TracedRequest): number | undefined =>
   return first && second && Math.abs(first - second) <= DURATION_TOLERANCE * first ? first : undefined
 }
 
-/** Replaces the same duration on three or more rows by one label on the first, as in `10 ms each`. */
+/** If three or more rows are all labelled with the same duration, labels only the first row, as in `10 ms each`. */
 const collapseDurations = (rows: readonly SpanRow[]): readonly SpanRow[] => {
   const text = rows[0]?.bars[0]?.text ?? ''
   const repeats = ({ bars: [bar, secondBar] }: SpanRow): boolean =>
@@ -168,10 +174,11 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * How much of the axis a request needs drawn to scale: normally its duration, plus any calls that outlast it.
+ * The length of time, from a request's start, that must be drawn to scale. Normally it lasts until the request and all
+ * its calls have ended.
  *
- * A long sequence of calls has rows only for the first few, whose bars would be tiny on that scale. The result then
- * covers only those calls, and the axis may skip the rest of the request with a break.
+ * A long sequence of calls is an exception. The panel draws only the first few calls, and their bars would be tiny if
+ * the whole request were to scale. The result then covers only the calls that are drawn.
  */
 const durationToScaleUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const rowsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
@@ -180,9 +187,11 @@ const durationToScaleUs = ({ operation: { invokedUs }, calls, omittedCallCount, 
 }
 
 /**
- * The time axis, on which every request starts at 0. It is to scale at least up to `deadlineUs`, where the lab file may
- * put a vertical line. If a request goes on far beyond the part that is to scale, and beyond `minUs`, the axis skips to
- * the request's end. Otherwise the axis is at least `minUs` long.
+ * The time axis, on which every request starts at 0. It is drawn to scale far enough to cover `deadlineUs`, where the
+ * lab file may put a vertical line, and each request's `durationToScaleUs`. If a request lasts much longer than that,
+ * the axis has a break (`//`) and skips to the request's end.
+ *
+ * `minUs` is the minimum length of an axis without a break. If all requests end within `minUs`, there is never a break.
  */
 const axisOf = (requests: readonly TracedRequest[], deadlineUs: number, minUs: number): TimeAxis => {
   const toScaleUs = Math.max(deadlineUs, ...requests.map(durationToScaleUs))
@@ -229,7 +238,10 @@ const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
   marks: [{ atUs: 0, sign: 'event', text: 'has not asked yet', tint: 'dim' }],
 })
 
-/** Creates the data source of a waterfall panel: the latest requests' calls, each nested below its cause. */
+/**
+ * Creates the data source of a waterfall panel, which shows the calls that the latest requests have caused. Each call
+ * is nested below the call or request that caused it.
+ */
 export const createWaterfallDataSource: PanelDataSourceFactory<Definition, readonly RequestTrace[]> = (
   definition,
   lab,

@@ -15,8 +15,9 @@ const poolShape = (pool: WorkerPoolDetails, node: NodeId, run: RunView, { colour
     target ? workers.filter(task => task?.wait?.target === target).length : 0
   const rows = workers.map(task => ({ task, groupSize: waitingFor(task?.wait?.target) }))
   const hasBulkhead = bulkhead > 0 && bulkhead < workers.length
-  // Each worker has a row, and the bulkhead is a line below as many rows as may wait for one service. The largest group
-  // that waits for one service goes first, so that it visibly fills those rows. Workers are interchangeable.
+  // The bulkhead limits how many workers may wait for one service, and is drawn as a line below that many workers.
+  // Workers are interchangeable, so the largest group waiting for one service is listed first. It then visibly fills
+  // the space above the line.
   if (hasBulkhead) rows.sort((a, b) => b.groupSize - a.groupSize)
   const width = Math.max(0, ...targets.map(target => `waits for ${target}`.length))
   return {

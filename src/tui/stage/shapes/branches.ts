@@ -12,8 +12,8 @@ import { labelChip, labelSpan } from './label.ts'
 /** Each branch takes four rows: the labels above its tree nodes, the nodes, the labels below them, and its caption. */
 const BRANCH_ROWS = 4
 /**
- * Consecutive tree nodes are replaced by a count such as `9 more` if there are at least 8. If the tree is still too
- * wide, 4 are enough.
+ * How long a sequence of tree nodes must be to be replaced by a count such as `9 more`. The first threshold is tried
+ * first, and the second only if the tree is still too wide.
  */
 const FOLD_THRESHOLDS = [8, 4]
 /** The fewest tree nodes before the first fork or label that are worth replacing by a count such as `7 earlier`. */
@@ -63,9 +63,12 @@ const countColumn = (depth: number, text: string): TreeColumn => ({
 })
 
 /**
- * Fits the tree's columns into `width`, stopping as soon as they fit. It replaces the common ancestors by a count,
- * shrinks the nodes to small squares, replaces sequences without a label, fork or tip by counts, and finally drops the
- * columns nearest the root.
+ * Fits the tree's columns into `width`. It takes these steps in order, and stops as soon as the columns fit:
+ *
+ * 1. Replace the common ancestors by a count.
+ * 2. Shrink the nodes to small squares.
+ * 3. Replace each sequence of nodes without a label, fork or tip by a count.
+ * 4. Drop the columns nearest the root.
  */
 const fitColumns = (branches: readonly TreeBranch[], width: number): readonly TreeColumn[] => {
   const columns = fullColumns(branches)
@@ -73,12 +76,14 @@ const fitColumns = (branches: readonly TreeBranch[], width: number): readonly Tr
     columns[0]!.depth > 0 ? [countColumn(-1, `${columns[0]!.depth - 1} earlier`), ...columns] : columns
   const isTooWide = (): boolean => all().reduce((sum, column) => sum + column.width, -1) > width
   const firstUnfoldable = columns.findIndex(({ mustStayVisible }) => mustStayVisible)
-  // `all` puts `7 earlier` in place of the removed columns, which saves space only if there are several.
+  // Remove columns from the root end. They are replaced by a count such as `7 earlier`, which saves space only if it
+  // stands for several columns.
   if (firstUnfoldable > MIN_FOLDED_ANCESTORS && isTooWide()) {
     columns.splice(0, MIN_FOLDED_ANCESTORS)
     while (isTooWide() && !columns[0]!.mustStayVisible) columns.shift()
   }
-  // Shrink all nodes to squares, not only those near the root. With mixed sizes, a branch's end would look too long.
+  // Draw every node as a one-character square (`■`), not only the nodes near the root. If the nodes at a branch's tip
+  // stayed wide, that part of the branch would look longer than it is.
   if (isTooWide())
     for (const [index, column] of columns.entries())
       if (column.form === 'full') columns[index] = { ...column, form: 'small', width: 2 }
@@ -155,7 +160,10 @@ const describeBranch = ({ nodes, caption, parent }: TreeBranch): readonly Line[]
     ),
   ].map(text => [labelSpan({ text })])
 
-/** Draws a tree with long branches, such as a blockchain, from left to right. What does not fit becomes `9 more`. */
+/**
+ * Draws a tree with long branches, such as a blockchain, from left to right. Nodes that do not fit are replaced by a
+ * count such as `9 more`.
+ */
 export const branchesPanel = ({ branches }: BranchesShape): Panel => ({
   // Always keep room for a second branch, so that nothing moves when the tree first forks.
   heightRange: () => ({ min: 2 * BRANCH_ROWS, max: Math.max(2, branches.length) * BRANCH_ROWS }),

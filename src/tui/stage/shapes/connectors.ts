@@ -1,26 +1,31 @@
 import type { Canvas } from '../../canvas.ts'
 import { prominenceOf, type Style } from '../../theme.ts'
 
-/** The column and row of a cell on a canvas. */
 export type CellPosition = readonly [x: number, y: number]
 
 /**
- * A line that joins the nodes of a diagram. `cells` has its start, any waypoints and its end. From each to the next it
- * runs horizontally first, then vertically.
+ * A line that joins the nodes of a diagram. `cells` lists its start, any waypoints and its end. Between two consecutive
+ * entries, the line runs horizontally first and then vertically.
  */
 export interface Connector {
   readonly cells: readonly CellPosition[]
   readonly style: Style
 }
 
-/** Indexed by the sides that a line touches: 1 up, 2 down, 4 left, 8 right. */
+/**
+ * The box-drawing characters, indexed by a bit mask of the cell's sides that a line touches: 1 up, 2 down, 4 left, 8
+ * right.
+ */
 const JOINTS = ' │││─╯╮┤─╰╭├─┴┬┼'
 
 const [UP, DOWN, LEFT, RIGHT] = [1, 2, 4, 8]
 
 const sideBit = (dx: number, dy: number): number => (dy === 0 ? (dx < 0 ? LEFT : RIGHT) : dy < 0 ? UP : DOWN)
 
-/** Draws lines with corners, and with joints where they meet. A shared cell gets the most prominent of their styles. */
+/**
+ * Draws the connectors, with corners where they bend and joints where they meet. A cell that several connectors share
+ * gets the most prominent of their styles.
+ */
 export const drawConnectors = (canvas: Canvas, connectors: readonly Connector[]): void => {
   const touched = new Map<string, number>()
   const touch = (x: number, y: number, added: number, style: Style): void => {

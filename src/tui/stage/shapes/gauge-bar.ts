@@ -5,8 +5,8 @@ import type { Theme } from '../../theme.ts'
 import { barText } from '../charts.ts'
 
 /**
- * The fill character of a gauge's part, by the position of its name in the legend. The patterns tell neighbouring parts
- * apart even without colour, and repeat after five.
+ * The fill character for a part of a gauge. `index` is the position of the part's name in the legend. The characters
+ * tell neighbouring parts apart even without colour, and repeat after five parts.
  */
 export const gaugeFillOf = (index: number, unicode: boolean): string => (unicode ? '█▒▓═║' : '#=%+o').charAt(index % 5)
 

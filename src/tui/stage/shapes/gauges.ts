@@ -17,14 +17,16 @@ import { labelSpan } from './label.ts'
 
 const MAX_PANEL_COLUMNS = 84
 const MIN_BAR_COLUMNS = 18
-/** Reserved for the readings, so that the bars keep their length as the numbers change. */
+/** The columns reserved for the gauges' readings, so that the bars keep their length as the numbers change. */
 const MIN_VALUE_COLUMNS = 11
 /** The panel's minimum height fits this many gauges. */
 const MIN_GAUGES = 5
 
 interface Layout {
   readonly width: number
-  /** Whether the label and the value go above the bar, because beside it they would leave it too little room. */
+  /**
+   * Whether the label and the value go above the bar. They do if placing them beside the bar would leave it too short.
+   */
   readonly isStacked: boolean
   readonly barLeft: number
   readonly barWidth: number
@@ -47,8 +49,8 @@ const layoutOf = (gauges: readonly Gauge[], available: number): Layout => {
 }
 
 /**
- * The legend's entries: one for each name of a bar segment. An entry also shows the segment's amount (`value`), unless
- * several segments share the name.
+ * The legend's entries, one for each distinct name among the bars' segments. An entry keeps its segment's `amountText`,
+ * unless several segments share the name.
  */
 const legendOf = (gauges: readonly Gauge[]): readonly NamedPart[] => {
   const byName = new Map<string, NamedPart>()
@@ -81,8 +83,9 @@ const legendLines = (legend: readonly NamedPart[], width: number, unicode: boole
 }
 
 /**
- * Labels the segments of a gauge's bar, one per row, each with a line up to its segment. The rightmost comes first, so
- * that no line crosses a label. Empty segments are listed last, without a line. Undefined if a label does not fit.
+ * Labels the segments of a gauge's bar, with one label per row and a line from each label up to its segment. The
+ * rightmost segment comes first, so that no line crosses a label. Empty segments are listed last, without a line.
+ * Returns undefined if a label does not fit.
  */
 const segmentCallouts = (
   gauge: Gauge,
@@ -136,8 +139,8 @@ const isUrgent = ({ label, value, note }: Gauge): boolean =>
   [label, value, note].some(text => text?.tint === 'bad' || text?.tint === 'highlight')
 
 /**
- * The gauges that fit, in their original order, preferring those with a text whose tint is `bad` or `highlight`. If
- * some are left out, one row is reserved for their count.
+ * The gauges that fit, in their original order. Gauges that have a text tinted `bad` or `highlight` are kept in
+ * preference to others. If some gauges are left out, one row is reserved for saying how many.
  */
 const selectGauges = (gauges: readonly Gauge[], layout: Layout, rows: number): readonly Gauge[] => {
   if (rowCount(gauges, layout) <= rows) return gauges

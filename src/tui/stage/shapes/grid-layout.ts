@@ -11,7 +11,10 @@ export interface PlacedText {
   readonly x: number
   readonly width: number
   readonly lines: readonly Label[]
-  /** As in `GridCell`: `filled` is a solid block, and `tentative` a dashed outline for something not yet final. */
+  /**
+   * `filled` draws the text on a solid block, as in `GridCell`. If `tentative` is set too, the block becomes a dashed
+   * outline, which marks something that is not yet final.
+   */
   readonly filled?: boolean | undefined
   readonly tentative?: boolean | undefined
   readonly centred?: boolean
@@ -24,7 +27,8 @@ export interface PlacedRow {
   readonly texts: readonly PlacedText[]
   readonly height: number
   /**
-   * True draws a box around the cells. False only reserves its space, so that nothing moves. Undefined does neither.
+   * Whether a box is drawn around the row's cells. With false, the space for a box is still reserved, so that nothing
+   * moves when one appears. With undefined, no space is reserved.
    */
   readonly framed?: boolean | undefined
   /** Whether request and reply arrows (`GridRow.exchange`) run between this row and the next. */
@@ -57,7 +61,8 @@ const PADDING = 2
 const WIDE_GAP = 3
 const MIN_WIDTH_FOR_WIDE_GAP = 70
 /**
- * A row's `note` goes beside it if this many columns are free there, or if it fits unwrapped. Otherwise it goes below.
+ * A row's `note` goes beside the row if this many columns are free there, or if the note fits there unwrapped.
+ * Otherwise it goes below the row.
  */
 const MIN_NOTE_WIDTH = 10
 
@@ -66,7 +71,10 @@ type Cells = readonly (GridCell | undefined)[]
 const labelsOf = (cell: GridCell | undefined): readonly Label[] =>
   cell === undefined ? [] : cell.detail === undefined ? [cell] : [cell, cell.detail]
 
-/** The width of the widest text in the cells, including padding. With `split`, that of the widest piece of text. */
+/**
+ * The width of the widest text in the cells, including padding. If `split` is given, it cuts each text into pieces, and
+ * the widest piece is measured.
+ */
 const widthOf = (cells: Cells, split = (text: string): string[] => [text]): number =>
   Math.max(
     0,
@@ -108,8 +116,8 @@ const shrink = (widths: readonly number[], min: readonly number[], room: number)
 }
 
 /**
- * The width of the row headers, followed by that of each column. To fit `room`, each may shrink to the width of its
- * longest word. Nothing shrinks if the columns form a `sequence`, like the entries of a log, because they scroll.
+ * The width of the row headers, followed by the width of each column. To fit `room`, each may shrink to the width of
+ * its longest word. If the columns form a `sequence`, like the entries of a log, they scroll instead of shrinking.
  */
 const columnWidths = (shape: GridShape, room: number): readonly number[] => {
   const { rows, columns, corner = '', headWidth = 0, cellWidth = 0 } = shape
@@ -126,8 +134,9 @@ const columnWidths = (shape: GridShape, room: number): readonly number[] => {
 }
 
 /**
- * The first and last index of the grid columns that fit into `room`. The range includes the column in focus, such as a
- * log's newest entry, then its left neighbour, then as many as fit on the right, and then more on the left.
+ * The first and last index of the grid columns that fit into `room`. The range starts with the column in focus, such as
+ * a log's newest entry. It grows by one column to the left, then as far as possible to the right, and then as far as
+ * possible to the left.
  */
 const visibleRange = (shape: GridShape, widths: readonly number[], room: number): readonly [number, number] => {
   const end = widths.length - 1
@@ -174,7 +183,10 @@ const withExchange = (row: PlacedRow, exchange: GridRow['exchange'], width: numb
   }
 }
 
-/** Whether the grid keeps space for boxes around rows: some row has one (`framed: true`) or may get one (`false`). */
+/**
+ * Whether the grid keeps space for boxes around rows. It does if any row sets `framed`, even to false, which means that
+ * the row has no box now but may get one later.
+ */
 export const reservesRowFrames = ({ rows }: GridShape | GridLayout): boolean =>
   rows.some(({ framed }) => framed !== undefined)
 

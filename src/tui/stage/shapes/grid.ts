@@ -9,7 +9,10 @@ import type { Panel } from '../panel.ts'
 import { type GridLayout, layOutGrid, type PlacedRow, reservesRowFrames, wrapLabel } from './grid-layout.ts'
 import { labelChip, labelSpan } from './label.ts'
 
-/** The cap on a grid's minimum height, so that it pushes no other panel off the stage. It leaves out rows instead. */
+/**
+ * The most lines that a grid demands as its minimum height, so that it pushes no other panel off the stage. A taller
+ * grid leaves out rows if space is short.
+ */
 const MIN_HEIGHT_CAP = 12
 
 const cellText = ({ text, detail }: GridCell): string => (detail?.text ? `${text} (${detail.text})` : text)
@@ -27,9 +30,9 @@ const bodyHeight = ({ header, rows }: GridLayout): number =>
   rows.reduce((total, { height }) => total + height, header.height)
 
 /**
- * The number of lines to insert between rows if there is room. They are needed for the outline of a `framed` row, and
- * to tell rows apart that have filled cells or wrapped text. Arrows between rows rule them out, as they must touch
- * both.
+ * The total number of separator lines to insert between the grid's rows if there is room. Separators hold the outline
+ * of a `framed` row, and keep apart rows that have filled cells or wrapped text. A grid with arrows between its rows
+ * gets none, because an arrow must touch the rows at both its ends.
  */
 const separatorLineCount = (layout: GridLayout): number => {
   const { rows } = layout
@@ -63,7 +66,6 @@ const drawRowFrames = (
   }
 }
 
-/** A label padded to `width`, with a dashed vertical bar at each end: `╎text╎`. */
 const dashedChip = (label: Label, { glyph }: Theme, width: number): Span => {
   const padding = ' '.repeat(Math.max(0, width - 2 - stringWidth(label.text)))
   return labelSpan({ ...label, text: glyph.dashedVertical + label.text + padding + glyph.dashedVertical })
@@ -79,7 +81,10 @@ const drawRow = (canvas: Canvas, { texts }: PlacedRow, top: number, theme: Theme
     }
 }
 
-/** Draws a box around the columns listed in `frame.columns`, through their headers. Adjacent columns share a box. */
+/**
+ * Draws a box around each column listed in `frame.columns`, and writes the frame's label below. Adjacent columns share
+ * a box. The top edge of a box is on the same line as the column headers.
+ */
 const drawColumnFrames = (
   canvas: Canvas,
   { frame }: GridShape,
@@ -121,7 +126,10 @@ const drawDivider = (
   canvas.text(Math.max(0, x - stringWidth(text)), bottom, text, style)
 }
 
-/** The rows that fit into `height`, in order. Lower rows are dropped first, and `highlight` or `bad` ones last. */
+/**
+ * The rows that fit into `height`, in their original order. Rows are dropped from the bottom up, but rows with a text
+ * tinted `highlight` or `bad` are dropped last.
+ */
 const keepRows = ({ rows }: GridLayout, height: number): readonly PlacedRow[] => {
   const matters = ({ texts }: PlacedRow): number =>
     Number(texts.some(({ lines }) => lines.some(({ tint }) => tint === 'highlight' || tint === 'bad')))

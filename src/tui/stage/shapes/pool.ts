@@ -12,7 +12,7 @@ const MIN_SHOWN_WORKERS = 4
 /** The lines that are always drawn: the heading, the queue and the legend. */
 const FIXED_ROWS = 3
 const LABEL_WIDTH = 'worker 10'.length
-/** Reserved for the count of queued requests that do not fit. */
+/** The columns reserved for the count of queued requests that do not fit. */
 const OVERFLOW_WIDTH = ' +1000'.length
 
 const callerGlyph = ({ callers }: PoolShape, caller: number, { unicode }: Theme): Span => ({
@@ -26,7 +26,7 @@ const workerLine = (shape: PoolShape, worker: PoolWorker, index: number, barWidt
   const filled = callerIndex === undefined ? 0 : Math.min(barWidth, Math.ceil(elapsedTimeoutFraction * barWidth))
   return [
     ...fitToWidth(line(`worker ${index + 1}`), LABEL_WIDTH, theme),
-    // Less than a full block, so that the bars of neighbouring rows stay apart.
+    // `▆` is shorter than a full block, so that the bars of neighbouring rows do not touch.
     { ...marker, text: `${marker.text} ${(theme.unicode ? '▆' : '#').repeat(filled)}` },
     { text: theme.glyph.dot.repeat(barWidth - filled), style: 'dim' },
     { text: `${theme.glyph.heavyVertical} `, style: 'strong' },
@@ -92,7 +92,10 @@ const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme)
   ]
 }
 
-/** Draws a worker pool: a bar for each worker that grows towards the timeout, and the queue below. */
+/**
+ * Draws a worker pool, with its queue below. Each busy worker has a bar that shows how long its outgoing call has
+ * waited. The bar is full when that call times out.
+ */
 export const poolPanel = (shape: PoolShape): Panel => ({
   heightRange: () => {
     const others = FIXED_ROWS + (shape.bulkhead ? 1 : 0)

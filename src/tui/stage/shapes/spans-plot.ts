@@ -8,8 +8,11 @@ import { labelChip } from './label.ts'
 import { type BarBox, maxTextWidth, type SpansScale } from './spans-scale.ts'
 
 /**
- * A canvas for bars on a time axis that lets `tryPut` place labels without covering anything. `put` writes text and
- * marks its cells as taken. `Canvas.text` does not, so use it for background that a label may cover.
+ * A canvas for a chart of time intervals (spans), which are drawn as bars. It tracks which cells are taken, so that
+ * `tryPut` can place a label without covering anything.
+ *
+ * `put` writes text and marks its cells as taken. The inherited `text` method marks nothing, so use it for background
+ * that a label may cover.
  */
 export class SpansPlot extends Canvas {
   readonly #taken = new Uint8Array(this.width * this.height)
@@ -43,7 +46,7 @@ export class SpansPlot extends Canvas {
 }
 
 /**
- * One line of bars (time intervals) within a chart's row. Bars that overlap in time go into further subrows below, as
+ * One layer of bars (time intervals) within a chart's row. Bars that overlap in time go into further subrows below, as
  * long as there is room. Only the first subrow has the row's label and its marks (symbols for single moments).
  */
 export interface SpanSubrow {
@@ -55,8 +58,9 @@ export interface SpanSubrow {
 const fitsText = ({ left, right, lines }: BarBox): boolean => maxTextWidth(lines) + 2 <= right - left
 
 /**
- * The text of an unfinished bar, with the remark that normally stands next to it (`note`) right-aligned inside.
- * Undefined if they do not fit, or if the remark is not dim: inside the bar it would lose its own colour.
+ * The text of an unfinished bar, followed by the bar's `note` right-aligned. This puts the note inside the bar instead
+ * of next to it. Undefined if the two do not fit. Also undefined unless the note is dim, because inside the bar it
+ * would lose its own colour.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: BarBox): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
@@ -90,8 +94,10 @@ const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void 
 }
 
 /**
- * Draws one line of a row's bars and marks (symbols for single moments), using `height` lines from `top`. Labels
- * outside the bars go wherever there is room: first remarks (`note`), then texts too long for their bar, latest first.
+ * Draws a subrow's bars and marks (symbols for single moments) in the `height` screen lines that start at `top`.
+ *
+ * Labels outside the bars compete for the free space. The bars' notes are placed first, and then any texts that are too
+ * long for their bars. In both groups, later bars go before earlier ones.
  */
 export const drawSpanSubrow = (
   plot: SpansPlot,

@@ -12,11 +12,15 @@ export interface BarBox {
 }
 
 /**
- * Maps bars (time intervals) and moments to the columns of a plot. Those that are out of view have no box or column.
+ * Maps bars (time intervals) and moments to the columns of a plot. A bar that is out of view has no entry in `boxes`.
+ * For a moment that is out of view, `columnOf` returns undefined.
  */
 export interface SpansScale {
   readonly boxes: ReadonlyMap<SpanBar, BarBox>
-  /** The bars that ended before the axis starts or, if the axis shows only order and not time, that do not fit. */
+  /**
+   * How many bars are left out. On a time axis, these are the bars that ended before the axis starts. On an axis that
+   * shows only order, they are the bars that do not fit.
+   */
   readonly hiddenBarCount: number
   columnOf(atUs: number): number | undefined
 }
@@ -24,8 +28,9 @@ export interface SpansScale {
 /** The share of the width that is drawn to scale, on an axis with a break. The break comes after `TimeAxis.toUs`. */
 const SHARE_BEFORE_BREAK = 0.65
 /**
- * The scale is rounded down so that equally long bars (`TimeAxis.unitUs`) get a whole number of columns. If that would
- * shrink the plot below this share of its width, the exact scale is used instead.
+ * The smallest share of its width that the plot may shrink to when the scale is rounded down. Rounding gives the
+ * duration `TimeAxis.unitUs` a whole number of columns, so that all bars of that duration look equally long. If
+ * rounding would shrink the plot further, the exact scale is used.
  */
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
@@ -73,8 +78,8 @@ const splitInTwoLines = (text: string): readonly string[] =>
     .reduce((best, lines) => (maxTextWidth(lines) < maxTextWidth(best) ? lines : best), [text, ''])
 
 /**
- * A bar's end time for ordering, shifted by a fraction of a microsecond to break ties. A bar ends just before anything
- * that starts at the same time, unless it is still open or has no duration.
+ * A bar's end time, shifted by a fraction of a microsecond to break ties when sorting. A finished bar ends just before
+ * anything that starts at its end time. A bar that is still open, or has no duration, ends just after.
  */
 export const tieBrokenEndUs = ({ fromUs, toUs, isOpen }: SpanBar): number =>
   toUs + (toUs > fromUs && !isOpen ? -0.25 : 0.25)
@@ -112,12 +117,15 @@ const packLeft = (
   return { boxes: new Map(boxes), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
 }
 
-/** An optimistic estimate of a bar's width, which limits how many bars `ordinalScale` tries to fit. */
+/**
+ * A low estimate of a bar's width in columns. `ordinalScale` uses it to cap the number of bars that it tries to fit.
+ */
 const ESTIMATED_MIN_BAR_COLUMNS = 5
 
 /**
- * A scale that preserves only the order of events. Each bar is as wide as its text, so not all may fit: those flagged
- * `isPinned` are kept first, then the latest. With `allowsTwoLines`, texts are split if more bars fit that way.
+ * A scale that preserves the order of events, but not the time between them. Each bar is at least as wide as its text,
+ * so some bars may not fit. Bars with `isPinned` are kept first, and then the latest ones. With `allowsTwoLines`, texts
+ * are split over two lines if more bars fit that way.
  */
 export const ordinalScale = (shape: SpansShape, width: number, allowsTwoLines: boolean): SpansScale => {
   const bars = shape.rows

@@ -90,7 +90,10 @@ const drawTicks = (
   }
 }
 
-/** Marks the break in the axis and in the bars that cross it, and labels the end of the axis. */
+/**
+ * Draws `//` where the axis skips a period of time, both on the axis and in the bars that cross that period. Also
+ * labels the time at the end of the axis.
+ */
 const drawBreak = (
   plot: SpansPlot,
   axis: TimeAxis,
@@ -114,8 +117,9 @@ const drawBreak = (
 }
 
 /**
- * Draws `shape.gap`: a dashed vertical line, from the upper of two bars down to the axis, which shows that one ended
- * before the other began. Its text goes on the axis, unless a time axis has its ticks there.
+ * Draws the `PrecedenceLine` in `shape.gap`, which shows that one bar ended before another began. The line is dashed,
+ * and runs from the upper of the two bars down to the axis. Its text goes on the axis, but is omitted on a time axis,
+ * whose ticks take that space.
  */
 const drawPrecedenceLine = (
   plot: SpansPlot,
@@ -243,7 +247,9 @@ const describeSpans = ({ axis, rows, rules = [], earlier = 0 }: SpansShape): rea
   ].map(text => line(sanitizeLine(text)))
 }
 
-/** The most screen lines of bars that count towards the panel's minimum height, which adds the header and the axis. */
+/**
+ * The most screen lines that the panel demands for its bars. Its minimum height also includes the header and the axis.
+ */
 const MAX_REQUIRED_BAR_LINES = 6
 
 /** Draws time intervals (spans) as bars, and instants as symbols, on an axis that shows either time or only order. */

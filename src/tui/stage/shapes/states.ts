@@ -59,8 +59,8 @@ const placeBoxes = ({ states, transitions }: StatesShape, width: number): readon
 
 /**
  * The candidate arrows from one box to another, best first. Boxes in the same row or column get a straight arrow. Other
- * boxes get two L-shaped candidates: across and then up or down, or the other way round. Opposite arrows run side by
- * side.
+ * boxes get two L-shaped candidates, of which one starts horizontally and the other vertically. Arrows in opposite
+ * directions run side by side.
  */
 const candidateArrows = (transition: StateArrow, from: Box, to: Box): readonly Arrow[] => {
   const width = widthOf(transition.label)
@@ -142,7 +142,10 @@ const drawArrow = (canvas: Canvas, { transition, cells, head, labelAt }: Arrow):
   canvas.text(...labelAt, sanitizeLine(transition.label), style)
 }
 
-/** A state machine's state as text, for the outline and for screen readers. Lines of symbols only are left out. */
+/**
+ * Describes a state by its name and notes, for screen readers and for the text that replaces a diagram that does not
+ * fit. Notes that contain only symbols are left out.
+ */
 const describeState = ({ name, notes }: StateBox): string =>
   [name, ...notes.flatMap(({ text }) => (/[\p{L}\p{N}]/u.test(text) ? text.trim() : []))].join(', ')
 

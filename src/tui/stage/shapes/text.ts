@@ -5,8 +5,8 @@ import type { Panel } from '../panel.ts'
 import { labelSpan } from './label.ts'
 
 /**
- * Draws lines of text, wrapped to the width. Lines that come with a description (`alt`) are ASCII art, which wrapping
- * would ruin, so they are cut off instead. A screen reader then gets the description.
+ * Draws lines of text, wrapped to the width. If the shape has a description (`alt`), its lines are ASCII art. Wrapping
+ * would ruin the art, so it is cut off instead, and a screen reader gets the description.
  */
 export const textPanel = ({ lines, alt }: TextShape): Panel => {
   const spans = lines.map(labels => labels.map(labelSpan))

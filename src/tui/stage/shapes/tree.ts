@@ -14,8 +14,8 @@ const MIN_NODE_WIDTH = 7
 const MAX_TREE_WIDTH = 76
 
 /**
- * A node with the terminal columns that it owns (`right` is exclusive), and its texts wrapped to that width. `level` is
- * its depth, from 0, and `edge` is the text on the line that leads to it.
+ * A tree node with the terminal columns that it owns (`right` is exclusive), and its texts wrapped to that width.
+ * `level` is the node's depth, from 0. `edge` is the text on the line from its parents.
  */
 interface PlacedNode {
   readonly node: TreeNode
@@ -32,7 +32,8 @@ const wrapLabel = (label: Label | undefined, width: number): readonly Label[] =>
   label ? wrapText([labelSpan(label)], Math.max(2, width)).map(row => ({ ...label, text: plainText(row) })) : []
 
 /**
- * Divides the width among the nodes. Siblings share the width below their parent or parents by their number of leaves.
+ * Divides the width among the nodes. Siblings share the width below their parents, in proportion to the number of
+ * leaves under each sibling.
  */
 const placeNodes = (nodes: readonly TreeNode[], width: number): readonly PlacedNode[] => {
   const leaves = new Map<string, number>()

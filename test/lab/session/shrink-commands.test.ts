@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseScript, printScript } from '../../../src/lab/language/script-text.ts'
-import { shortenRun } from '../../../src/lab/session/shorten-run.ts'
+import { shrinkCommands } from '../../../src/lab/session/shrink-commands.ts'
 import { quietLab } from '../mini-labs.ts'
 
 test('a run is left with the commands that its finding needs, at round times', () => {
@@ -9,7 +9,7 @@ test('a run is left with the commands that its finding needs, at round times', (
     quietLab.names,
   )
   const choice = { commands, untilUs: quietLab.untilUs }
-  expect(printScript(shortenRun(quietLab, choice, 'duplicate-applied'))).toBe(
+  expect(printScript(shrinkCommands(quietLab, choice, 'duplicate-applied'))).toBe(
     'write(alice x)@710 drop(reply to alice)@when(sent reply to alice)',
   )
 })

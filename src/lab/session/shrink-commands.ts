@@ -6,23 +6,29 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 
 /**
- * Whether a finding that is present when a run ends really occurred. A finding that is not `final` may yet be
- * withdrawn: a write that looks lost might turn up if the run went on. The exception is `unacked-but-kept` (an
- * unacknowledged write took effect), whose detector never marks it final during a run.
+ * Whether a finding can be trusted once its run has ended. A finding that is not `final` is only tentative: a write
+ * that looks lost might turn up if the run went on.
+ *
+ * `unacked-but-kept` is accepted even if it is not `final`. It means that replicas hold an unacknowledged write at the
+ * end of the run, so its detector never marks it final while the run goes on.
  */
-export const countsAtEndOfRun = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
-
-/** Runs the lab, and returns whether the finding occurs. A finding that may yet be withdrawn does not count. */
-export const showsFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
-  runLab(lab, inputs, { findings: [finding], incrementalChecks: false }).findings.some(countsAtEndOfRun)
+export const isConfirmedAtEndOfRun = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
 /**
- * Shrinks a run's commands to a set in which every command is needed to produce the finding, and rounds their times. It
- * removes large chunks first and then smaller ones (delta debugging): Zeller and Hildebrandt, "Simplifying and
- * Isolating Failure-Inducing Input", IEEE Transactions on Software Engineering 28(2), 2002. Yields the shortest list so
- * far for every run that it tries, so that the caller can show progress or stop early.
+ * Runs the lab, and returns whether the finding occurs. A tentative finding does not count, such as a write that looks
+ * lost but might still turn up.
  */
-export function* shortenRunStepwise(
+export const showsFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
+  runLab(lab, inputs, { findings: [finding], incrementalChecks: false }).findings.some(isConfirmedAtEndOfRun)
+
+/**
+ * Shrinks a run's commands until each remaining one is needed to produce the finding, and simplifies their times. After
+ * every trial run, it yields the shortest list so far, so that the caller can show progress or stop early.
+ *
+ * Large chunks of commands are removed first, and then smaller ones. This is delta debugging: Zeller and Hildebrandt,
+ * "Simplifying and Isolating Failure-Inducing Input", IEEE Transactions on Software Engineering 28(2), 2002.
+ */
+export function* shrinkCommandsStepwise(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
@@ -52,11 +58,14 @@ export function* shortenRunStepwise(
   return kept
 }
 
-/** The commands that are needed to produce the finding: `shortenRunStepwise` without the progress reports. */
-export const shortenRun = (lab: Lab, inputs: RunInputs, finding: FindingName): readonly ScheduledCommand[] =>
-  runToCompletion(shortenRunStepwise(lab, inputs, finding))
+/** Shrinks a run's commands to those that are needed to produce the finding, without reporting progress. */
+export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName): readonly ScheduledCommand[] =>
+  runToCompletion(shrinkCommandsStepwise(lab, inputs, finding))
 
-/** The gaps to try between two commands. Those that are easiest to follow on the screen come first. */
+/**
+ * The gaps to try when moving a command closer to the previous one. The first gap that still produces the finding is
+ * kept, so the list is ordered by how well a gap suits playback, not by size.
+ */
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 
 /**
