@@ -39,7 +39,7 @@ export const apiOptions = defineOptions({
   fields: {
     ...textListOption({
       default: ['all json 100'],
-      doc: 'What an item is made of: the name of each field, what it contains (json, text, base64 or sealed), and its bytes as JSON.',
+      doc: 'What an item is made of: the name of each field, what it contains (json, text, base64 or sealed), and its size in bytes as JSON.',
     }),
     expects: `a list of fields such as "photo sealed 24000"; contents are ${contentKinds.join(', ')}`,
     accepts: value =>

@@ -24,7 +24,7 @@ export const edgeOptions = defineOptions({
   ttlMs: numberOption({ min: 0, default: 60_000, doc: 'How long it serves a response from its cache.' }),
   invalidate: booleanOption({
     default: true,
-    doc: 'After a write through it, it revalidates its copies of that page, as HTTP requires.',
+    doc: 'After forwarding a write, it revalidates its copies of the written page, as HTTP requires.',
   }),
   headBytes: numberOption({ integer: true, min: 0, default: 500, doc: "The size of a response's headers, in bytes." }),
 })

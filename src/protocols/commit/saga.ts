@@ -28,12 +28,12 @@ import { afterMs, timerSuffix } from '../shared/timer.ts'
  */
 export const sagaOptions = defineOptions({
   steps: nodeListOption({
-    doc: 'The servers on which a write books its key, in this order. They need `deduplicate`.',
+    doc: 'The servers on which each saga reserves the written key, in this order. They need `deduplicate`.',
   }),
   repeatMs: numberOption({
     min: 0.001,
     default: 1000,
-    doc: 'How often it repeats a step or compensation that got no answer.',
+    doc: 'How often the coordinator repeats a step or compensation that got no answer.',
   }),
 })
 

@@ -14,7 +14,7 @@ export const logShippingOptions = defineOptions({
   to: nodeOption({ default: '', doc: 'Makes it a sender: the archive that its records go to.' }),
   reportTo: nodeOption({
     default: '',
-    doc: 'The monitor. An archive sends it heartbeats; a sender tells it and the archive how many records it has sent.',
+    doc: 'The monitor. An archive sends it heartbeats; a sender tells the monitor and the archive how many records it has sent.',
   }),
   checksums: booleanOption({ default: false, doc: 'The archive drops records whose checksum does not match.' }),
   sequence: enumOption(['ignore', 'watch', 'ask'], {
