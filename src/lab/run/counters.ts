@@ -1,4 +1,5 @@
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
+import { NOTES } from '../../kernel/trace-texts.ts'
 
 /** Counts keyed by node name. Some fields of `RunCounters` document a different key. */
 export type CountsByName = { [node: string]: number }
@@ -66,7 +67,7 @@ export const updateRunCounters = (counters: RunCounters, { cause, effects }: Tra
   for (const effect of effects) {
     if (effect.type === 'sent') countMessage(counters, effect.message)
     else if (effect.type === 'lost') add(counters.lost, effect.message.from)
-    else if (effect.type === 'note' && effect.text === 'applied') add(counters.applied, effect.node)
+    else if (effect.type === 'note' && effect.text === NOTES.applied) add(counters.applied, effect.node)
     else if (effect.type === 'completed' && effect.op in counters.pendingAttempts) {
       add(counters.attempts, `${effect.node} ${counters.pendingAttempts[effect.op]}`)
       delete counters.pendingAttempts[effect.op]
