@@ -31,7 +31,9 @@ export interface CausalOptions {
  * accesses, which is 50 MB at this limit.
  */
 const MAX_ACCESSES = 20_000
-/** The limit for causal memory (CM) is lower, because its check recomputes the transitive closure many times. */
+/**
+ * A lower limit than `MAX_ACCESSES` for causal memory (CM), whose check recomputes the transitive closure many times.
+ */
 const MAX_ACCESSES_FOR_CM = 2_000
 
 /** Why the causal order cannot be determined. `thinAirRead` is a read of a value that nobody wrote, if there is one. */
@@ -45,7 +47,7 @@ interface UnknownCausality {
  * The requirements are:
  * - The object is a register, or a key-value store without appends.
  * - There are at most `MAX_ACCESSES` reads and writes.
- * - No read could have seen more than one write.
+ * - Each value read has at most one source: a single write, or the initial value.
  */
 export const deriveCausality = (
   history: History,
@@ -99,8 +101,8 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
 }
 
 /**
- * Turns the accesses that violate causal consistency into a counterexample. All of their operations are marked as
- * conflicting.
+ * Turns the accesses that violate causal consistency into a counterexample. All of their operations are listed in
+ * `clash`.
  */
 export const badPatternEvidence = (
   pattern: BadPattern,
@@ -111,8 +113,8 @@ export const badPatternEvidence = (
 }
 
 /**
- * The counterexample for a causal violation. If a read returned a value that only a failed write tried to store, the
- * violation is a `ThinAirRead`, and the explanation names the failed write.
+ * Like `badPatternEvidence`, but if a read returned a value that only a failed write tried to store, the explanation
+ * also names that write.
  */
 const evidenceInHistory = (history: History, pattern: BadPattern): ViolationEvidence => {
   const [read] = pattern.accesses

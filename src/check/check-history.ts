@@ -3,7 +3,7 @@ import type { Operation } from '../kernel/operation.ts'
 import { type CausalVariant, checkCausalInterruptibly } from './causal.ts'
 import { formatValue } from './format.ts'
 import { BadHistory } from './history/bad-history.ts'
-import type { ParsedHistory, ReadHistoryOptions } from './history/parsed-history.ts'
+import type { HistoryParsingOptions, ParsedHistory } from './history/parsed-history.ts'
 import { readHistory } from './history/read-history.ts'
 import { countIgnored } from './ignored-counts.ts'
 import { type InterruptibleWork, runToCompletion } from './interruptible-work.ts'
@@ -16,7 +16,7 @@ import { inferModel } from './subhistory.ts'
 import type { ConsistencyModel, Verdict } from './verdict.ts'
 
 /** A history file to check, with the options of `netsplit check`. */
-export interface CheckRequest extends ReadHistoryOptions {
+export interface CheckRequest extends HistoryParsingOptions {
   readonly text: string
   /** The file's name, for error messages. */
   readonly file: string
@@ -95,9 +95,9 @@ const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckReq
 }
 
 /**
- * The number of operations from which a set, or a register with transactions, is first checked directly, which means in
- * one pass and without a search (see `findConflictDirectly`). A shorter history gets the general search, which is quick
- * at that size and finds the earliest violation.
+ * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
+ * `findConflictDirectly`). A shorter history gets only the search, which is quick at that size and finds the earliest
+ * violation.
  */
 const MIN_OPS_FOR_DIRECT_CHECK = 100
 
@@ -106,7 +106,7 @@ interface Subcheck {
   readonly work: InterruptibleWork<Verdict>
 }
 
-/** The checks that the requested consistency model calls for, in the order in which they run. */
+/** The checks to run, in order. There is one for each causal variant or session guarantee, and otherwise just one. */
 const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRequest): readonly Subcheck[] => {
   const { history, times } = parsed
   const start = parsed.initial ?? request.initial

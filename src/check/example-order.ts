@@ -1,7 +1,10 @@
 import type { History, Operation } from '../kernel/operation.ts'
 import type { ObjectModel, ObjectState } from './model.ts'
 
-/** Heuristic limits that keep `findExampleOrder` quick enough for a panel, at the cost of missing some orders. */
+/**
+ * Heuristic limits on the history's length and on the search steps. They keep `findExampleOrder` quick, but it may miss
+ * an order.
+ */
 const MAX_OPERATIONS = 100
 const MAX_STEPS = 500
 

@@ -9,14 +9,11 @@ import { transactionAccessesOf } from './transaction.ts'
  */
 export interface IgnoredByParserCounts {
   /**
-   * The number of reads that returned nil in a file for the Knossos checker, where nil always means "result unknown".
-   * The parser turns them into reads without a response.
+   * The number of reads that returned nil in an EDN or JSON file, where Knossos takes nil to mean "result unknown". The
+   * parser turns them into reads without a response.
    */
   readonly nilReads: number
-  /**
-   * The number of reads inside transactions that returned nil in a file for the Knossos checker, where nil always means
-   * "result unknown". The parser removes these steps from their transactions.
-   */
+  /** Like `nilReads`, but for reads inside transactions. The parser removes these steps from their transactions. */
   readonly nilSteps: number
   /** The number of entries logged by Jepsen's nemesis, the process that injects faults. */
   readonly nemesis: number
@@ -27,13 +24,11 @@ export interface IgnoredByParserCounts {
 /** How many entries of a history file the parser or the checker ignored, because they tell the check nothing. */
 export interface IgnoredCounts extends IgnoredByParserCounts {
   /**
-   * The number of operations with the outcome `fail`. A cas whose comparison failed is counted only if the checker
-   * makes no use of it.
+   * The number of operations with the outcome `fail`. A cas whose comparison failed counts only in the causal and
+   * session checks.
    */
   readonly failed: number
-  /**
-   * The number of reads and read-only transactions without a response, other than those already counted in `nilReads`.
-   */
+  /** The number of reads and read-only transactions for which the file itself has no response. */
   readonly unansweredReads: number
 }
 

@@ -11,8 +11,8 @@ import type { Verdict } from './verdict.ts'
 
 /**
  * A `PartialLinearization` that names operations by id instead of by bit mask. Every search numbers the operations
- * anew, so one search's masks would mean nothing to the next. `skippableIds` are the writes in progress that need not
- * be linearized, because another write may have overwritten them before anybody read them.
+ * anew, so one search's masks would mean nothing to the next. `skippableIds` are the writes in progress that may count
+ * as linearized already, just before another write that overwrote them unread.
  */
 interface SavedLinearization {
   readonly state: ObjectState
@@ -28,13 +28,13 @@ interface SavedLinearization {
  */
 interface ObjectCheck {
   /**
-   * The states to which the operations that completed before the checkpoint can lead. Each also records which of the
-   * remaining operations have taken effect. Every search starts from these states.
+   * The possible linearizations of the forgotten prefix of the history. Each holds the resulting object state, and says
+   * which of `operations` have already taken effect. Every search starts from these.
    */
   readonly prefixLinearizations: readonly SavedLinearization[]
   /**
-   * The operations that had not completed by the checkpoint, in order of invocation. They include old operations that
-   * will never get a response.
+   * The operations after the forgotten prefix of the history, in order of invocation, plus older ones that will never
+   * get a response.
    */
   readonly operations: readonly Operation[]
   readonly answer: Verdict['answer']
@@ -56,7 +56,6 @@ interface ObjectCheck {
  */
 export interface IncrementalCheckState {
   readonly checksByKey: ReadonlyMap<string, ObjectCheck>
-  /** The search steps taken so far, over all objects. */
   readonly steps: number
 }
 
@@ -198,8 +197,8 @@ const checkObject = (
  * Whether no later operation can change a key's verdict. There are two such cases:
  * - A violation was found before `nowUs`. One found at `nowUs` is not final, because an operation invoked at the same
  *   instant could still make the response legal.
- * - The verdict is `unknown` and the check has discarded its whole history. It does that when it meets a transaction or
- *   exceeds a limit.
+ * - The check has given up and discarded its history, because it exceeded a limit or met a transaction, which it does
+ *   not support.
  */
 const isFinal = ({ answer, violatedUs, operations, prefixLinearizations }: ObjectCheck, nowUs: number): boolean =>
   (violatedUs !== null && violatedUs < nowUs) ||

@@ -20,14 +20,12 @@ export interface LinearizableOptions {
   /** The memory limit of all searches together. */
   readonly maxBytes?: number
   readonly timeFormat?: TimeFormat
-  /**
-   * If false, a violation found by search is reported with empty evidence, which saves working out a counterexample.
-   */
+  /** If false, the search reports a violation without a counterexample, which saves time. */
   readonly evidence?: boolean
   /**
-   * The number of operations from which a set, or a register with transactions, is first checked without a search (see
-   * `findConflictDirectly`). The general search takes quadratic time on such objects. Smaller objects are left to the
-   * search, because it finds the earliest violation. By default, every object is searched.
+   * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
+   * `findConflictDirectly`), because the search takes quadratic time on them. Smaller objects are left to the search,
+   * which finds the earliest violation. By default, every object is searched.
    */
   readonly minOpsForDirectCheck?: number
 }
@@ -35,8 +33,8 @@ export interface LinearizableOptions {
 /** The default limit on search steps: many times what the hardest published histories need to be checked. */
 export const defaultBudgetFor = (history: History): number => 600_000 + 4 * history.length
 /**
- * How many search steps each object gets in its first turn. The objects are searched in turns, and the number doubles
- * with every round.
+ * How many search steps each object gets in its first turn. The objects take turns, and each object's turn is twice as
+ * long as its last.
  */
 const FIRST_TURN_STEPS = 2_000
 /** The default number of search steps between two yields, which is a few milliseconds of work. */
@@ -60,12 +58,12 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
 }
 
 /**
- * Tries to decide an object's linearizability in one pass over its operations, without a search. This works for sets,
- * and for registers with transactions. The state of such an object grows with the history, and the general search
+ * Tries to decide an object's linearizability in one pass over its operations, without a search. This works for a set,
+ * and for registers that transactions tie together. The state of such an object grows with the history, and the search
  * copies the state at every step, so it would take quadratic time.
  *
- * Returns the conflicting operations. An empty list means that there is no conflict, so the object is linearizable.
- * Undefined means that only the general search can tell.
+ * Returns the conflicting operations, or an empty list if the object is linearizable. Undefined means that only the
+ * search can tell.
  */
 const findConflictDirectly = (
   subhistory: Subhistory,

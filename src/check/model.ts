@@ -24,8 +24,8 @@ export interface StateTransition {
   readonly overwritesWith?: ObjectState
   /**
    * Set for a blind write or an append, both of which are legal in every state and return nothing. The linearizability
-   * search may skip such an operation if it is concurrent with a blind write. For example, `append b` may have happened
-   * just before a concurrent `put c`, and then nobody sees the `b`.
+   * search may treat such an operation as overwritten by a concurrent blind write. For example, `append b` may have
+   * happened just before a concurrent `put c`, and then nobody sees the `b`.
    */
   readonly isWriteOnly?: true
   /**
@@ -51,13 +51,13 @@ export interface ObjectModel {
   /** The state of an object before the first operation. `initial` overrides the default initial value. */
   init(initial?: Json): ObjectState
   /**
-   * What `op` does, or undefined if it constrains nothing, like a read without a response or a failed operation. A cas
+   * What `op` does. Undefined if it constrains nothing, like a read without a response or a rejected request. A cas
    * whose comparison failed does constrain the state (see `isCasMismatch`).
    */
   transitionOf(op: Operation): StateTransition | undefined
   /**
-   * Whether appends or adds alone can never turn `state` into `target`. For example, "ab" cannot grow into "ac". Only
-   * objects that grow (`kv` and `set`) have this test.
+   * Whether `target` is unreachable from `state` by `append` or `add` operations alone. For example, "ab" cannot grow
+   * into "ac". Only `kv` and `set` have this test.
    */
   readonly cannotGrowInto?: (state: ObjectState, target: ObjectState) => boolean
 }
@@ -73,7 +73,7 @@ export const didSwap = (output: Json): boolean => {
 
 /**
  * Whether a cas shows that the register did not hold the expected value: it returned "not swapped", or failed without a
- * reason. A cas that failed with a reason (no leader, timeout) was rejected, which says nothing about the register.
+ * reason, as in Jepsen's logs. A cas that failed with a reason, such as "no leader", says nothing about the register.
  */
 export const isCasMismatch = (op: Operation): boolean =>
   op.kind === 'cas' &&
@@ -220,8 +220,8 @@ const hasElementMissingFrom = (state: ObjectState, target: ObjectState): boolean
 }
 
 /**
- * The sequential specification of each kind of object, by name. `register` lists `txn` among its kinds of operation,
- * but cannot apply a transaction. The checkers switch to `multiRegisterModel` for a history with transactions.
+ * The sequential specification of each kind of object, by name. `register` accepts histories with `txn` operations, but
+ * the checkers use `multiRegisterModel` to apply those.
  */
 export const objectModels: { readonly [name in ModelName]: ObjectModel } = {
   register: {

@@ -13,8 +13,8 @@ export interface IndeterminateOperation {
   /** The client's number, which is its index in `ProgramOrder.programs`. */
   readonly client: number
   /**
-   * How many of the client's overlap groups had finished when this operation was invoked. An overlap group is one
-   * element of a `ClientProgram`: a single operation, or several that overlap in time.
+   * How many elements of the client's `ClientProgram` had finished when this operation was invoked. Each element is an
+   * overlap group: operations that the client had in progress together, usually just one.
    */
   readonly precedingOverlapGroups: number
 }

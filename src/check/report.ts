@@ -29,10 +29,7 @@ export interface CheckReport {
   readonly times: ParsedHistory['times']
   /** The kind of object, such as a register. */
   readonly model: ModelName
-  /**
-   * The consistency model that the user asked about with `--consistency`. Each verdict's `answer` replies to this
-   * question.
-   */
+  /** The consistency model that the user asked for with `--consistency`. */
   readonly question: RequestedConsistency
   readonly operations: number
   readonly keys: number
@@ -40,10 +37,7 @@ export interface CheckReport {
   readonly verdicts: readonly Verdict[]
   /** With `--consistency causal`: the results for the stronger variants, causal convergence and causal memory. */
   readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
-  /**
-   * How many operations the file records as ok. This includes the reads counted in `leftOut.nilReads`, although the
-   * check treats those as having no response.
-   */
+  /** How many operations the file records as ok, including any that the check ignores. */
   readonly succeeded: number
   readonly leftOut: IgnoredCounts
 }
@@ -89,8 +83,8 @@ const isWrite = (op: Operation): boolean =>
   op.kind === 'txn' ? transactionAccessesOf(op).some(({ f }) => f === 'w') : !isRead(op)
 
 /**
- * Suggests `--initial` if the only conflicting operation is a read of a value that nobody wrote. Such a value is often
- * the initial value, which a history does not record.
+ * Suggests `--initial` if the whole counterexample is one read of a value that nobody wrote. Such a value is often the
+ * initial value, which a history does not record.
  *
  * There is no hint if a write had finished before the read began, because the initial value was gone by then. Nor is
  * there a hint for a value of more than one word, which could not simply be typed as an argument.

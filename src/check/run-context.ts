@@ -34,7 +34,9 @@ export interface RunContext {
   readonly serverMessagesInFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
-  /** The lab's settling time: after this long without faults, whatever is going to be repaired has been repaired. */
+  /**
+   * The lab's settling time. Detectors assume that the replicas finish their repairs within this long without faults.
+   */
   readonly settlingUs: number
   /** The single value with which all keys start. */
   readonly initial: Json

@@ -23,19 +23,18 @@ export interface SequentialConsistencyOptions {
   /** How many search states to generate between two yields. At each yield, the caller can check its deadline. */
   readonly yieldEvery?: number
   /**
-   * The number of operations from which a set, or a register with transactions, is checked for linearizability without
-   * a search (see `LinearizableOptions`). The option is needed here because the sequential check starts with a
-   * linearizability check: a linearizable history is also sequentially consistent.
+   * Passed on to the linearizability check (see `LinearizableOptions`). That check runs first, because a linearizable
+   * history is also sequentially consistent.
    */
   readonly minOpsForDirectCheck?: number
 }
 
 /**
  * A state of the search for a sequential order, which builds the order by appending (placing) one operation at a time.
- * The state records which operations have been placed, and the resulting state of each key.
+ * It records which operations have been placed, and the resulting value of each key.
  *
- * A client's operations are divided into overlap groups, each of operations that overlap in time (see `ClientProgram`).
- * The groups are placed one after the other. Within a group, two operations may go in either order unless one finished
+ * A client may have several operations in progress at once, which form an overlap group (see `ClientProgram`). The
+ * groups are placed one after the other. Within a group, two operations may go in either order unless one finished
  * before the other began.
  */
 interface SearchState {
@@ -61,7 +60,6 @@ const BYTES_PER_CLIENT = 16
 /** Searches for an order of all operations that respects each client's program order and makes every response legal. */
 class SequentialOrderSearch {
   steps = 0
-  /** The approximate memory use of the visited search states. */
   #bytes = 0
   /**
    * How many search states have been generated since the last yield. One step can generate many, so this count tracks
@@ -158,7 +156,8 @@ class SequentialOrderSearch {
 
   /**
    * Appends every read-only operation that can come next and whose response is legal now. A read changes no state, so
-   * placing it at once rules out no order. Also advances each client past the operations that are all placed.
+   * placing it at once rules out no order. Also moves a client on to its next group once the current one is fully
+   * placed.
    */
   #placeReads(start: SearchState): SearchState {
     let current = start
@@ -232,7 +231,7 @@ class SequentialOrderSearch {
 }
 
 /**
- * The most operations that one of a client's overlap groups may have. `SearchState.placedMasks` has a bit for each
+ * The largest group of overlapping operations that one client may have. `SearchState.placedMasks` has a bit for each
  * operation, and `1 << size` must stay positive as a signed 32-bit integer.
  */
 const MAX_OVERLAP_GROUP_SIZE = 30
@@ -241,9 +240,9 @@ const MAX_OVERLAP_GROUP_SIZE = 30
 type ViolationTest = (operations: History) => Generator<void, boolean, void>
 
 /**
- * Shrinks a counterexample by delta debugging, as far as the budget allows. It tries erasing the responses of ever
- * smaller batches of operations, and keeps each change after which the history still violates sequential consistency.
- * Returns the operations whose responses are left.
+ * Shrinks a counterexample by delta debugging, as far as the budget allows. It tries making the outcomes of ever
+ * smaller batches of operations `unknown`, and keeps each change after which the history still violates sequential
+ * consistency. Returns the operations whose outcomes are still known.
  */
 function* shrink(history: History, isViolation: ViolationTest): Generator<void, History, void> {
   let current = history
@@ -318,7 +317,7 @@ const createViolationTest = (
  * Makes every response slightly earlier, so that it precedes invocations with the same timestamp.
  *
  * Suppose that a client's write returns at time 5, and the client invokes a read at time 5. Program order puts the
- * write first, but linearizability would treat the two as concurrent. The shift makes both agree, so that a
+ * write first, but linearizability would treat the two as concurrent. After the shift it too puts the write first, so a
  * linearizable history is certain to be sequentially consistent.
  */
 const withResponsesFirst = (history: History): History =>
@@ -327,16 +326,15 @@ const withResponsesFirst = (history: History): History =>
   )
 
 /**
- * How much earlier `withResponsesFirst` makes each response. Times are integers, so half a unit breaks ties and
- * reorders nothing else.
+ * How much earlier `withResponsesFirst` makes each response. Times are integers, so a response overtakes only
+ * invocations with the same time.
  */
 const RESPONSE_SHIFT_US = 0.5
 
-/** The default number of steps that the search for a sequential order may take. */
 const DEFAULT_BUDGET = 200_000
 /**
- * After this many steps, the search is interrupted to run the causal check. That check is quicker, and a history that
- * fails it cannot be sequentially consistent. If the history does not fail it, the search continues.
+ * After this many steps, the search pauses for the causal check, because a history that fails that check cannot be
+ * sequentially consistent. If the history passes, the search continues.
  */
 const STEPS_BEFORE_CAUSAL_CHECK = DEFAULT_BUDGET
 const MAX_SHRINKING_STEPS = DEFAULT_BUDGET

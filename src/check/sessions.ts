@@ -24,8 +24,8 @@ interface Violation {
   /** The write that `read` should have seen, but did not. */
   readonly missedWrite: Access
   /**
-   * The access because of which `read` had to see `missedWrite`. For monotonic reads, say, this is the earlier read
-   * that saw the write.
+   * The access that obliged `read` to see `missedWrite`. For monotonic reads, say, this is the earlier read that saw
+   * the write.
    */
   readonly requiredBy: Access
 }
@@ -52,8 +52,8 @@ const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requ
 type AccessesByClient = ReadonlyMap<number, readonly number[]>
 
 /**
- * Yields the writes that a guarantee requires the read at index `at` to see, each paired with the access that creates
- * the requirement (`Violation.requiredBy`). All are indexes into `accesses`.
+ * Yields the writes that a guarantee requires the read at index `at` to see. Each comes with the earlier read or write
+ * that is the reason (`Violation.requiredBy`). All are indexes into `accesses`.
  */
 function* requiredWrites(
   guarantee: SessionGuarantee,

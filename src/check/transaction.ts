@@ -3,8 +3,8 @@ import type { Operation } from '../kernel/operation.ts'
 import { type ObjectModel, type ObjectState, objectModels, type StateTransition } from './model.ts'
 
 /**
- * One read or write of a transaction. An increment (`add`) is a read followed by a write. If the transaction has no
- * response, an increment is a single write with `adds` set.
+ * One read or write of a transaction. An increment (`add`) is a read followed by a write, or a single write with `adds`
+ * set if no response reports the values.
  */
 export interface TransactionAccess {
   /** Read or write. The field is named as in Jepsen, where `f` stands for function. */
@@ -12,8 +12,8 @@ export interface TransactionAccess {
   readonly key: string
   readonly value: Json
   /**
-   * The amount added, for an increment in a transaction without a response. The sum is then unknown, so `value` is null
-   * and means nothing.
+   * The amount of an increment. Set only if the transaction has no response, so that the new value is unknown and
+   * `value` is null.
    */
   readonly adds?: number
 }
@@ -71,8 +71,8 @@ const txnTransition = (op: Operation, start: ObjectState): StateTransition | und
 }
 
 /**
- * A model of several registers as one object, for keys that transactions tie together. They cannot be checked key by
- * key, because linearizability of transactions (strict serializability) is not a property of single keys.
+ * A model of several registers as one object, for keys that transactions tie together. Such keys cannot be checked one
+ * by one, because linearizability of transactions (strict serializability) is not a property of single keys.
  */
 export const multiRegisterModel = (initial?: Json): ObjectModel => {
   const start = objectModels.register.init(initial)

@@ -21,9 +21,9 @@ export interface ViolationEvidence {
   /** The key on which the operations conflict, or several separated by commas. */
   readonly key: string
   /**
-   * The ids of those operations in `ops` that conflict: no order makes all of their responses legal. The first is the
-   * operation to blame, such as the stale read. For sequential consistency, the first may simply be the last to
-   * complete. The list is empty if the search for these operations was skipped or stopped.
+   * The ids of those operations in `ops` that conflict: no order makes all of their responses legal. The operation to
+   * blame, such as the stale read, comes first. The sequential check blames whichever completed last. The list is empty
+   * if the search for these operations was skipped or stopped.
    */
   readonly clash: readonly RequestId[]
   readonly explanation: string

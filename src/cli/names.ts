@@ -40,8 +40,9 @@ export const throwIfBrokenRoute = (name: string | null, { index }: Course): void
 }
 
 /**
- * Throws unless the argument is a track, a lesson, a route or an existing path. A selection of lessons after a colon,
- * as in `fallacies:1-3`, is not checked. `noun` says in the error what was expected, such as "track or lesson".
+ * Throws unless the argument is something that `netsplit learn` opens: a track, a lesson, a route or an existing path.
+ * A selection of lessons after a colon, as in `fallacies:1-3`, is not checked. `noun` says in the error what was
+ * expected, such as "track or lesson".
  */
 export const requireLearnTarget = (noun: string, argument: string, course: Course): void => {
   const { base: name } = splitSelection(argument)

@@ -38,11 +38,9 @@ export const choiceOption = <const Choice extends string>(describe: string, choi
   coerce: lastValue as (parsed: string | string[]) => Choice,
 })
 
-/** The `--format` option, which defaults to `text`. */
 export const outputFormatOption = <const Format extends string>(formats: readonly Format[]) =>
   ({ ...choiceOption('Output format', formats), default: 'text' }) as const
 
-/** The options that all commands share. */
 export const globalOptions = {
   lessons: stringOption('Use the course in this folder'),
   ascii: flagOption('Draw with ASCII characters only'),

@@ -9,9 +9,8 @@ import { UsageError } from './usage-error.ts'
 /** The contents of one file written by `netsplit progress export`. */
 export interface ProgressExport {
   readonly file: string
-  /** Never empty. */
+  /** Never empty, because empty exports are skipped. */
   readonly events: readonly StoredEvent[]
-  /** How many lines of the file were skipped because they could not be read as progress. */
   readonly damagedLineCount: number
 }
 
@@ -24,7 +23,8 @@ export const EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
  * The files in a folder that have one of `EXPORT_EXTENSIONS`, or the files that match a glob pattern. Null for any
  * other path. Throws UsageError if a pattern matches nothing.
  */
-export const findExportFiles = (path: string): readonly string[] | null => expandFileArgument(path, EXPORT_EXTENSIONS)
+export const findProgressExportFiles = (path: string): readonly string[] | null =>
+  expandFileArgument(path, EXPORT_EXTENSIONS)
 
 /**
  * Reads the progress exports at `paths`, which are files, folders or glob patterns. Each file may have at most
@@ -37,7 +37,7 @@ export const readProgressExports = async (
   paths: readonly string[],
   maxBytes: number,
   io: Io,
-  expand = findExportFiles,
+  expand = findProgressExportFiles,
 ): Promise<readonly ProgressExport[]> => {
   const files = [...new Set(paths.flatMap(path => importableFiles(path, expand(path) ?? [path])))]
   const found: ProgressExport[] = []
@@ -52,7 +52,8 @@ export const readProgressExports = async (
         skipReasons.push(`${describeInput(file)} is empty; export it again after some progress has been made`)
       else throw new UsageError(`${describeInput(file)} contains no progress; ${EXPORT_HINT}`)
     } catch (error) {
-      // macOS's `._*` metadata files are skipped even if named, because `find` and some shells pass them unasked.
+      // macOS's `._*` metadata files are skipped even if they are on the command line, because `find` and some shells
+      // add them.
       const wasNamed = paths.includes(file) && !basename(file).startsWith('._')
       if (wasNamed || !(error instanceof UsageError)) throw error
       skipReasons.push(error.message)

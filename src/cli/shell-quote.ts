@@ -8,7 +8,10 @@ const NEEDS_NO_QUOTES = /^(?!~)[\p{L}\p{M}\p{N}_./:~+-]+$/u
  * treats like plain ones.
  */
 const SPECIAL_IN_POWERSHELL = /["\u201c-\u201e$`]/
-/** Within double quotes, sh also interprets `!`, a double backslash, and a backslash before the closing quote. */
+/**
+ * What sh interprets within double quotes, besides `SPECIAL_IN_POWERSHELL`: `!`, a double backslash, and a final
+ * backslash.
+ */
 const ALSO_SPECIAL_IN_SH = /!|\\(?:\\|$)/
 
 /**

@@ -13,8 +13,8 @@ const template = (kind: string, fieldCount: number): string => kind + `${SEPARAT
 const singularAndPlural = (text: string) => ({ one: text, other: text })
 
 /**
- * Replacements for yargs's error messages, to pass to `updateStrings`. With these, yargs reports the kind of error and
- * the values for its `%s` placeholders instead of a sentence. `describeYargsError` parses the result.
+ * Replacements for yargs's error messages, to pass to `updateStrings`. They make yargs report only the kind of error
+ * and its values, so that `describeYargsError` can write its own sentence.
  */
 export const YARGS_ERROR_TEMPLATES = {
   'Unknown argument: %s': singularAndPlural(template('unknown', 1)),

@@ -5,7 +5,7 @@ import { DEFAULT_JUDGE_SEED } from './judge/verdict.ts'
 import { runJudgeJob } from './process/run-job.ts'
 
 /**
- * Checks the exercise in a folder for its author, and returns one message per problem.
+ * Checks the exercise in `folder`, and returns one message per problem for its author.
  *
  * This executes the exercise's code: the starter code, the reference solution and any sample solutions. A solution that
  * is wrong on purpose declares which rule it breaks, and must break that rule in at least `minFailingRuns` runs.

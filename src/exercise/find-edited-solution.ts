@@ -4,7 +4,6 @@ import type { Exercise } from '../course/exercises/exercise.ts'
 import { isUntouchedStarter } from './task-comment.ts'
 import { solutionFile, tryReadSolutionText } from './workspace.ts'
 
-/** A solution file in which the learner has changed the starter code. */
 export interface EditedSolution {
   readonly file: string
   readonly modifiedAtMs: number

@@ -27,8 +27,8 @@ const contentOf = (file: string): string | CodeError => {
 }
 
 /**
- * Yields the file's text, or the reason why the file is unreadable, at once and again after every change. It polls the
- * content, because change events get lost under WSL and when an editor saves by renaming.
+ * Yields the file's text now and after every change. For an unreadable file, it yields the error. It polls the content,
+ * because change events get lost under WSL and when an editor saves by renaming.
  */
 async function* versionsOf(file: string, signal: AbortSignal): AsyncGenerator<string | CodeError> {
   let previous: string | CodeError | undefined

@@ -8,14 +8,16 @@ export const EXERCISE_FOLDER = 'netsplit-exercises'
 export interface JudgingSetup {
   readonly exercise: Exercise
   readonly file: string
-  /** The seed from which the judge's runs are derived. */
   readonly seed: number
   readonly runs: number
 }
 
 /** A saved version of the learner's file, with the judge's verdict so far. */
 export interface ExerciseAttempt {
-  /** The number of this version. It is 1 when the exercise is opened, and grows whenever the file's content changes. */
+  /**
+   * Counts the versions of the file. It is 1 when the exercise is opened, and grows whenever the file's content
+   * changes.
+   */
   readonly version: number
   readonly text: string
   /** Whether the file is still the unedited code that the learner was given. */

@@ -64,8 +64,8 @@ const splitTaskAndCode = (text: string): readonly [task: string, code: string] =
 }
 
 /**
- * The hashes of the task and the starter code from which the learner's file was created. The hashes are in the first
- * line of `text`. For a legacy file without that line, they are looked up by the exercise's id.
+ * The version of the starter from which the learner's file was created, such as `ad6544.b3ca13`. It is in the first
+ * line of `text`. For a legacy file without that line, it is looked up by the exercise's id.
  */
 const starterVersionOf = ({ id }: Exercise, text: string): string | undefined =>
   VERSION_MARK.exec(text)?.[1] ?? LEGACY_STARTER_VERSIONS.get(id)
@@ -80,22 +80,22 @@ export const withTaskComment = (exercise: Exercise, code: string): string => {
   return `${[title, '', ...lines].map(wrapAsComment).join('\n')}\n\n${code}`
 }
 
-/** Whether the learner's file is exactly the task and starter code that this or an earlier release wrote. */
+/** Whether the learner's file still has exactly the header comment and code that this or an earlier release wrote. */
 export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
   versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
 
 /**
- * Whether the comment at the top of the learner's file states an outdated version of the task. False if the learner has
- * edited or deleted the comment. Also false for a part of a multi-part exercise, whose task is in a separate file.
+ * Whether the comment at the top of the learner's file has outdated instructions. False if the learner has edited or
+ * deleted the comment. Also false for a part of a multi-part exercise, whose instructions are in a separate file.
  */
 export const hasOutdatedTask = (exercise: Exercise, text: string): boolean => {
   const [headerTask] = splitTaskAndCode(text)
   const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]
   if (exercise.file !== undefined || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
   const starterVersion = starterVersionOf(exercise, text)
-  // A legacy file has no version mark, and `LEGACY_STARTER_VERSIONS` lists only built-in exercises. Without a version,
-  // the learner's edits cannot be detected, so check only that the header contains every line of the current task.
+  // A legacy file for a user's own exercise has no known hash, so there is no telling whether its comment was edited.
+  // Check only that the comment has every line of the current instructions.
   if (starterVersion === undefined) return currentTaskLines.some(line => !headerWords.includes(normalizeText(line)))
-  // The header is outdated if the learner has not edited it, and yet it differs from the current task.
+  // The comment is outdated if it still matches its original hash, but differs from the current instructions.
   return starterVersion.startsWith(taskDigest(headerTask)) && headerWords !== normalizeText(currentTaskLines.join('\n'))
 }

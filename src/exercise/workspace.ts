@@ -14,7 +14,7 @@ const MAX_FILE_BYTES = 2 ** 20
 
 const GENERATED_NOTICE = 'Written by netsplit for you to read. Changes have no effect, and will be replaced.'
 
-/** The initial text of the learner's file: the task as a comment, followed by the starter code. */
+/** The initial text of the learner's file: the instructions as a comment, followed by the starter code. */
 export const starterText = (exercise: Exercise): string =>
   withTaskComment(exercise, adaptForWorkspace(exerciseFileName(exercise), exercise.files.starter))
 

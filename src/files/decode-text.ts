@@ -27,8 +27,8 @@ export const decodeText = (bytes: Buffer): DecodedText => {
   }
 }
 
-// These patterns match raw bytes, read as Latin-1. UTF-16 puts a zero byte beside each ASCII character, so consecutive
-// ASCII bytes reveal UTF-8.
+// These patterns find changes of encoding in raw bytes, read as Latin-1. A stretch of ASCII without zero bytes is taken
+// to be UTF-8.
 const JSON_LINE_IN_UTF8 = /(\{"\w+":[^\0\n\xfe\xff]*\n?)/
 const BEFORE_BOM = /(?=\xff\xfe|\xfe\xff|\xef\xbb\xbf)(?<=\n\0?)/
 const WORDS_IN_UTF8 = /[a-z]{3} [\t -~]{12,200}\r?\n/
@@ -55,7 +55,7 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   // newline is harmless: netsplit writes one before it appends UTF-8 to a progress journal, even if the journal is in
   // UTF-16.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === 0x0a
-  // Almost any bytes are valid UTF-16, so lines of UTF-8 among them would silently turn into Chinese characters.
+  // Reject UTF-16 that has lines of UTF-8 in it. Those lines would decode without error, but as nonsense.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))
   return {
     text: index === parts.length - 1 || /[\r\n]$/.test(text) ? text : `${text}\n`,

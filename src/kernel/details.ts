@@ -74,7 +74,7 @@ export interface BlockDetails {
   /** Empty for the genesis block. */
   readonly miner: string
   /**
-   * The payments in this block. Each coin is a key, and a client pays by writing the payee's name to that key. `op` is
+   * The payments in this block. Each coin is a register, and a client pays by writing the payee's name to it. `op` is
    * the id of that write, and `value` is the payee's name.
    */
   readonly payments: readonly { readonly op: string; readonly value: Json }[]

@@ -48,6 +48,6 @@ export const copyJson = <T>(value: T): T => {
   return copy
 }
 
-/** Converts a value to a string, the only type that the checker's key-value store holds. Null (unset) becomes `''`. */
+/** Converts a value to a string, the only type that the checker's `kv` model holds. Null (unset) becomes `''`. */
 export const kvText = (value: Json): string =>
   typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)

@@ -56,7 +56,7 @@ export const isOpen = ({ returnedUs, gaveUpUs = null }: Operation): boolean => r
 /** Operations in the order of their invocation. */
 export type History = readonly Operation[]
 
-/** A request from the lab that a client perform an operation. The client's protocol gets it as an event. */
+/** An operation that the lab asks a client to perform. It reaches the client's protocol as an event. */
 export interface ClientRequest {
   readonly id: RequestId
   readonly kind: OperationKind

@@ -84,10 +84,10 @@ export interface Outbox<Message, Timer extends string> {
 }
 
 /**
- * What a message is for. The purpose decides whether the message is background traffic, which the map hides by default:
- * - A `request`, a `reply` or an `election` never is.
- * - A `heartbeat` always is.
- * - Any other message is, unless it serves a client operation (`MessageInfo.op`).
+ * What a message is for. The map hides background traffic by default:
+ * - A `request`, a `reply` or an `election` is never background traffic.
+ * - A `heartbeat` is always background traffic.
+ * - Any other message is background traffic unless it serves a client operation (`MessageInfo.op`).
  *
  * The token of a token ring counts as an `election`, because it decides whose turn it is.
  */
@@ -108,9 +108,7 @@ export interface MessageInfo {
    * paper uses the paper's type names.
    */
   readonly label: string
-  /**
-   * A word or two, such as `yes` or `vote?`, that the map shows instead of `label`. The default depends on `purpose`.
-   */
+  /** A short form of `label` for the map, such as `yes` or `vote?`. The default depends on `purpose`. */
   readonly word?: string | undefined
   readonly purpose: MessagePurpose
   readonly bytes: number

@@ -8,7 +8,7 @@ import type { Json } from './json.ts'
 export type Signed<P extends Json> = {
   readonly signer: NodeId
   readonly payload: P
-  /** The signature: a keyed hash of the payload. */
+  /** The simulated signature: a MAC of the payload under the signer's key. */
   readonly tag: string
 }
 

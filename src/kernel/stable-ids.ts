@@ -40,8 +40,7 @@ export const idFromText = (text: string, siblingTexts: readonly string[]): strin
 
 /**
  * Finds the index of the item whose id was saved as `stored`, or -1. Progress in the legacy format holds only the ASCII
- * slug of each id. So if no id matches exactly, this looks for a single item whose ASCII slug is `stored`, even if that
- * slug is empty.
+ * slug of each id. So if no id matches exactly, this looks for a single item whose ASCII slug is `stored`.
  */
 export const indexOfStoredId = (
   list: readonly { readonly id: string }[],

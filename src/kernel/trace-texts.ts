@@ -1,6 +1,6 @@
 // Texts that a protocol writes and another layer recognises. They appear in traces and labs, so they must not change.
 
-/** The texts of notes (`Outbox.note`). A note that no other layer reads needs no entry. */
+/** The texts of the notes (`Outbox.note`) that code outside the protocols reads. */
 export const NOTES = {
   applied: 'applied',
   rolledBack: 'rolled back',
@@ -18,7 +18,7 @@ export const NOTES = {
   duplicateRecognised: 'duplicate recognised',
 } as const
 
-/** The labels of facts on a node's card. */
+/** The fact labels that code outside the protocols looks for. */
 export const FACT_LABELS = { cpu: 'cpu', queue: 'queue' } as const
 
 /** How the label of a reply begins: `ok 5`, or `no: ` and the reason. */

@@ -62,7 +62,7 @@ export type TraceCause =
    */
   | { readonly type: 'synced'; readonly node: NodeId; readonly waited?: boolean }
   /**
-   * An intervention from outside: a fault, a repair, a change of a knob, or interference with a message. `label`
+   * An intervention from outside: a fault or its end, a change of a knob, or interference with a message. `label`
    * describes it for people, and `kind` for code (`crash`, `message-drop`). The lists hold the nodes, directed links
    * and messages that it affected.
    */

@@ -4,7 +4,7 @@ import type { Json } from './json.ts'
 /** The value that one node stores for one key. */
 export interface KeyCopy {
   readonly value: Json
-  /** The version in the protocol's own terms, short enough to show: `t3 i7`, `1402.0@n2`, `v5`. */
+  /** A short version label in the protocol's own terms, such as `v5`, or `t3 i7` (term 3, index 7). */
   readonly version: string
   /** The client operation that wrote the value; null for the initial value. */
   readonly op: RequestId | null
@@ -31,7 +31,7 @@ export interface Fact {
  * there is one. These roles can change during a run, unlike the fixed `role` that a lab file assigns to a node.
  *
  * A lab command such as `crash(leader)` selects nodes by the role that they report, so a new protocol must add its
- * roles here. The last entries are really states. Protocols report them as roles so that labs can select nodes by state
+ * roles here. The entries from `old` on are really states, reported as roles so that labs can select nodes by state
  * too.
  */
 export const ROLES = [
@@ -64,14 +64,14 @@ export const ROLES = [
   // How far a node has got in rotating a root certificate:
   // - `old`: it trusts only the old root.
   // - `ready`: it trusts both roots.
-  // - `moved`: it trusts both roots, and presents a new certificate.
   // - `new`: it trusts only the new root.
+  // - `moved`: it trusts both roots, and presents a new certificate.
   'old',
   'ready',
   'new',
   'moved',
-  // The states of a node that simulates an on-call team: its alarm is off (`quiet`) or on (`ringing`), or it has
-  // reported the outage to the organisation at fault and is `waiting` for the fix.
+  // The states of a node that simulates an on-call team: its alarm is off (`quiet`) or on (`ringing`), or it is
+  // `waiting` for another organisation to fix the outage.
   'quiet',
   'ringing',
   'waiting',

@@ -7,8 +7,6 @@ import { withFileLock } from './file-lock.ts'
 import { makeFolder } from './journal-file.ts'
 import { writeFileDurably } from './write-file-durably.ts'
 
-// How many recent exercise folders are remembered.
-
 const MAX_FOLDERS = 20
 const MAX_BYTES = 2 ** 20
 

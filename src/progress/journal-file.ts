@@ -36,9 +36,8 @@ export class JournalFile {
   #fileIdentity = ''
   #readOffset = 0
   /**
-   * A random id that tags the events of this process (`epoch` in the file format). Resetting the progress discards
-   * events by their writer id. Because each process has its own id, a reset leaves alone any events from processes that
-   * it has not seen, such as those on another computer.
+   * A random id that tags the events of this process (`epoch` in the file format). A reset of the progress lists the
+   * ids that it knows, and discards their events. Events with other ids, such as those from another computer, survive.
    */
   #writerId = randomId()
   // Whether the next write must append a `damage-known` record. That record marks the corrupt lines above it as
@@ -72,9 +71,8 @@ export class JournalFile {
       await this.#readNewLines(file)
       const isNew = this.#readOffset === 0
       do {
-        // A reset of the progress may have discarded our writer id. Events written under that id would be ignored, so
-        // take a new id. Another process may also reset just after our write, in which case this loop writes `events`
-        // again.
+        // After a reset of the progress, events tagged with our old `#writerId` are ignored, so take a new id. Another
+        // process may also reset just after our write, in which case this loop writes `events` again.
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
         const missing = liveEventsAndResets(this.records).filter(record => !this.#keysInFile.has(recordKeyOf(record)))
         const records = [...missing, ...events.map(event => ({ ...event, epoch: this.#writerId }))]
@@ -88,9 +86,8 @@ export class JournalFile {
   }
 
   /**
-   * Discards all progress by appending a `reset` record. The record's `epochs` field lists the id of every process
-   * known to have written events. Readers ignore all events with a listed id, so a process that is still running takes
-   * a new id.
+   * Discards all progress by appending a `reset` record. The record's `epochs` field lists every known `#writerId`.
+   * Readers ignore all events with a listed id, so a process that is still running takes a new id.
    *
    * The list is built from the records in memory. Call `append` first, to read what other processes have written since
    * the last read.

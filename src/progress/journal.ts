@@ -60,7 +60,7 @@ export const formatJournal = (records: readonly StoredEvent[]): string =>
  */
 export const writerIdOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
 
-/** The writer ids whose events no longer count, because a `reset` record lists them (`epochs` in the file format). */
+/** The random ids of the processes whose events no longer count, because a `reset` record lists them in `epochs`. */
 export const discardedWriterIds = (records: readonly StoredEvent[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
@@ -74,8 +74,8 @@ export const liveEventsAndResets = (records: readonly StoredEvent[]): readonly S
 }
 
 /**
- * The progress events that still count, deduplicated by id. A reset discards events by writer id, so the order of
- * `records` does not matter. The `unsaved` events all count, because they get a writer id only when written.
+ * The progress events that still count, deduplicated by id. A `reset` record lists the processes whose events it
+ * discards, wherever those are in `records`. The `unsaved` events all count.
  */
 export const liveEvents = (
   records: readonly StoredEvent[],

@@ -26,13 +26,13 @@ export interface ProgressStoreOptions {
 }
 
 /**
- * The save timeout is counted in this many ticks of an interval timer, 100 ms each by default. Unlike a single timer,
- * ticks do not count time during which the process is busy or suspended.
+ * The save timeout is divided into this many ticks of an interval timer. Unlike a single timer, ticks do not count time
+ * during which the process is busy or suspended.
  */
 const TICKS_PER_SAVE_TIMEOUT = 30
 /**
- * The timeout of a large save is extended by one tick (100 ms by default) per this many events. At about 200 bytes an
- * event, that allows for a disk that writes 500 kB a second.
+ * A large save gets one extra tick of the timeout's timer (100 ms by default) per this many events. At about 200 bytes
+ * an event, that allows for a disk that writes 500 kB a second.
  */
 const EVENTS_PER_EXTRA_TICK = 250
 

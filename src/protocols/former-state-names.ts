@@ -1,6 +1,6 @@
 /**
  * Fields of the protocols' states, each with the names that it had in earlier releases. Labs and run codes name such
- * fields in the paths of `corrupt` and `flip`, so a field that is renamed needs an entry here.
+ * fields in `corrupt` and `flip` faults, so a field that is renamed needs an entry here.
  */
 export const FORMER_STATE_NAMES: { readonly [field: string]: readonly string[] } = {
   accepted: ['taken'],
@@ -211,12 +211,12 @@ const wasCalled = (field: string, name: string | number): boolean =>
   Object.hasOwn(FORMER_STATE_NAMES, field) && FORMER_STATE_NAMES[field]!.includes(String(name))
 
 /**
- * Replaces the former names of fields in a path into a node's state with their current names. From the first step that
- * the state has under neither name, the path is left as it is, for the simulator to refuse.
+ * Replaces the former names of fields in a path into a node's state with their current names. An unknown field and the
+ * rest of the path are left as they are, for the simulator to refuse.
  */
-export const currentStatePath = (state: unknown, path: StatePath): StatePath => {
+export const migrateStatePath = (state: unknown, path: StatePath): StatePath => {
   const [name, ...rest] = path
   if (name === undefined || typeof state !== 'object' || state === null) return path
   const field = Object.hasOwn(state, name) ? name : Object.keys(state).find(key => wasCalled(key, name))
-  return field === undefined ? path : [field, ...currentStatePath(Reflect.get(state, field), rest)]
+  return field === undefined ? path : [field, ...migrateStatePath(Reflect.get(state, field), rest)]
 }

@@ -16,8 +16,8 @@ export interface ProtocolOption<Value extends Json> {
   readonly expects: string
   accepts(value: Json): boolean
   /**
-   * Extracts the node or address that `text` refers to ('' if none), so that labs can be checked for unknown nodes.
-   * `text` is the option's value or, for a list option, one of its elements.
+   * Extracts the node or address that `text` names, such as `n1` from `pay=n1`, so that labs can be checked for unknown
+   * nodes. Returns '' if there is none. `text` is the option's value, or one element of a list.
    */
   nodeIn?(text: string): string
 }
@@ -179,8 +179,8 @@ export const textListOption = <Text extends string = string>(spec: {
 })
 
 /**
- * Declares an option that names a node or an address. If the default is empty, the option may be left empty to name no
- * node.
+ * Declares an option that names a node or a virtual address. If the default is empty, the option may be left empty to
+ * name no node.
  */
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>

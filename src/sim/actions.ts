@@ -17,8 +17,8 @@ type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly
 const refuse = (refused: string): RefusedAction => ({ refused })
 
 /**
- * Performs an action, such as a fault or a client request, and returns a description of it for the trace. A refused
- * action leaves the world unchanged. From outside the simulator, call `applyAction` instead.
+ * Performs an action, such as a fault or a client request, and describes it for the trace. A refused action leaves the
+ * world unchanged. `applyAction` wraps this in a simulation step for outside callers.
  */
 export const performActionInStep = (step: StepContext, action: SimAction): TraceCause | RefusedAction => {
   switch (action.act) {

@@ -39,7 +39,7 @@ export interface LinkSpec {
   readonly queueBytes: number | null
   /** The largest message that the link carries, in bytes; null for no limit. A larger message is lost (`too-big`). */
   readonly mtu: number | null
-  /** The name of a physical line whose queue the link shares with others. By default, a link has its own line. */
+  /** The name of a bottleneck whose send queue the link shares with other links. By default, nothing is shared. */
   readonly line?: string | null
 }
 
@@ -83,8 +83,8 @@ export interface SimSpec {
   /** Overrides of `network` for single directed links, keyed like `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   /**
-   * Movable addresses, like virtual IPs. Each is mapped to the node that it points to at the start. An `address` action
-   * can point an address at another node.
+   * Movable addresses to which nodes can send, like virtual IPs, each with the node that it points to at the start. An
+   * `address` action can point an address at another node.
    */
   readonly addresses: { readonly [address: string]: NodeId }
   /**

@@ -50,9 +50,9 @@ export const scheduleEvent = (step: StepContext, us: number, event: ScheduledEve
   heapPush(step.world.queue, { us, seq: step.world.nextSeq++, event })
 
 /**
- * Makes sure that the head of the queue is really the next event to run. While the head's time is too early, that entry
- * is moved to its correct time. Entries are postponed only here, so that a timer keeps a single entry however often it
- * is reset. Three kinds of entry can be too early:
+ * Makes sure that the head of the queue is really the next event to run, by postponing any head entry that is not due
+ * at its queued time. Entries are postponed only here, so that a timer keeps a single entry however often it is reset.
+ * Three kinds of entry need postponing:
  * - a timer that has been reset to a later time;
  * - a timer that must wait because its node is busy with earlier events;
  * - a `wake` entry (a node's turn to handle its inbox) whose node has become busy again.
@@ -83,8 +83,8 @@ const refreshQueueHead = (step: StepContext): void => {
 }
 
 /**
- * Gives a timer a new sequence number when it is postponed until its node is free. Ties in time are broken by sequence
- * number, so the timer then fires after the events already queued for that moment, such as a waiting message.
+ * Gives a timer a new sequence number when it is postponed until its node's CPU is idle. Ties in time are broken by
+ * sequence number, so the timer then fires after the events already queued for that moment, such as a waiting message.
  */
 const renumberTimer = (step: StepContext, id: NodeId, name: string): number => {
   const seq = step.world.nextSeq++

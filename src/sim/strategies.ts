@@ -4,8 +4,7 @@ import { copyJson, type Json } from '../kernel/json.ts'
 import type { ByzantineContext, ByzantineStrategy, MutableJson, OutgoingMessage } from './strategy.ts'
 
 /**
- * The names of the fields in which protocols put a message's payload. Other fields (terms, versions, ids) are never
- * falsified.
+ * The names of the message fields that a Byzantine node falsifies. It leaves other fields (terms, versions, ids) alone.
  */
 const PAYLOAD_FIELDS = new Set(['value', 'values', 'decision', 'vote', 'order', 'input', 'output'])
 
@@ -131,8 +130,8 @@ const twins: ByzantineStrategy = {
 }
 
 /**
- * The audience of an honest node, `group-a` or `group-b`. In the `twins` strategy, a Byzantine node runs two copies of
- * itself, one for each audience. Undefined for a colluding node, because it talks to both copies.
+ * The group that an honest node belongs to, `group-a` or `group-b`. In the `twins` strategy, a Byzantine node runs one
+ * copy of itself for each group. Undefined for a fellow Byzantine node, which talks to both copies.
  */
 const audienceUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
   context.colluders.includes(node) ? undefined : audienceOf(context, node)

@@ -26,8 +26,8 @@ export interface ByzantineContext {
   /** State that all colluding nodes read and write instantly, without any messages. */
   readonly sharedState: MutableJson
   /**
-   * The Byzantine node's cryptography and trace notes. It can sign only as itself, and decrypt (`open`) only what was
-   * encrypted for it.
+   * The node's outbox, limited to cryptography and trace notes. It can sign only as this node, and decrypt (`open`)
+   * only what was encrypted for this node.
    */
   readonly out: Pick<Outbox<Json, string>, 'sign' | 'verify' | 'seal' | 'open' | 'note'>
   /** The next number between 0 and 1 in this node's own deterministic random stream. */
@@ -47,7 +47,6 @@ export interface ByzantineContext {
  */
 export interface ByzantineStrategy {
   readonly name: string
-  /** One sentence on how a node with this strategy behaves. */
   readonly description: string
   /** The initial `strategyState`, at the moment when the node turns Byzantine. */
   initial(self: NodeId, peers: readonly NodeId[]): MutableJson

@@ -69,9 +69,8 @@ const queueIndexOf = (step: StepContext, id: NodeId, name: string): number =>
   step.world.queue.findIndex(({ event }) => event.type === 'timer' && event.timer === name && event.node === id)
 
 /**
- * Draws the next random number for a timer. A counter selects the number from the timer's own random sequence. Several
- * timers may share that counter (see `TIMER_BUCKETS`). This is harmless: a timer then skips some of its numbers, but
- * never gets the same one twice.
+ * Draws the next number from a timer's own random sequence. Timers share counters to keep the state small (see
+ * `TIMER_BUCKETS`). This is harmless: a timer may skip some of its numbers, but never gets the same one twice.
  */
 const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: string): number => {
   const substream = compiledNodeOf(step, id).timerRandomSubstream(name)

@@ -19,8 +19,8 @@ export type ScheduledEvent =
   | { readonly type: 'deliver'; readonly node: NodeId; readonly envelope: Envelope }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
   /**
-   * An fsync finishes, and the snapshot `disk` becomes durable. `disk` is null if the node has `syncMs: 0`, because no
-   * snapshot is needed then.
+   * An fsync finishes, and the snapshot `disk` becomes durable. `disk` is null with `syncMs: 0`, where the disk is
+   * always durable.
    */
   | { readonly type: 'synced'; readonly node: NodeId; readonly disk: Json }
   /** A node that was paused for a fixed time runs again. */
@@ -85,9 +85,8 @@ export interface NodeState {
   clock: ClockState
   timers: TimerState[]
   /**
-   * How many random delays the node's timers have drawn. A count is the position of the latest draw in a timer's random
-   * sequence. To keep the state small, timers share a fixed number of counts, chosen by a hash of their names (see
-   * `TIMER_BUCKETS`).
+   * Counters of the random delays that the node's timers have drawn. To keep the state small, timers whose names hash
+   * to the same bucket share a counter (see `TIMER_BUCKETS`).
    */
   timerSampleCounts: number[]
   inbox: InboxItem[]
@@ -110,7 +109,6 @@ export interface NodeState {
   byzantine?: { readonly strategy: string; strategyState: Json; samples: number }
 }
 
-/** The mutable state of a directed link. */
 export interface LinkState {
   /** How many messages have been handed to the link, which is also the ordinal of the last one. */
   sent: number
@@ -143,7 +141,6 @@ export interface World {
   nextIndex: number
   // The next `seq` for an entry of the queue. It breaks ties between entries that are due at the same time.
   nextSeq: number
-  /** The scheduled events, as a binary heap with the earliest first. */
   queue: QueueEntry[]
   nodes: { [node: string]: NodeState }
   /** The state of each link that has been used or changed, keyed by sender and then by receiver. */
@@ -154,11 +151,10 @@ export interface World {
    * it, so copies of the world can share operations.
    */
   history: Operation[]
-  /** Aliases to which messages can be sent, each with the node that it now leads to, or null if it leads nowhere. */
+  /** Movable addresses, like virtual IPs, each with the node that it now points to, or null if it points nowhere. */
   addresses: { [address: string]: NodeId | null }
   /**
-   * When each shared physical line (`LinkSpec.line`) will have transmitted its queue. Absent until a shared line is
-   * used.
+   * When each bottleneck that links share (`LinkSpec.line`) will have transmitted its queue. Absent until one is used.
    */
   lineBusyUntilUs?: { [line: string]: number }
   /** The state that colluding Byzantine nodes share, by the name of the strategy that they follow. */

@@ -22,7 +22,7 @@ export type KeyAction =
   | 'tip'
   | 'restart'
   | 'copy'
-  // Shows or hides detail: a lab's background traffic, such as heartbeats, or what an exercise's summary omits.
+  // Shows or hides detail: a lab's background traffic, such as heartbeats, or the minor steps of an exercise's run.
   | 'toggle-verbose'
   // In a workshop, shows the learner's vote as a banner that fills the screen.
   | 'vote-banner'
@@ -38,10 +38,10 @@ export type KeyAction =
   | 'task'
   | 'next-failing-run'
   | 'details'
-  // Goes on to the next part of a multi-part exercise, or to a workshop's next step.
+  // Goes on to the next exercise of a series, or to the next item on a workshop's agenda.
   | 'next-part'
   | 'solution'
-  // Lets the learner choose a finding, such as a stale read, and searches for a run like the current one in which that
+  // Lets the learner choose a finding, such as a stale read, and varies the current run's seed and faults until that
   // finding occurs.
   | 'search-for-finding'
 

@@ -10,7 +10,6 @@ export interface Span {
 /** One row of styled text. `paintLine` turns it into terminal output. */
 export type Line = readonly Span[]
 
-/** Creates a line that consists of a single span. */
 export const line = (text: string, style: Style = 'plain'): Line => [{ text, style }]
 
 export const blankLine: Line = []

@@ -33,7 +33,7 @@ export type Tone =
   | 'filled'
   | CategoricalColour
 
-/** One tone, or several combined, such as `['message', 'dim']`. */
+/** The appearance of a piece of text: one tone, or several combined, such as `['message', 'dim']`. */
 export type Style = Tone | readonly Tone[]
 
 const YELLOW = 33
@@ -94,7 +94,7 @@ export interface Theme {
   readonly glyph: Glyphs
   /** Converts the text to ASCII if the terminal does not support Unicode. */
   text(text: string): string
-  /** Like `text`, but also applies the style with SGR sequences, and resets it at the end. */
+  /** Applies the style with SGR sequences, and resets it at the end. Converts to ASCII if necessary. */
   paint(style: Style, text: string): string
 }
 
@@ -120,7 +120,7 @@ const sgrPrefixOf = (style: Style, codes: Readonly<Record<Tone, readonly number[
   const all = [...new Set(tonesOf(style).flatMap(tone => codes[tone]))]
   const intensity = all.findLast(code => code === 1 || code === 2)
   const colour = all.findLast(code => code > 29)
-  // Black on a bright colour is legible whatever the terminal's background.
+  // Black on a bright background (SGR 100 to 107) is legible whatever the terminal's own background.
   if (colour !== undefined && tonesOf(style).includes('filled')) return `\x1b[30m\x1b[${100 + (colour % 10)}m`
   const kept = all.filter(code => (code <= 2 ? code === intensity : code <= 29 || code === colour))
   return kept.map(code => `\x1b[${code === YELLOW ? AMBER : code}m`).join('')

@@ -33,7 +33,6 @@ const splitIntoWords = (spans: Line): (Word | 'line end')[] => {
   return words
 }
 
-/** Splits a word that is wider than a line. */
 const splitLongWord = (word: Word, width: number): Word[] => {
   if (word.width <= width) return [word]
   return word.spans.flatMap(span => {
@@ -96,7 +95,6 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
 const spaceBetween = (before: Span | undefined, after: Span | undefined): Span =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 
-/** Wraps text after a prefix, with a hanging indent. */
 export const wrapHanging = (prefix: Line, text: Line, columns: number): Line[] => {
   const indent = lineWidth(prefix)
   return wrapText(text, columns - indent, columns).map((row, index) => [

@@ -35,8 +35,8 @@ const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence:
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedTask(exercise, text)) return null
-  // The task is the exercise's problem statement. `!` resets the file, and `r` shows or hides the task. The screen
-  // starts with the task shown if the file is untouched, so suggesting `r` would then hide it.
+  // `!` resets the file, and `r` toggles the problem statement (the task). An untouched file opens with the statement
+  // already shown, so `r` would hide it.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }

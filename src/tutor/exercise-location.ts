@@ -10,16 +10,12 @@ import { EXERCISE_FOLDER } from '../exercise/judging-setup.ts'
 import { solutionFile } from '../exercise/workspace.ts'
 import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
 
-/**
- * The folder for an exercise's files. If the learner has newer work in another folder, they may have to choose between
- * the two.
- */
+/** The folder for an exercise's files, and whether the learner last worked on the exercise somewhere else. */
 export interface ExerciseLocation {
   readonly folder: string
   /**
-   * The path of the learner's most recently edited solution, if it is not in `folder`. This includes the case in which
-   * `folder` has no edited solution. The search covers the recently used folders and the nearby `netsplit-exercises`
-   * folders.
+   * The path of the learner's most recently edited solution, or null if that is in `folder` or there is none. The
+   * search covers the recently used folders, and `netsplit-exercises` in or above the current folder.
    */
   readonly newerFileElsewhere: string | null
   /**
@@ -63,8 +59,8 @@ export const resolveExerciseLocation = (
 ): ExerciseLocation => {
   if (chosen !== undefined) return { folder: chosen, newerFileElsewhere: null, needsChoice: false }
   const enclosingWorkspace = findEnclosingWorkspace(resolve())
-  // A non-interactive caller, such as a shell script, expects the files below its current folder. So only an
-  // interactive user is given an enclosing `netsplit-exercises` folder.
+  // A non-interactive caller, such as a shell script, expects the files below its current folder. So a
+  // `netsplit-exercises` folder further up is used only for an interactive user.
   const folder = interactive && enclosingWorkspace !== null ? shortPath(enclosingWorkspace) : EXERCISE_FOLDER
   const recentFolders = configDir === null ? [] : readRecentExerciseFolders(configDir)
   const newerFileElsewhere = findNewerSolutionElsewhere(exercise, folder, [

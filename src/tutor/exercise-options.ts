@@ -5,7 +5,6 @@ export interface ExerciseOptions {
   readonly folder?: string | undefined
   /** A solution file to judge for the exercise `id`, instead of that exercise's usual file. */
   readonly file?: string | undefined
-  /** The judge's seed (default: `DEFAULT_JUDGE_SEED`). */
   readonly seed?: number | undefined
   /** The number of runs on which the solution is judged. By default the exercise decides. */
   readonly runs?: number | undefined

@@ -38,7 +38,7 @@ export const defaultPoolOptions = (): WorkerPoolOptions => ({
   program: fileURLToPath(new URL('../bin/netsplit.js', import.meta.url)),
 })
 
-/** A whole sweep: `task` says what to simulate, `count` times with different random numbers. */
+/** A whole sweep, which simulates `task` a total of `count` times with different random numbers. */
 interface BatchedWork<Result> {
   readonly task: SweepTask
   readonly count: number

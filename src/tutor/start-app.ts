@@ -41,7 +41,7 @@ export type AppStart = {
   readonly role?: WorkshopRole
 } & (
   | { readonly kind: 'home' }
-  /** `page` is a position among all of the lesson's pages, counted from 1. */
+  /** `page` is a position in the lesson, counted from 1 and including skipped pages. */
   | { readonly kind: 'lesson'; readonly lesson: string; readonly page?: number }
   | { readonly kind: 'route'; readonly id: string; readonly from?: RoutePage }
   | ({ readonly kind: 'exercise' } & ExerciseOptions)

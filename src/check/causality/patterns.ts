@@ -23,7 +23,7 @@ export interface BadPattern {
 /**
  * The causal structure of a history. All fields refer to reads and writes by their index in `accesses`. `sources` has
  * the write that each read saw. `causalOrder` is the transitive closure of program order and reads-from, and `preds`
- * lists each access's direct predecessors in that order.
+ * lists each access's direct causal predecessors.
  */
 export interface Causality {
   readonly accesses: readonly Access[]
@@ -100,8 +100,8 @@ export function* findConvergenceViolation({ accesses, sources, preds, causalOrde
 }
 
 /**
- * Checks causal memory for one client. It builds the client's happened-before relation, which is its causal past plus
- * the order of writes that its own reads force, and looks for a violation in it.
+ * Checks causal memory for one client, by looking for a violation in the relation HB of Bouajjani et al. HB is the
+ * client's causal past plus the order of writes that its own reads force.
  */
 function* findCausalMemoryViolationFor(
   { accesses, sources, preds, causalOrder }: Causality,

@@ -13,7 +13,7 @@ export type ReadsFrom = readonly (number | 'initial' | 'nowhere' | undefined)[]
  */
 export interface AmbiguousReadsFrom {
   readonly ambiguous: Access
-  /** A read of a value that nobody wrote, if any. It proves a violation in spite of the ambiguity. */
+  /** A read of a value that nobody wrote, if any. It proves a violation whichever write `ambiguous` saw. */
   readonly thinAirRead: Access | undefined
 }
 

@@ -17,8 +17,8 @@ import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
 /**
- * The detector for each kind of finding. A detector wrapped in `withSkipHint` need not be shown the events in which a
- * node only sends messages and sets timers, which saves time.
+ * The detector for each kind of finding. Those wrapped in `withSkipHint` always skip events in which a node only sends
+ * messages and sets timers. Others may bring a hint of their own.
  */
 const detectorsByName: { readonly [name in FindingName]: DetectorWithSkipHint } = {
   'stale-read': withSkipHint(staleReadDetector),

@@ -27,7 +27,9 @@ type Difference =
  */
 type WritePredecessors = ReadonlyMap<RequestId, readonly RequestId[]>
 
-/** `divergedDetector` and `convergedDetector` share this state, so that the copies are compared only once per event. */
+/**
+ * The state that `divergedDetector` and `convergedDetector` share, so that replicas are compared only once per event.
+ */
 interface DivergenceState {
   /** The keys whose copies currently differ. */
   readonly differing: ReadonlyMap<string, Difference>
@@ -37,10 +39,7 @@ interface DivergenceState {
   readonly converged: FindingList
 }
 
-/**
- * For how many of a key's latest writes the predecessors are remembered. The limit is a heuristic to keep the state
- * small.
- */
+/** The most writes that a key's `WritePredecessors` map holds. The limit is a heuristic to keep the state small. */
 const MAX_WRITES_PER_KEY = 48
 
 /**
@@ -118,7 +117,7 @@ const differenceOf = (
 ): Difference => {
   if (before?.kind === 'diverged') return before
   const writeIdsFingerprint = copies.map(({ node, ops }) => `${node} ${ops.join(' ')}`).join(' | ')
-  // The search for a conflict is repeated only if some replica holds a different write than at the last comparison.
+  // To save time, look for concurrent writes only if some replica's write has changed since the last comparison.
   if (before?.writeIdsFingerprint !== writeIdsFingerprint && hasConflict(copies, predecessors))
     return { kind: 'diverged' }
   const quiet = context.serverMessagesInFlight === 0 && !context.faulty
@@ -136,8 +135,8 @@ const noPredecessors: WritePredecessors = new Map()
  * - Keys that the event may have changed.
  * - `lagging` keys, of which one copy is merely behind. If that lasts for `context.settlingUs`, the key counts as
  *   diverged.
- * - `diverged` keys, to see whether they have converged. These are checked only when there are no faults or messages in
- *   flight, because a crashed node or a message may still carry another value.
+ * - `diverged` keys, to see whether they have converged. These are checked only when no fault is active and no message
+ *   is in flight, because a crashed node or a message may still carry another value.
  */
 const keysToCheck = (state: DivergenceState, event: TraceEvent, context: RunContext): Iterable<string> => {
   const touched = touchedKeys(event, context)
@@ -192,8 +191,8 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
 })
 
 /**
- * The time from which the two detectors must be shown every event: 0 (now) while any copies differ, and otherwise
- * Infinity (never). While copies differ, the mere passing of time can turn a lag into a divergence.
+ * The time from which no event may be skipped: 0 (now) while any copies differ, and otherwise Infinity. While copies
+ * differ, the mere passing of time can turn a lag into a divergence.
  */
 const needsAllEventsFromUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 

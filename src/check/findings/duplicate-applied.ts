@@ -9,8 +9,8 @@ interface AppliedWrite {
   readonly key: string
   readonly op: RequestId
   /**
-   * The write's index in the node's log, as canonical JSON so that it can be compared with `===`. Null if the node has
-   * no log.
+   * The write's position in the node's log, which may be any JSON value, as canonical text. Null if the node has no
+   * log.
    */
   readonly index: string | null
 }

@@ -12,10 +12,10 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
 /** A detector that can tell the run which events it does not need to see, which saves time. */
 export interface DetectorWithSkipHint<State = unknown> extends Detector<State> {
   /**
-   * The time from which the detector must be shown every event. Infinity means never, and the default is 0.
+   * The simulation time from which `observe` must be called for every event. The default is 0.
    *
-   * Before that time, the run need not call `observe` for an event in which a node only sends messages and sets timers.
-   * The event itself still takes place. An event with which the run ends is always observed.
+   * Before that time, the caller may skip an event in which a node only sends messages and sets timers, unless that
+   * event ends the run. Infinity always allows such skipping.
    */
   needsAllEventsFromUs?(state: State): number
 }

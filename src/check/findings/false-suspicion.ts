@@ -5,7 +5,6 @@ import type { Detector } from '../finding.ts'
 import { secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 
-/** Detects a failure detector that suspected a node that was up. */
 export const falseSuspicionDetector: Detector<FindingList> = {
   name: 'false-suspicion',
   definition:

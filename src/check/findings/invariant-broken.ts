@@ -6,10 +6,7 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { type AppliedWriteReport, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
 interface BrokenInvariants {
-  /**
-   * The servers that currently break each invariant. Every invariant of a lab demands a minimum for the sum of some
-   * keys.
-   */
+  /** The servers that currently break each invariant. */
   readonly violators: ReadonlyMap<MinimumSumInvariant, readonly NodeId[]>
   readonly findings: FindingList
 }

@@ -59,11 +59,11 @@ const detect = (
     candidate => candidate.key === key && candidate.valueRead === valueRead && candidate.op.client !== op.client,
   )
   if (conflicting === undefined) return undefined
-  // Transactions on different servers do not count, because replication may still merge both changes. If replication
-  // discards one of the changes, that is reported as `acked-write-lost`.
+  // If the transactions ran on different servers, replication may still merge both changes. If it discards one, that is
+  // reported as `acked-write-lost`.
   if (op.kind === 'txn' && op.servedBy !== conflicting.op.servedBy) return undefined
-  // A value that was written more than once may rightly be read by more than one update. The initial value counts as
-  // written once already.
+  // If the key got this value more than once, the two clients may have read different writes, so nothing need be lost.
+  // The initial value counts as a write.
   if (writersOf(context.history, key, valueRead).length > (valueRead === canonicalJson(context.initial) ? 0 : 1))
     return undefined
   return {

@@ -3,9 +3,8 @@ import { transactionAccessesOf } from '../transaction.ts'
 import { succeededBefore, valueWrittenBy } from './run-notes.ts'
 
 /**
- * The amounts by which an operation increments `key`, where the history does not record the sum. A plain `add` never
- * reports its sum. A transaction reports its sums in its response, so its increments count only if it has no response.
- * Only then is `TransactionAccess.adds` set.
+ * The amounts that an operation adds to `key` without reporting the new value. This applies to every plain `add`, and
+ * to the increments of a transaction that has no response.
  */
 const amountsOf = (op: Operation, key: string): readonly number[] => {
   if (op.kind === 'txn')

@@ -44,14 +44,13 @@ interface NewThenOldState {
   readonly findings: FindingList
 }
 
-// How much is remembered for each key: the latest values read, writes invoked, and records of which write was applied
-// on top of which. These limits are heuristics that keep the state small, at the cost of missing an anomaly that
+// Heuristic limits on the maps in `NewThenOldState`. They keep the state small, at the cost of missing an anomaly that
 // involves older entries.
 const MAX_SEEN_VALUES_PER_KEY = 24
 const MAX_INVOKED_WRITES_PER_KEY = 48
 const MAX_PREDECESSOR_EDGES_PER_KEY = 48
 
-/** Whether some replica applied `later` on top of `earlier`, and none did the reverse. */
+/** Whether a chain of overwrites, on any replicas, leads from `earlier` to `later` but not back. */
 const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier: RequestId): boolean => {
   const reaches = (from: RequestId, to: RequestId): boolean => {
     const known = new Set([from])
@@ -63,8 +62,8 @@ const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
 
 /**
  * Picks a read that returned the given `SeenValue` and finished before `read` began. The caller must ensure that
- * `firstReturnedRead` finished in time. `lastInvokedRead` is preferred if it did too, because the later a read begins,
- * the more writes are known to have finished before it.
+ * `firstReturnedRead` qualifies. `lastInvokedRead` is preferred if it qualifies too, because a later read is known to
+ * follow more writes.
  */
 const earlierReadOf = ({ firstReturnedRead, lastInvokedRead }: SeenValue, read: Operation): Operation =>
   succeededBefore(lastInvokedRead, read) ? lastInvokedRead : firstReturnedRead
@@ -73,8 +72,8 @@ const earlierReadOf = ({ firstReturnedRead, lastInvokedRead }: SeenValue, read: 
  * Whether `value` (canonical JSON) is older than `alreadySeen`. `read` returned `value`, and an earlier read returned
  * `alreadySeen`.
  *
- * The order of the two writes decides. If that order is unknown, the value that was read first counts as older. The
- * result is false if either value was written more than once, because it is then unclear which write a read saw.
+ * The order of the two writes decides. If that order is unknown, the value that appeared first in any read is older.
+ * The result is false if either value was written more than once, because it is then unclear which write a read saw.
  */
 const isOlder = (
   read: Operation,
@@ -95,16 +94,15 @@ const isOlder = (
   const isInitial = (candidate: string): boolean => ['null', '""', canonicalJson(context.initial)].includes(candidate)
 
   const isOlderWrite = (write: Operation): boolean => {
-    // Suppose that x starts at 0, is set to 1 (`write`), and is then set to 0 again. An earlier read of 0
-    // (`alreadySeen`) may have seen the initial 0, and then reading 1 afterwards is no anomaly. The earlier read is
-    // known to have seen the second 0 only if `write` finished before that read began.
+    // Suppose that x goes from 0 to 1 (`write`) and back to 0. Reading 0 and then 1 is no anomaly if the 0 was the
+    // initial value. That is ruled out only if `write` finished before the read of 0 began.
     if (isInitial(alreadySeen.value) && !succeededBefore(write, earlierReadOf(alreadySeen, read))) return false
     if (succeededBefore(write, writeOfAlreadySeen)) return true
     const edges = state.predecessorEdges.get(key) ?? []
     if (succeededBefore(writeOfAlreadySeen, write) || isBuiltOn(edges, write.id, writeOfAlreadySeen.id)) return false
     if (isBuiltOn(edges, writeOfAlreadySeen.id, write.id)) return true
-    // Nothing orders the two writes, so the value that was read first counts as older. If consecutive reads return 1, 2
-    // and 1, then 1 was read before 2, so the third read has gone back to an older value.
+    // The order of the writes is unknown, so the reads decide: `value` is older if it was also read before
+    // `alreadySeen` was, as in the reads 1, 2, 1.
     const firstReadOfValue = state.seenValues.get(key)?.find(entry => entry.value === value)?.firstReturnedRead
     if (firstReadOfValue === undefined || isInitial(value)) return false
     return (
@@ -114,8 +112,8 @@ const isOlder = (
   }
   if (!(writeOfValue === undefined ? isInitial(value) : isOlderWrite(writeOfValue))) return false
 
-  // `value` is not old if another operation, such as a transaction or an add, may have produced it again after it was
-  // overwritten.
+  // `value` is not old if another operation, such as a transaction or an add, may have written it again after the write
+  // of `alreadySeen`.
   const isRestored = writersOf(context.history, key, value).some(
     op => op !== writeOfValue && !succeededBefore(op, writeOfAlreadySeen),
   )

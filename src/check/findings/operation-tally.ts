@@ -2,9 +2,9 @@ import type { History } from '../../kernel/operation.ts'
 import type { Finding, FindingName } from '../finding.ts'
 import { writtenKeys } from './written-keys.ts'
 
-/** How many of a run's operations were kept, lost, stale and so on. One operation may be in several counts. */
+/** How many of a run's operations were lost writes, stale reads and so on. One operation may be in several counts. */
 export interface OperationTally {
-  /** Acknowledged writes that survived, as far as is known. */
+  /** Acknowledged writes with no `acked-write-lost` finding. */
   readonly ackedAndKept: number
   readonly ackedAndLost: number
   readonly unackedButKept: number
@@ -16,7 +16,7 @@ export interface OperationTally {
 
 /**
  * Counts a run's operations by what became of them, such as lost writes and stale reads. An operation counts once even
- * if it has several findings of the same kind, like a transaction that lost two keys.
+ * if it has several findings of the same kind, like a transaction with two lost writes.
  */
 export const tallyOperations = (history: History, findings: readonly Finding[]): OperationTally => {
   const count = (name: FindingName): number =>

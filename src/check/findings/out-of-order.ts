@@ -30,7 +30,6 @@ const parseRequestId = (op: RequestId): readonly [client: string, ordinal: numbe
   return at > 0 && Number.isInteger(sequenceNumber) ? [op.slice(0, at), sequenceNumber] : undefined
 }
 
-/** Detects a server that applied a client's operations in a different order than the client invoked them. */
 export const outOfOrderDetector: Detector<OutOfOrderState> = {
   name: 'out-of-order',
   definition:
@@ -54,9 +53,8 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
           ? { ...before, recentSequenceNumbers }
           : { highestSequenceNumber: sequenceNumber, highestOp: op, recentSequenceNumbers },
       )
-      // A very old operation is not reported, because it may be a duplicate whose original has been forgotten. As a
-      // heuristic, very old means more than `MAX_RECENT_SEQUENCE_NUMBERS` below the oldest remembered number. An
-      // operation within that margin is still reported.
+      // A very old operation is not reported, because it may be a duplicate whose original has been forgotten. The
+      // cut-off is a heuristic.
       if (!isOvertaken || sequenceNumber < (before.recentSequenceNumbers[0] ?? 0) - MAX_RECENT_SEQUENCE_NUMBERS)
         continue
       findings = appendFinding(findings, {

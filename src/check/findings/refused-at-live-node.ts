@@ -22,7 +22,7 @@ interface AvailabilityState {
   readonly openRequests: ReadonlyMap<RequestId, OpenRequest>
   /** For each server, when its status last changed. */
   readonly statusChangedUs: ReadonlyMap<NodeId, number>
-  /** Whether the requests that were still open at the end of the run have been checked. */
+  /** Whether the end of the run has been handled, by checking the requests that were still open. */
   readonly hasSeenEndOfRun: boolean
   readonly findings: FindingList
 }
@@ -91,7 +91,7 @@ const findUnavailableServers = (
   state: AvailabilityState,
   context: RunContext,
 ): readonly NodeId[] => {
-  // A client that failed the operation by its own decision was not refused by a server.
+  // No server is to blame if the client itself rejected the operation.
   if (op.outcome === 'fail' && op.servedBy === op.client) return []
   const wasUpThroughout = (node: NodeId) =>
     context.status(node) === 'up' && (state.statusChangedUs.get(node) ?? -1) < open.invokedUs
@@ -99,7 +99,7 @@ const findUnavailableServers = (
     return wasUpThroughout(op.servedBy) ? [op.servedBy] : []
   }
   const phases = [...open.phaseByServer]
-  // A server is not to blame if the network has yet to deliver the request, or the server's reply.
+  // Leave out a server whose request or reply was sent but has not arrived, because the network is then to blame.
   const reached = phases
     .filter(([, phase]) => phase === 'request-arrived' || phase === 'reply-arrived')
     .map(([node]) => node)

@@ -14,7 +14,7 @@ export interface AppliedWriteReport {
   readonly op: RequestId
   /** The write whose value the replica held just before `op`; null for the initial value. */
   readonly predecessor: RequestId | null
-  /** The write's position in the node's log, if it has one. A position repeats when the log is replayed. */
+  /** The write's position in the node's log, if it has one. It tells a replay of the log from a duplicate. */
   readonly index: Json | undefined
   /** Whether the write adds to the old value instead of replacing it, as an append does. */
   readonly keepsOldValue: boolean
@@ -25,10 +25,7 @@ export interface AppliedWriteReport {
   readonly requestedBy: NodeId | null
 }
 
-/**
- * The writes that replicas reported applying during an event, in order. Each report is an `applied` note, in which
- * `over` is the `predecessor`, `keeps` is `keepsOldValue`, and `by` is `requestedBy`.
- */
+/** The writes that replicas reported applying during an event, in order, as read from their `applied` notes. */
 export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteReport[] => {
   const notes: AppliedWriteReport[] = []
   for (const effect of event.effects) {
@@ -80,7 +77,7 @@ export const completedOperationsOf = (event: TraceEvent, context: RunContext): H
 
 /**
  * The value, as canonical JSON, that `op` wrote or (if its outcome is unknown) may have written to `key`. Undefined if
- * `op` failed or does not replace the value, as with a read, an add or an append.
+ * `op` does not replace the value, as with a failure, a cas mismatch, a read, an add or an append.
  */
 export const valueWrittenBy = (op: Operation, key = op.key): string | undefined => {
   if (op.outcome === 'fail') return undefined
@@ -99,7 +96,7 @@ export const valueWrittenBy = (op: Operation, key = op.key): string | undefined 
 export const writersOf = (history: History, key: string, value: string): History =>
   history.filter(op => valueWrittenBy(op, key) === value)
 
-/** The last-invoked operation that may have written `value` (canonical JSON) to `key`. */
+/** The last-invoked operation that wrote `value` (canonical JSON) to `key`, even if its outcome is unknown. */
 export const lastWriterOf = (history: History, key: string, value: string): Operation | undefined =>
   history.findLast(op => valueWrittenBy(op, key) === value)
 

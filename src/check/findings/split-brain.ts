@@ -22,8 +22,8 @@ interface LeaderOperation extends LeaderReply {
 interface SplitBrainState {
   readonly leadership: Leadership
   /**
-   * The last `MAX_ENDED_PERIODS` two-leader periods that are over. They are kept because a storage node may still apply
-   * a write that was sent under an expired lease.
+   * The last `MAX_ENDED_PERIODS` two-leader periods that are over. They are kept because a write that a leader sent
+   * during a period may be applied after the period ends.
    */
   readonly endedPeriods: readonly TwoLeaderPeriod[]
   /**
@@ -51,8 +51,8 @@ const concerns = (period: TwoLeaderPeriod, op: Operation): boolean => period.sco
 const noReplies: SplitBrainState['repliesInTransit'] = new Map()
 
 /**
- * Records the replies that a node sends while there is a second leader. Replies are recorded as they are sent, because
- * the node may have stepped down by the time they reach the client.
+ * Adds the replies that either of two simultaneous leaders sent in this event. Replies are recorded as they are sent,
+ * because the leader may have stepped down by the time they reach the client.
  */
 const withReplies = (
   repliesInTransit: SplitBrainState['repliesInTransit'],
@@ -78,8 +78,7 @@ const withReplies = (
  * Finds which leader served `op`, and during which two-leader periods. A leader can overlap with several others at
  * once, so the result has one entry for each such period.
  *
- * The serving leader is normally `op.servedBy`. If that node only forwarded a reply, the last leader to reply is taken
- * instead.
+ * The serving leader is `op.servedBy`, or the last leader to reply if `op.servedBy` is only a forwarding node.
  *
  * A period does not count if `op` was invoked before it began: `op` may already have been committed, so either leader
  * may reply to it.
@@ -87,15 +86,20 @@ const withReplies = (
 const servingLeaderRepliesOf = (
   op: Operation,
   repliesInTransit: SplitBrainState['repliesInTransit'],
-  periods: readonly TwoLeaderPeriod[],
+  ongoingPeriods: readonly TwoLeaderPeriod[],
 ): readonly LeaderReply[] => {
-  const known = repliesInTransit.get(op.id) ?? []
-  const node = known.length === 0 || known.some(reply => reply.node === op.servedBy) ? op.servedBy : known.at(-1)?.node
+  const recordedReplies = repliesInTransit.get(op.id) ?? []
+  const node =
+    recordedReplies.length === 0 || recordedReplies.some(reply => reply.node === op.servedBy)
+      ? op.servedBy
+      : recordedReplies.at(-1)?.node
   if (node === undefined) return []
-  // `known` is empty if the protocol does not tag its messages with an operation id. In that case, assume that
-  // `op.servedBy` replied during the current periods.
+  // No replies are recorded if the protocol's messages carry no operation id. Then assume that `op.servedBy` replied
+  // during every ongoing two-leader period.
   const replies =
-    known.length === 0 ? periods.map(period => ({ period, node })) : known.filter(reply => reply.node === node)
+    recordedReplies.length === 0
+      ? ongoingPeriods.map(period => ({ period, node }))
+      : recordedReplies.filter(reply => reply.node === node)
   return replies.filter(
     reply => (reply.period.a === node || reply.period.b === node) && op.invokedUs >= reply.period.sinceUs,
   )
@@ -118,8 +122,7 @@ const isStillInTerm = ({ leaders }: Leadership, { a, terms }: TwoLeaderPeriod, n
   leaders.get(node)?.term === (node === a ? terms[0] : terms[1])
 
 /**
- * The writes that a storage node applied in this event at the request of either leader of a two-leader period, such as
- * a lease holder.
+ * The writes that a storage node applied in this event at the request of either leader of a two-leader period.
  *
  * A write that was sent under an expired lease may arrive after the period has ended. It still counts if its sender
  * claims to lead with the term that it had during the period.

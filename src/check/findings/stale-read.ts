@@ -17,9 +17,8 @@ import { writtenKeys } from './written-keys.ts'
 
 interface StaleReads {
   /**
-   * For each key, the two most recently invoked writes among those acknowledged, newest first. A read that is invoked
-   * just as the newest write returns is concurrent with that write and may miss it. Such a read is checked against the
-   * older write.
+   * For each key, the two most recently invoked writes among those acknowledged, newest first. The older one is needed
+   * for a read that begins in the same microsecond as the newer one returns, and so may miss it.
    */
   readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
   /**
@@ -46,7 +45,7 @@ const detect = (read: Operation, overwriter: Operation, context: RunContext, atI
   const latest = lastWriterOf(context.history, read.key, value)
   if (latest !== undefined && !succeededBefore(latest, overwriter)) return undefined
   const writersOfValue = writersOf(context.history, read.key, value)
-  // The read is stale only if every write of the value that it returned had finished before `overwriter` began.
+  // The read is stale only if every write of `value` had finished before `overwriter`, the write that it missed, began.
   if (writersOfValue.some(source => !succeededBefore(source, overwriter))) return undefined
   // A value that nobody wrote is wrong rather than stale, unless it is the initial value: `context.initial`, or '' in a
   // key-value store.

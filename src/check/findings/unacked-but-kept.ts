@@ -2,9 +2,8 @@ import { describeOperation, secondsFormat, toDisplayName, toShortText } from '..
 import { createWriteOutcomeDetector, trackedWritesOf } from './write-outcomes.ts'
 
 /**
- * Detects a write that took effect although it was never acknowledged, because a live replica holds the write's value
- * or a value derived from it. The finding appears once the replicas have had time to settle, and stays tentative until
- * the run ends.
+ * Detects a write that was never acknowledged, although a live replica holds its value or a value derived from it. The
+ * finding appears once the replicas have had time to settle, and stays tentative until the run ends.
  */
 export const unackedButKeptDetector = createWriteOutcomeDetector({
   name: 'unacked-but-kept',

@@ -28,16 +28,16 @@ export interface TrackedWrite {
   /** The client that invoked `clientOp`. */
   readonly client: NodeId
   /**
-   * The id of the operation through which a client knows of the write. It is either the same as `write`, or the id of a
-   * read that saw the written value.
+   * The id of the operation that a finding would be about: `write` itself or, for a dirty read, the read that saw the
+   * write.
    */
   readonly clientOp: RequestId
 }
 
 interface TrackedWriteState extends TrackedWrite {
   /**
-   * Identifies the fault-free period in which this write was last checked, by the time at which the period began. Null
-   * if the write has not been checked. Only one check is scheduled in each such period.
+   * When the fault-free period began in which this write was last checked. Null if the write has not been checked. Only
+   * one check is scheduled in each such period.
    */
   readonly faultFreeSinceUsAtLastCheck: number | null
 }
@@ -46,21 +46,20 @@ interface TrackedWriteState extends TrackedWrite {
 export interface WriteOutcomeDetectorState {
   readonly survival: WriteSurvival
   readonly tracked: readonly TrackedWriteState[]
-  /** When the next tracked write is due to be checked for loss: the smallest `settledAtUs` of the unchecked writes. */
+  /** The earliest time at which a tracked write is due to be checked for loss (see `settledAtUs`). */
   readonly nextCheckUs: number
-  /** Whether the detector has already seen the end of the run. */
   readonly ended: boolean
   /**
    * Findings that later events may disprove. A write reported as lost may reappear on a replica until the system is
-   * quiescent (`isQuiescent`). An unacknowledged write that is reported as kept may still be lost before the run ends.
+   * quiescent (`isQuiescent`). An `unacked-but-kept` write may still be lost before the run ends.
    */
   readonly tentative: readonly Finding[]
   readonly final: FindingList
 }
 
 /**
- * Defines a detector that reports writes that were lost although a client relied on them, or that survived although
- * they were not acknowledged.
+ * Defines a detector that reports writes that were lost after being acknowledged or read, or that survived without
+ * being acknowledged.
  */
 export interface WriteOutcomeDetectorOptions {
   readonly name: FindingName
@@ -71,18 +70,15 @@ export interface WriteOutcomeDetectorOptions {
    */
   writesToTrack(op: Operation, context: RunContext): readonly TrackedWrite[]
   /**
-   * Which fate of a tracked write is reported. A write is `kept` if a live replica holds it, or holds a later write
-   * that was applied on top of it. Otherwise it is `lost`.
+   * Which fate of a tracked write is reported. A write is `kept` if, after the settling time, a live replica holds it
+   * or a write that superseded it. Otherwise it is `lost`.
    */
   readonly fateToReport: 'lost' | 'kept'
   /** The finding's evidence, in a sentence or two. */
   describe(write: TrackedWrite, context: RunContext): string
 }
 
-/**
- * One `TrackedWrite` for each key that `op` writes. The client knows of these writes because it made them, not because
- * it read them, so both `write` and `clientOp` are the id of `op`.
- */
+/** One `TrackedWrite` for each key that `op` writes. */
 export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
   writtenKeys(op).map(key => ({
     key,
@@ -229,8 +225,8 @@ export const createWriteOutcomeDetector = (
     const faultsChanged = survival.faultFreeSinceUs !== state.survival.faultFreeSinceUs
     if (fresh.length > 0 || faultsChanged)
       next = { ...next, nextCheckUs: earliestCheckUs(survival, next.tracked, context) }
-    // A tentative finding says that the replicas have lost a write, or that they still hold one. Either can stop being
-    // true, so check again whenever a replica's data may have changed.
+    // Check tentative findings again whenever a replica's data may have changed, because a lost write may reappear and
+    // a kept one may be lost.
     const copiesMayHaveChanged =
       next.tentative.length > 0 && (appliedWritesOf(event).length > 0 || event.cause.type === 'start' || faultsChanged)
     const canFinalize = next.tentative.length > 0 && isQuiescent(context)

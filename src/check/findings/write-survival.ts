@@ -4,23 +4,25 @@ import type { RunContext } from '../run-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
-/** Records that at `atUs` the replica `node` applied the write `op` while it held the earlier write `predecessor`. */
+/**
+ * Records that at `atUs` the replica `node` applied the write `op` on top of `predecessor` (null for the initial
+ * value).
+ */
 interface PredecessorEdge {
   readonly op: RequestId
   readonly predecessor: RequestId | null
   readonly atUs: number
   readonly node: NodeId
-  /** The position of `op` in the replica's log; null if it has no log. */
+  /** The position of `op` in the log of `node`; null without a log. */
   readonly index: number | null
   /**
-   * Whether the replica had already applied `op` earlier in its log, and applied it again because it mistook a retry
-   * for a new request.
+   * Whether `node` had already applied `op` earlier in its log, and applied it again because it mistook a retry for a
+   * new request.
    */
   readonly isReapplied: boolean
   /**
-   * Whether `op` had already returned to its client when this replica overwrote `predecessor` with it. This happens
-   * when `op` was accepted elsewhere and replicated late. Such an overwrite can make `predecessor` a lost write (see
-   * `WriteSurvival`).
+   * Whether `op` had already returned to its client when `node` overwrote `predecessor` with it. Such a late overwrite
+   * does not by itself supersede `predecessor` (see `WriteSurvival`).
    */
   readonly replacedAfterResponse: boolean
 }
@@ -29,9 +31,9 @@ interface PredecessorEdge {
  * What detectors record in order to tell whether a write survives, that is, has not been lost. A write survives if a
  * live replica holds it, or if it was superseded by a write that survives.
  *
- * Suppose that a replica holds write A and then applies write B.
+ * Suppose that write B replaces write A, and consider the first replica on which this happens.
  * - If B has not returned to its client yet, or never returns, this is an ordinary overwrite, and B supersedes A.
- * - If B has already returned, B was accepted elsewhere without knowledge of A. B does not supersede A, so A may be
+ * - If B has already returned, it was accepted by replicas that did not hold A. B does not supersede A, so A may be
  *   lost.
  *
  * In two cases B supersedes A even though B has already returned:
@@ -45,14 +47,11 @@ export interface WriteSurvival {
    */
   readonly predecessorsByKey: ReadonlyMap<string, readonly PredecessorEdge[]>
   /**
-   * For each key, the time of the newest entry that was dropped from `predecessorsByKey` to save memory. Writes invoked
-   * up to that time cannot be checked for loss.
+   * For each key, the `atUs` of the newest edge dropped from `predecessorsByKey` to save memory. A write invoked by
+   * then may be missing edges, so it cannot be checked for loss.
    */
   readonly evictedUpToUs: ReadonlyMap<string, number>
-  /**
-   * When the last fault ended, which is when the replicas' time to settle begins. It is 0 if there has been no fault,
-   * and null during a fault.
-   */
+  /** When the last fault ended. It is 0 if there has been no fault, and null during a fault. */
   readonly faultFreeSinceUs: number | null
 }
 
@@ -64,8 +63,8 @@ export const INITIAL_WRITE_SURVIVAL: WriteSurvival = {
 }
 
 /**
- * The most records of one write replacing another that are kept for each key. Beyond this limit the oldest record is
- * dropped, and writes invoked up to its time can no longer be checked for loss.
+ * The limit on each key's edges in `predecessorsByKey`. Beyond it the oldest edge is dropped, and writes invoked up to
+ * that edge's time can no longer be checked for loss.
  */
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
@@ -81,9 +80,7 @@ export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, cont
     const isReapplied = known.some(
       edge => edge.op === op && edge.node === node && (edge.index ?? index ?? 0) < (index ?? 0),
     )
-    // Several replicas may each replace `predecessor` with `op`. Record only the first to do so: `op` supersedes
-    // `predecessor` if any replica made the replacement before `op` returned, and the earliest replacement decides
-    // that.
+    // Record only the first replica that replaces `predecessor` with `op`. Later replicas are merely catching up.
     if (!isReapplied && known.some(edge => edge.op === op && edge.predecessor === predecessor)) continue
     const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
@@ -144,8 +141,8 @@ export const canCheckWriteForLoss = (state: WriteSurvival, key: string, invokedU
   state.predecessorsByKey.has(key) && invokedUs > (state.evictedUpToUs.get(key) ?? -1)
 
 /**
- * Whether all servers are up, no fault is active, and no messages are in flight between servers. In that state a lost
- * write cannot reappear.
+ * Whether all servers are up, no fault is active, and no messages are in flight between servers. Detectors then take
+ * the loss of a write as final.
  */
 export const isQuiescent = (context: RunContext): boolean =>
   context.serverMessagesInFlight === 0 &&

@@ -86,7 +86,6 @@ export class EdnReader {
     throw new BadHistory(this.#file, line, reason)
   }
 
-  /** The next token that is not white space or a comment. */
   #token(): { readonly text: string; readonly line: number } | undefined {
     const token = tokens[this.#syntax]
     while (this.#at < this.#text.length) {

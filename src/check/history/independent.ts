@@ -21,9 +21,9 @@ const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): Jep
 }
 
 /**
- * Moves an operation's key from its `[key value]` tuples into the entries' `key` field. Jepsen records such tuples when
- * it tests many independent keys at once. A value counts as a tuple if it is tagged `#jepsen.independent`, or if
- * `independent` is true.
+ * Sets `key` on an operation's invocation and completion by splitting their `[key value]` tuples. Jepsen records such
+ * tuples when it tests many independent keys at once. A value counts as a tuple if it is tagged `#jepsen.independent`,
+ * or if `independent` is true.
  * @throws BadHistory
  */
 export const extractIndependentKey = (pair: EntryPair, independent: boolean, file: string): EntryPair => {
@@ -41,8 +41,8 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
  * Rejects a history that seems to consist of Jepsen's `[key value]` tuples, but has neither their EDN tag nor the
  * `--independent` option. Such a history would wrongly be checked as one register. Either of two signs gives it away:
  * - A read is invoked with `[key nil]`.
- * - Every operation is invoked with a pair, and a read, cas or transaction has a list as the second item, as in `[key
- *   [old new]]`. No pair may start with nil or a list, which do not count as keys.
+ * - Every invocation looks like `[key value]`, and in some read, cas or transaction the value is a list, as in `[key
+ *   [old new]]`.
  * @throws BadHistory
  */
 export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string): void => {

@@ -21,7 +21,7 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
     this.#convertPlainly = convertPlainly
   }
 
-  /** Converts a value, or returns its EDN source text if `resolveCollisions` has found that it collides. */
+  /** Converts a value, or returns its EDN source text if another value is known to convert to the same result. */
   convert(value: Edn): PlainResult | string {
     const converted = this.#convertPlainly(value)
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
@@ -34,14 +34,13 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
   }
 
   /**
-   * Finds the different values for which `convert` has returned the same result, and makes it keep them apart from now
-   * on. Call this after converting every value once. Returns whether there are any such collisions.
+   * Makes `convert` distinguish the values for which it has so far returned the same result. Call this after converting
+   * every value once. Returns whether there are any such values.
    */
   resolveCollisions(): boolean {
     for (const [text, values] of this.#sourceTextsByResult) if (values.length > 1) this.#collidingResults.add(text)
-    // A colliding value is replaced with its EDN source text, which can cause a new collision. For example, the string
-    // `"1"` collides with the number `1`, so it is returned with its quotes. That is also the plain result for the
-    // string `"\"1\""`, so mark the source texts as colliding too.
+    // A colliding value is replaced with its EDN source text, which may equal the plain result of a third value. So
+    // mark the source texts as colliding too.
     for (const text of this.#collidingResults)
       for (const sourceText of this.#sourceTextsByResult.get(text) ?? []) this.#collidingResults.add(sourceText)
     return this.#collidingResults.size > 0

@@ -10,7 +10,7 @@ import { extractIndependentKey, rejectUnmarkedTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
 import { markTransactions, microOperationsOf } from './micro-operations.ts'
 import { type EntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
-import type { ParsedHistory, ReadHistoryOptions } from './parsed-history.ts'
+import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
 import { objectIdOf, rejectUnclearValues } from './unclear-values.ts'
 
 /**
@@ -32,21 +32,20 @@ interface Context {
   readonly keyConverter: InjectiveEdnConverter<string>
   readonly valueConverter: InjectiveEdnConverter<Json>
   /**
-   * Whether every operation is an `add` or a read, as in a test of a set or a counter. If so, a set that a read returns
-   * is converted element by element, so that each element gets the same JSON as in its `add`.
+   * Whether every operation is an `add` or a read, as in a test of a set or a counter. If so, each element of a set
+   * that is read goes through `valueConverter` separately, as the value of its `add` did.
    */
   readonly hasOnlyAddsAndReads: boolean
   /**
-   * The objects that are appended to, identified by `objectIdOf`. Their values bypass `valueConverter`, which may add
-   * quotes to a string to tell it from a number. Those quotes would end up inside the joined string: appending 1 and 2
-   * as strings would give `"1""2"` instead of `12`.
+   * The `objectIdOf` of each key that has an `append`. Such a key's values bypass `valueConverter`, which may add
+   * quotes to a string to tell it from a number. Appending "1" and "2" would then give `"1""2"` instead of `12`.
    */
   readonly appendedObjects: ReadonlySet<string>
 }
 
 /**
- * The fields of an operation that depend on its kind. `nilSteps` counts a transaction's reads of nil, which are left
- * out because Knossos takes nil as "unknown".
+ * The fields of an operation that depend on its kind. `nilSteps` counts the reads of nil that were removed from a
+ * transaction because Knossos takes nil as "unknown".
  */
 type OperationFields = Pick<Operation, 'kind' | 'input' | 'output'> & { readonly nilSteps?: number }
 
@@ -70,7 +69,7 @@ const transactionFieldsOf = (
     .filter(({ f, value }) => !dropsNil || f !== 'read' || isNonNil(value))
     .map(({ f, key, value }) => ({
       f: f.charAt(0),
-      // With `jepsen.independent`, each `independentKey` has its own registers, so it is part of a register's name.
+      // With `jepsen.independent`, each independent key has its own registers, so a register's name includes both keys.
       key: keyConverter.convert(
         isNonNil(independentKey) ? { is: 'list', items: [independentKey, key], line: key.line } : key,
       ),
@@ -141,14 +140,14 @@ const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
 }
 
 /**
- * Converts Jepsen's entries, from any file format, to a history. `convention` says what failures and reads of nil mean
- * in that format. @throws BadHistory for anything that it does not understand.
+ * Converts Jepsen's entries to a history. `convention` says what failures and reads of nil mean in the file's format.
+ * @throws BadHistory for anything that it does not understand.
  */
 export const convertJepsenHistory = (
   entries: readonly JepsenEntry[],
   convention: Convention,
   file: string,
-  { independent = false, initial }: ReadHistoryOptions,
+  { independent = false, initial }: HistoryParsingOptions,
 ): Omit<ParsedHistory, 'format'> => {
   const { pairs: recorded, times, nemesis, withoutCall } = pairEntries(entries, file)
   const pairs = markTransactions(recorded.map(pair => extractIndependentKey(pair, independent, file)))

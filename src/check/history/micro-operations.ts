@@ -30,9 +30,8 @@ const hasStep = (entry: JepsenEntry | undefined, matches: (f: string) => boolean
  */
 export const markTransactions = (pairs: readonly EntryPair[]): readonly EntryPair[] => {
   const isStep = (f: string): boolean => isReadStep(f) || isWriteStep(f) || f === 'append'
-  // Suppose that a read is invoked with nil and returns `[[:w x 1]]`. A read cannot have performed that write, so the
-  // list must be a stored value that merely looks like a transaction. All such lists in the history are then taken to
-  // be plain values.
+  // A plain read, invoked with nil, cannot perform a write. So if one returns `[[:w x 1]]`, that list is a stored value
+  // and not a transaction's steps. All such lists in the history are then taken to be plain values.
   const areStepsData = pairs.some(
     pair => pair.kind === 'read' && !isNonNil(pair.invocation.value) && hasStep(okCompletionOf(pair), isWriteStep),
   )

@@ -18,11 +18,11 @@ const types: readonly string[] = ['invoke', 'ok', 'fail', 'info']
 export interface EntryPair {
   readonly kind: RecordedKind
   readonly invocation: JepsenEntry
-  /** The position of the invocation in the file, which serves as its time. `PairingResult.times` gives the unit. */
+  /** The line or record number of the invocation (see `PairingResult.times`), which serves as its time. */
   readonly invokedAt: number
   /** The entry that ended the operation. Its type is `ok`, `fail` or `info`. */
   readonly completion?: JepsenEntry | undefined
-  /** The position of the completion, in the same unit as `invokedAt`. */
+  /** The line or record number of the completion. */
   readonly completedAt?: number
 }
 
@@ -35,7 +35,7 @@ interface PairingResult {
   readonly times: 'lines' | 'records'
   /** How many entries of the nemesis, Jepsen's fault injector, were skipped. */
   readonly nemesis: number
-  /** How many `:info` entries were skipped because their process had no call in progress for them to end. */
+  /** How many `:info` entries were skipped because they match no invocation. */
   readonly withoutCall: number
 }
 

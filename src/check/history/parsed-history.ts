@@ -12,17 +12,16 @@ export interface ParsedHistory {
   readonly model?: ModelName
   readonly skipped?: IgnoredByParserCounts
   /**
-   * The user's `--initial` value, converted in the same way as the file's values so that it can be compared with them.
-   * This is needed only if the parser had to keep look-alike values, such as `:a` and `":a"`, apart by using their EDN
-   * source text. Otherwise it is undefined, and the user's value is used as given.
+   * The user's `--initial` value, converted like the file's values. Set only if look-alike values, such as `:a` and
+   * `":a"`, needed special conversion (see `InjectiveEdnConverter`).
    */
   readonly initial?: Json
 }
 
-export interface ReadHistoryOptions {
+export interface HistoryParsingOptions {
   /**
-   * Whether the history tests many independent keys at once, as `jepsen.independent` does. Each recorded value is then
-   * a tuple `[key value]`.
+   * Whether each recorded value is a tuple `[key value]`, as when Jepsen tests many independent keys at once
+   * (`jepsen.independent`).
    */
   readonly independent?: boolean
   /** The value that the object under test starts with. The default depends on the type of object. */

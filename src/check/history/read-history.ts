@@ -1,6 +1,6 @@
 import { BadHistory } from './bad-history.ts'
 import { convertJepsenHistory } from './jepsen-history.ts'
-import type { ParsedHistory, ReadHistoryOptions } from './parsed-history.ts'
+import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
 import { readJepsenEdn } from './read-jepsen-edn.ts'
 import { looksLikeHistoryTxt, looksLikeJepsenLog, readHistoryTxt, readJepsenLog } from './read-jepsen-log.ts'
 import { readNetsplitHistory } from './read-netsplit.ts'
@@ -23,12 +23,12 @@ export const historySizeError = (bytes: number, file: string): BadHistory | unde
 
 /**
  * Matches code fences and comment lines around a pasted history. They are blanked and not removed, so that line numbers
- * stay right. A line with a double quote is left alone, so that no string in the history loses a quote.
+ * stay right. A line with a double quote is left alone, because it may end a multi-line string.
  */
 const decoration = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 
 /** Parses a history, detecting its format from the text. `file` is used only in error messages. @throws BadHistory */
-export const readHistory = (text: string, file: string, options: ReadHistoryOptions = {}): ParsedHistory => {
+export const readHistory = (text: string, file: string, options: HistoryParsingOptions = {}): ParsedHistory => {
   const sizeError = historySizeError(text.length, file)
   if (sizeError !== undefined) throw sizeError
   const start = text.slice(0, 65_536)
@@ -55,7 +55,7 @@ const detectFormat = (text: string): ParsedHistory['format'] | undefined => {
   return /\bjepsen\.(?:util|print|core)\b/.test(text) ? 'jepsen-log' : undefined
 }
 
-const readCleanedText = (text: string, file: string, options: ReadHistoryOptions): ParsedHistory => {
+const readCleanedText = (text: string, file: string, options: HistoryParsingOptions): ParsedHistory => {
   if (text.trim() === '') throw new BadHistory(file, undefined, 'the file is empty')
   const format = detectFormat(text)
   switch (format) {

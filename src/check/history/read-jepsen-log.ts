@@ -70,7 +70,7 @@ const entryOf = (row: string, line: number, file: string): JepsenEntry => {
     const found = toShortText(row.replace(/\s+/g, ' '))
     throw new BadHistory(file, line, `"${found}" is not an operation like "0 :ok :read 1"; complete or remove the line`)
   }
-  // Older logs put the error (`:timed-out`) in place of the value of an :info.
+  // Ignore the value of an :info, because older logs put the error (`:timed-out`) there.
   if (type === 'info') return { line, process, type, f }
   if (type === 'fail') return { line, process, type, f, error: errorOf(f, rest, file) }
   return { line, process, type, f, value: firstValue(rest, line, file) }

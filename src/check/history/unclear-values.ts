@@ -20,8 +20,8 @@ export const objectIdOf = ({ invocation }: EntryPair): string =>
 
 /**
  * Rejects values whose meaning the checker would have to guess. Examples are a write without a value, a collection
- * shortened with `...`, and a collection stored under a key that is appended to (appends are modelled as joining
- * strings). `appendedObjects` has the `objectIdOf` of each key that is appended to.
+ * shortened with `...`, and a collection used with `append`, which only joins strings. `appendedObjects` has the
+ * `objectIdOf` of each key that has an `append`.
  * @throws BadHistory
  */
 export const rejectUnclearValues = (

@@ -54,9 +54,9 @@ class ViolationTester {
       yield
       result = search.run(STEPS_PER_YIELD)
     }
-    // Setting up a search is charged to the budget too, at one step per operation. Sets and appendable strings (the
-    // models with `cannotGrowInto`) are charged an estimated five steps per operation, because building their
-    // `Lookahead` takes far longer than the search itself.
+    // Setting up a search is charged to the budget too, at one step per operation. Objects that grow (sets and strings)
+    // are charged an estimated five steps per operation, because building their `Lookahead` takes far longer than the
+    // search itself.
     this.#stepsLeft -= search.steps + operations.length * (this.#subhistory.model.cannotGrowInto === undefined ? 1 : 5)
     yield
     return result === 'none'
@@ -137,9 +137,9 @@ interface Segment {
 }
 
 /**
- * Drops the beginning of `prefix`, which is the history up to the violation. Returns the shortest suffix that is
- * non-linearizable whatever the register held before, or a longer one if the budget runs out. Nothing is dropped if
- * there is no such suffix, or if the object's possible states cannot be listed.
+ * Trims the start of `prefix`, the history up to the violation. Returns the shortest remainder that is non-linearizable
+ * from every start state, or a longer one if the budget runs out. Nothing is trimmed if there is no such remainder, or
+ * if the object's possible states cannot be listed.
  */
 function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: ViolationTester): Pausable<Segment> {
   const entirePrefix = { operations: prefix, startStates: [subhistory.initial] }
@@ -168,9 +168,8 @@ function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: V
  */
 function* shrink({ operations, startStates }: Segment, culprit: Operation, tester: ViolationTester): Pausable<History> {
   let current = operations
-  // The order in which to try making outcomes unknown. Operations that are tried later are likelier to stay in the
-  // counterexample. Reads go first, because a completed write explains a violation more clearly. The culprit, whose
-  // response is illegal, goes last.
+  // The order in which to try removing responses. Reads go first, so that writes, which explain a violation more
+  // clearly, tend to stay. The culprit, whose response is illegal, goes last.
   const removalOrder = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
   let needed = current.filter(op => op.outcome !== 'unknown').sort((a, b) => removalOrder(a) - removalOrder(b))
   for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
@@ -189,8 +188,8 @@ function* shrink({ operations, startStates }: Segment, culprit: Operation, teste
 }
 
 /**
- * A counterexample shows at most this many operations leading up to the violation. Older operations are shown only if
- * they are part of the conflict.
+ * `ViolationEvidence.ops` keeps at most this many operations leading up to the violation, plus any older ones that are
+ * part of the conflict.
  */
 const MAX_EVIDENCE_OPERATIONS = 2_000
 
@@ -209,9 +208,8 @@ export function* findCounterexample(
   const needed =
     findSimpleConflict(last, prefix, subhistory) ??
     (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), last, tester))
-  // `last` is the operation whose response ends the non-linearizable prefix. If another response came at the same
-  // moment, that one may be the illegal one, and shrinking may have dropped `last`. In that case, blame an operation
-  // that is left.
+  // Blame `last` unless shrinking dropped it. That can happen if the illegal response is another one with the same
+  // timestamp.
   const culprit = needed.find(op => op.id === last.id) ?? needed.at(-1) ?? last
   return createViolationEvidence(subhistory, culprit, needed, last, timeFormat)
 }

@@ -32,7 +32,7 @@ export interface IndexedHistory {
    * of response time. So it starts with `completed[i]`.
    */
   readonly inProgressAt: readonly (readonly CompletedOperation[])[]
-  /** `writeOnlyMaskAt[i]` has the `bit` of each operation in `inProgressAt[i]` that is a blind write or an append. */
+  /** `writeOnlyMaskAt[i]` is the bit mask of the blind writes and appends in `inProgressAt[i]`. */
   readonly writeOnlyMaskAt: readonly bigint[]
   readonly indeterminateGroups: readonly IndeterminateGroup[]
 }

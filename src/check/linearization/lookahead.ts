@@ -17,12 +17,11 @@ export interface Lookahead {
    * overwritten before the next read, so the search treats all such states as one.
    */
   readonly unreadableState: ObjectState
-  /** Replaces `state` with the placeholder `unreadableState` if no read from the current response on can observe it. */
+  /** Replaces `state` with the placeholder `unreadableState` if no remaining read can observe it. */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
    * Whether the search can give up on `state`, because some remaining read cannot return its recorded value in any
-   * order of the remaining operations. `responseIndex` is the response that the search has reached. `linearizedMask`
-   * marks the operations that have not returned before that response, but are already linearized.
+   * order of the remaining operations. `linearizedMask` marks the operations in progress that are already linearized.
    */
   isDeadEnd(responseIndex: number, state: ObjectState, linearizedMask: bigint): boolean
   /**
@@ -56,10 +55,9 @@ const nextReads = (history: IndexedHistory): readonly (CompletedOperation | unde
 }
 
 /**
- * For each read, the blind writes that could explain its result. A blind write replaces the state, whatever it was. It
- * could explain a read if it was invoked before the read completed, and appends could turn the written value into the
- * value read, as with "ab" and "abc". `bit` is the write's `CompletedOperation.bit`, or 0 for a write without a
- * response.
+ * For each read of a `kv` string, the blind writes (puts) that could explain its result. Such a write was invoked
+ * before the read completed, and its value can grow into the value read, as "ab" can into "abc". Each comes with its
+ * `CompletedOperation.bit`, or 0 if it has no response.
  */
 const candidateWritesByRead = (
   history: IndexedHistory,
@@ -89,8 +87,8 @@ const candidateWritesByRead = (
 }
 
 /**
- * Returns a memoized function from a state to the `responseRank` of the last read that returned that state, possibly
- * extended by appends or adds. It gives -1 if there is no such read.
+ * Returns a memoized function from a state to the `responseRank` of the last read whose result that state can grow
+ * into. It gives -1 if there is no such read.
  */
 const createLastReadRankLookup = (
   history: IndexedHistory,
@@ -109,8 +107,8 @@ const createLastReadRankLookup = (
 }
 
 /**
- * Creates a string that is not a prefix of any value that was read. It consists of lone surrogates, which do not occur
- * in well-formed text.
+ * Creates `Lookahead.unreadableState`, a string that is not a prefix of any value read. It consists of lone surrogates,
+ * which do not occur in well-formed text.
  */
 const createUnreadableState = (history: IndexedHistory): ObjectState => {
   let text = '\ud800'
@@ -119,8 +117,8 @@ const createUnreadableState = (history: IndexedHistory): ObjectState => {
 }
 
 /**
- * For each element that is added to a set, the reads that lack it, in order of completion. Also returns the elements
- * that some read contains.
+ * For each element that is added to a set, all of the history's reads that lack it, in order of completion. Also
+ * returns the elements that some read contains.
  */
 const indexReadsByElement = (history: IndexedHistory, operations: readonly RankedOperation[]) => {
   const elements = new Set(operations.flatMap(operation => operation.transition.addedElement ?? []))
@@ -139,8 +137,8 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
 }
 
 /**
- * Creates the `Lookahead`, which prunes the search using later reads. It needs every later read, so the history must be
- * complete. Returns undefined unless the object grows by appends or adds.
+ * Creates the `Lookahead`, which prunes the search using later reads. It needs every later read, so the history must
+ * not grow afterwards. Returns undefined unless the object grows by appends or adds.
  */
 export const createLookahead = (
   history: IndexedHistory,
@@ -163,8 +161,8 @@ export const createLookahead = (
   ): boolean => {
     if (!cannotGrowInto(state, read.transition.observedState as ObjectState)) return false
     const now = (history.completed[responseIndex] as CompletedOperation).responseRank
-    // No appends or adds lead from `state` to what `read` returned. So the read is possible only if the state is first
-    // replaced by a write that has not been linearized yet.
+    // `state` cannot grow into what `read` returned. So the read is possible only if the state is first replaced by a
+    // write that has not been linearized yet.
     //
     // A write without a response is always assumed to be still available. At worst, the search then explores a branch
     // that it could have dropped.

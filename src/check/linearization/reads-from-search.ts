@@ -41,10 +41,10 @@ interface Read extends TimeBounds {
   candidateWrites: readonly Write[]
   /** The writing half, if this read is part of a cas whose comparison did not fail. */
   readonly casWrite: Write | undefined
-  // Whether the search need not find a write for this read, usually because it has already found one.
+  // False while the search still has to find a write for this read.
   //
-  // A cas without a response may never have happened, so its reading half starts out resolved. If another read turns
-  // out to have seen the value that the cas wrote, the cas did happen, and its reading half becomes unresolved.
+  // A cas without a response may never have happened, so its reading half starts out resolved. It becomes unresolved if
+  // another read turns out to have seen the value that the cas wrote.
   isResolved: boolean
 }
 
@@ -89,8 +89,8 @@ const MAX_OPERATIONS = 10_000
  */
 const COMPARISONS_PER_STEP = 300
 /**
- * The estimated work of examining one write that a read may have seen. It is expressed in comparisons, because the
- * search counts all small pieces of work in that unit (see `COMPARISONS_PER_STEP`).
+ * The estimated cost of examining one write that a read may have seen, in comparisons of two `TimeBounds` (see
+ * `COMPARISONS_PER_STEP`).
  */
 const COMPARISONS_PER_CANDIDATE_WRITE = 2
 const BYTES_PER_CANDIDATE_WRITE = 8
@@ -114,9 +114,8 @@ export class ReadsFromSearch {
   bytes = 0
   readonly #reads: Read[] = []
   /**
-   * The chains whose writes are known to have taken effect, because they have a response or a read has seen them. Every
-   * write belongs to one `CasChain`: a write and the cas operations that built on it. `#match` replaces a chain here
-   * whenever it extends that chain.
+   * The chains that must be in the linearization, because one of their writes has a response or has been read. Chains
+   * are immutable, so `#match` extends one by replacing it here.
    */
   readonly #effectiveChains = new Set<CasChain>()
   readonly #undoLog: (() => void)[] = []
@@ -160,8 +159,8 @@ export class ReadsFromSearch {
     let next = 0
     let overwrittenBeforeRank = Number.NEGATIVE_INFINITY
     for (const [at, { transition, invocationRank, responseRank }] of operations.entries()) {
-      // Find the latest invocation among the writes that completed before this operation was invoked. Any write that
-      // completed before that invocation has been overwritten, so this operation cannot see it.
+      // Suppose that write A completed before write B began, and B completed before this operation began. This
+      // operation then cannot see A. Find the latest invocation of any such B.
       for (
         let write = writesByResponse[next];
         write !== undefined && write.responseRank < invocationRank;
@@ -229,8 +228,8 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Rules out the candidate writes that have become impossible now that `changedChains` have gained reads or writes and
-   * span more time. A read with only one candidate left is matched with it, which may rule out further candidates.
+   * Rules out the candidate writes that have become impossible now that `changedChains` have gained reads or writes. A
+   * read with only one candidate left is matched with it, which may rule out further candidates.
    *
    * Returns `found` if all reads are resolved, and `none` if some read has no candidate left. Otherwise it returns a
    * choice point for the read with the fewest candidates.
@@ -243,9 +242,8 @@ export class ReadsFromSearch {
         if (read.isResolved) continue
         yield
         this.#unchargedComparisons += COMPARISONS_PER_CANDIDATE_WRITE * read.candidateWrites.length
-        // Suppose that a candidate write is known to have taken effect, and that it and its reads already span enough
-        // time to include this read. Matching the two then adds no ordering constraint, so it cannot cause a conflict
-        // and no other candidate needs trying.
+        // Suppose that a candidate write has certainly taken effect, and that this read would not widen its
+        // `boundsWithReads`. Matching the two then adds no ordering constraint, so no other candidate needs trying.
         if (
           read.casWrite === undefined &&
           read.candidateWrites.some(
@@ -281,9 +279,8 @@ export class ReadsFromSearch {
   }
 
   /**
-   * A quicker `#canMatch`, for a match that was possible before `changedChains` changed. Only the changed chains need
-   * to be checked for conflicts. But if the chain of `write` or of `read` has itself changed, it is checked against
-   * every chain that took effect.
+   * Whether `read` can still have seen `write` now that `changedChains` have changed. This is a quicker `#canMatch`,
+   * which looks for conflicts only with those chains, unless the read's or the write's own chain is among them.
    */
   #canStillMatch(read: Read, write: Write, changedChains: ReadonlySet<CasChain>): boolean {
     const changed =
@@ -313,8 +310,8 @@ export class ReadsFromSearch {
     const bounds = union(casChain, tail ?? read)
     this.#unchargedComparisons += others.size
     for (const other of others) {
-      // `others` may be a snapshot that still holds chains which `#match` has since replaced. Those are no longer in
-      // `#effectiveChains`, and are ignored. `#propagate` checks their replacements next.
+      // Ignore a chain in `others` that is out of date, because it has been extended since. `#propagate` checks the
+      // extended chain next.
       if (other !== casChain && other !== tail && conflicts(bounds, other) && this.#effectiveChains.has(other))
         return false
     }
@@ -322,9 +319,8 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Records that `read` saw `write`. The write's `CasChain` (its group of adjacent operations) is replaced with a new
-   * chain that takes the read into account, and the new chain is returned. If `read` is the reading half of a cas, the
-   * new chain continues with the chain of that cas's writing half.
+   * Records that `read` saw `write`. Replaces the write's `CasChain` with one whose time bounds include the read, and
+   * returns that new chain. If `read` is part of a cas, the chain of that cas's write is joined on at the end.
    */
   #match(read: Read, write: Write): CasChain {
     const { casChain } = write
@@ -354,7 +350,7 @@ export class ReadsFromSearch {
     )
   }
 
-  /** Shortens a read's list of candidate writes. The undo log keeps the old list, so the new one adds to `bytes`. */
+  /** Shortens a read's list of candidate writes. The undo log keeps the old list, so the memory estimate grows. */
   #narrowCandidates(read: Read, candidateWrites: readonly Write[]): void {
     const bytes = BYTES_PER_CANDIDATE_WRITE * candidateWrites.length
     this.bytes += bytes

@@ -26,8 +26,8 @@ export const findSetConflict = ({ operations, initial }: Subhistory): History =>
   let held: ReadonlySet<string> = new Set(initial === '' ? [] : initial.split('\n'))
   let previous: History = []
   let linearizedAtUs = Number.NEGATIVE_INFINITY
-  // The operations that explain why `linearizedAtUs` cannot be earlier. They are either a read that was invoked at that
-  // time, or an add invoked at that time and the read that saw its element.
+  // The operations that explain why the latest read cannot be linearized before `linearizedAtUs`: either a read invoked
+  // at that time, or an add invoked at that time and the read that saw its element.
   let delayingOps: History = []
   for (const { read } of reads) {
     const saw = elementsOf(read.output)

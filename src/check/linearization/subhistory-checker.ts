@@ -80,15 +80,13 @@ export class SubhistoryChecker {
     return (this.#wingGongSearch?.steps ?? 0) + (this.#readsFromSearch?.steps ?? 0)
   }
 
-  /** The approximate memory use. */
   get bytes(): number {
     return (this.#wingGongSearch?.bytes ?? 0) + (this.#readsFromSearch?.bytes ?? 0)
   }
 
   /**
-   * The operation whose response ends the longest prefix of the history that is known to be linearizable. Callers take
-   * every response up to this operation's response time to be in the prefix. So the prefix is shortened, if necessary,
-   * to avoid ending between two simultaneous responses.
+   * The operation whose response ends the longest prefix of the history that is known to be linearizable. The prefix is
+   * reported by its end time, so it is shortened if it would end between two simultaneous responses.
    */
   get endOfLinearizablePrefix(): Operation | undefined {
     const completed = this.#indexedHistory?.completed ?? []
@@ -100,10 +98,10 @@ export class SubhistoryChecker {
 
   /**
    * The first operation whose response is illegal in every order. It is known only if `WingGongSearch` refuted the
-   * history, and is the furthest response that the search reached.
+   * history.
    *
-   * Undefined for sets and appendable strings (the models with `cannotGrowInto`). Their `Lookahead` can make the search
-   * give up before it reaches the illegal response.
+   * Undefined for sets and appendable strings (the models with `cannotGrowInto`). Their `Lookahead` can prune every
+   * branch before the search reaches the illegal response.
    */
   get culprit(): Operation | undefined {
     const isExact = this.refutedBy === 'wing-gong' && this.#subhistory.model.cannotGrowInto === undefined

@@ -16,9 +16,9 @@ export interface PartialLinearization {
    */
   readonly linearizedMask: bigint
   /**
-   * A bit mask of the writes and appends in progress that the search may skip, because a blind write was linearized
-   * after their invocation. A skipped operation is taken to have happened just before that blind write, which overwrote
-   * it. If a read needs the operation's value, the search may linearize the operation later instead of skipping it.
+   * A bit mask of the writes and appends in progress that may count as linearized already, just before a blind write
+   * that overwrote them. This is only an option: if a read needs such an operation's value, the search can still
+   * linearize the operation later.
    */
   readonly skippableMask: bigint
   /**
@@ -31,9 +31,8 @@ export interface PartialLinearization {
    * Whether the last operation linearized is a write or an append that nothing has read. If so, the search does not try
    * a blind write next.
    *
-   * For example, `write(1)` followed at once by `write(2)` leaves the same state as `write(2)` alone. The branch that
-   * linearizes only `write(2)` covers both orders, because it can still treat `write(1)` as overwritten (see
-   * `skippableMask`).
+   * For example, `write(1)` followed at once by `write(2)` needs no branch of its own. The branch with only `write(2)`
+   * reaches the same state, and may count `write(1)` as overwritten (see `skippableMask`).
    */
   readonly endsInUnreadWrite: boolean
 }
@@ -46,12 +45,12 @@ const BYTES_PER_PARTIAL_LINEARIZATION = 300
 const BYTES_PER_NUMBER = 8
 
 /**
- * How many comparisons count as one step of the search's budget, because they take about as long. A step extends one
- * partial linearization. A comparison examines one visited partial linearization or one candidate operation.
+ * How many comparisons take about as long as one search step. A step extends one partial linearization. A comparison
+ * examines one visited partial linearization or one candidate operation.
  */
 const COMPARISONS_PER_STEP = 64
 
-/** Whether every continuation of `b` is also open to `a`. Both must have the same `state` and `linearizedMask`. */
+/** Whether `a` can be extended in every way that `b` can. Both must have the same `state` and `linearizedMask`. */
 const dominates = (a: PartialLinearization, b: PartialLinearization): boolean =>
   (b.skippableMask & ~a.skippableMask) === 0n &&
   (!a.endsInUnreadWrite || b.endsInUnreadWrite) &&
@@ -65,11 +64,11 @@ const dominates = (a: PartialLinearization, b: PartialLinearization): boolean =>
  * Four rules keep the search small, and none changes the verdict:
  * - A read-only operation that is legal in the current state is linearized at once, because it changes nothing.
  * - Of several operations with the same effect, the first to complete is linearized first.
- * - A write that nobody reads is assumed to take effect just before another write overwrites it.
- * - A partial linearization is dropped if one that was already visited allows all of its continuations.
+ * - A write that is overwritten unread is assumed to take effect just before it is overwritten.
+ * - A partial linearization is dropped if one that was already visited `dominates` it.
  */
 export class WingGongSearch {
-  /** How many operations and visited partial linearizations have been examined but not yet counted in `steps`. */
+  /** The comparisons made but not yet counted in `steps` (see `COMPARISONS_PER_STEP`). */
   #unchargedComparisons = 0
   /**
    * The work done so far: one step for each partial linearization extended, and one for every `COMPARISONS_PER_STEP`
@@ -80,8 +79,7 @@ export class WingGongSearch {
   bytes = 0
   /**
    * The index of the furthest response that the search has reached. After a failed search, this is the first response
-   * that is illegal in every order. With a `Lookahead` it may be an earlier response, because dead ends are abandoned
-   * sooner.
+   * that is illegal in every order, unless a `Lookahead` pruned every branch before that response.
    */
   furthestResponseIndex = 0
   readonly #history: IndexedHistory
@@ -91,8 +89,8 @@ export class WingGongSearch {
   readonly #visited: Map<bigint, PartialLinearization[]>[] = []
   /**
    * For each response in the history, a stack of the partial linearizations that are waiting to be extended there.
-   * `indeterminateTotal` counts the operations without a response that an entry has used. The entry with the lowest
-   * count is on top, because it has the most such operations left to explain later reads.
+   * `indeterminateTotal` counts the operations without a response that an entry has linearized. The entry with the
+   * lowest count is on top, because it has the most such operations left to explain later reads.
    */
   readonly #stacks: { readonly indeterminateTotal: number; readonly partial: PartialLinearization }[][] = []
   #deepestStack = -1
@@ -148,9 +146,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Runs the search to its end, and returns the partial linearizations in which the first `responseCount` responses are
-   * legal. A result is left out if an earlier result can be continued in every way that it can. Returns undefined if
-   * the search takes more than `steps` steps.
+   * Runs the search to its end, and returns the linearizations that it finds, except any that an earlier one
+   * `dominates`. Returns undefined if the search takes more than `steps` steps.
    */
   findAll(steps: number): readonly PartialLinearization[] | undefined {
     for (let left = steps; left > 0; left -= 1 + this.#chargeComparisons()) {
@@ -182,8 +179,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Records a partial linearization as visited and queues it to be extended. It is dropped instead if one that was
-   * already visited can be continued in every way that it can.
+   * Records a partial linearization as visited and queues it to be extended, unless one that was already visited
+   * `dominates` it.
    */
   #visit(responseIndex: number, partial: PartialLinearization): void {
     const id = this.#stateIds.get(partial.state) ?? this.#stateIds.size
@@ -272,8 +269,8 @@ export class WingGongSearch {
           indeterminateCounts = indeterminateCounts.with(at, 1)
         }
       }
-      // No later read can result from this state, so it must be overwritten before the next read. The writes and
-      // appends in progress could therefore take effect here without being seen, and may be skipped.
+      // This state must be overwritten before the next read. Any write or append in progress could take effect here
+      // unseen, so it may count as linearized already.
       if (state === this.#lookahead.unreadableState)
         skippableMask = (skippableMask | (this.#history.writeOnlyMaskAt[responseIndex] as bigint)) & ~linearizedMask
     } else {
@@ -293,8 +290,8 @@ export class WingGongSearch {
       : { state, linearizedMask, skippableMask, indeterminateCounts, endsInUnreadWrite: partial.endsInUnreadWrite }
   }
 
-  // The state after `operation`, if it can be linearized now without ruling out any linearization; otherwise undefined.
-  // That is true of a read that is legal in `state`, and of an add once all reads that lack its element are linearized.
+  // The state after `operation` if linearizing it now is safe, or else undefined. It is safe for a read that is legal
+  // in `state`. It is also safe for an add to a set, once all reads that lack the element are linearized.
   #applyEagerly(
     responseIndex: number,
     operation: CompletedOperation,
@@ -418,11 +415,10 @@ export class WingGongSearch {
 
   /**
    * Continues the search after one operation has been linearized. `responding` is the operation whose response the
-   * search has reached. If a different operation was linearized, ahead of `responding`, then `earlyTransition` is its
-   * effect.
+   * search has reached. `earlyTransition` is set if a different operation was linearized, ahead of `responding`.
    *
-   * The branch is dropped if that operation is a write whose value no operation reads or builds on. Nothing is lost,
-   * because another branch linearizes the write later or treats it as overwritten.
+   * The branch is dropped if the early operation is a write that no read, cas or append can follow. Nothing is lost,
+   * because another branch postpones that write.
    */
   #continueFrom(
     responseIndex: number,
@@ -440,9 +436,8 @@ export class WingGongSearch {
       !this.#canNextOperationUseState(responseIndex, advanced)
     )
       return
-    // A write was linearized before it had to be, but no read can result from the new state. So the write would be
-    // overwritten unseen. The branch that postpones the write covers that case too, by linearizing it later or by
-    // treating it as overwritten (`skippableMask`).
+    // No read can observe this early write, so drop the branch. The branch that postpones the write covers this case
+    // too (see `skippableMask`).
     if (endsInUnreadWrite && state === this.#lookahead?.unreadableState) return
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return
     if ((linearizedMask & responding.bit) !== 0n)
@@ -458,7 +453,7 @@ export class WingGongSearch {
 
   /**
    * Whether an operation that depends on the current state, such as a read, a cas or an append, could be linearized
-   * next. If none could, the write that produced this state would just be overwritten.
+   * next.
    */
   #canNextOperationUseState(
     responseIndex: number,

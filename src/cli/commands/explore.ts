@@ -65,7 +65,7 @@ const parseCount = (text: string, name: string): number => {
   throw new UsageError(`--${name} ${quoted(text)} is no count; give a whole number, as in --${name} 20`)
 }
 
-/** The JSON fields of `--count` when the events have too many interleavings to count. */
+/** The JSON fields of `--count` (see `formatExploreJson`) when there are too many interleavings to count. */
 const UNKNOWN_ORDER_COUNTS = { orders: null, showing: null }
 
 const formatOrderCounts = ({ orderCounts, finding, wasOnlyShrunk }: ExploreReport): string => {

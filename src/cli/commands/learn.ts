@@ -106,8 +106,8 @@ const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStar
 const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequest): AppStart => {
   const { index, prescribedExercises = [] } = course
   const lessons = allLessons(index).map(({ id }) => id)
-  // Start with a prescribed exercise that comes before every lesson, if there is one. Its `after` (the id of the
-  // preceding lesson) is ''.
+  // Start with an exercise that comes before every lesson, if there is one. Its `after` (the id of the preceding
+  // lesson) is ''.
   const openingExercise = prescribedExercises.find(({ after }) => after === '')
   const id = from ?? openingExercise?.id ?? '1'
   const lesson = lessons[Number(id) - 1] ?? id

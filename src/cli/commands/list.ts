@@ -56,7 +56,6 @@ const cellsOf = (lesson: LessonRow, glyphs: Glyphs): string[] => {
   ]
 }
 
-/** Formats the tracks for `netsplit list`, with a heading for each track and a line for each lesson. */
 export const formatTrackList = (tracks: readonly TrackRow[], unicode: boolean): string => {
   const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const lessons = tracks.flatMap(track => track.lessons)

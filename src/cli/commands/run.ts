@@ -36,7 +36,7 @@ export const runCommand = defineCommand({
     const report = buildRunReport(run)
     if (format === 'text') return stdout.write(formatRunReport(report, unicode))
     if (format === 'json') return stdout.write(formatRunJson(report))
-    // Only the text and JSON formats list the skipped commands. For every other format, print them on stderr.
+    // `--format text` and `--format json` list the skipped commands. For every other format, print them on stderr.
     for (const { command, why } of report.skipped) context.warn(`${command} was skipped: ${why}`)
     if (format === 'story') return stdout.write(formatRunStory(report, unicode))
     if (format === 'history') {

@@ -16,7 +16,12 @@ import { formatCount } from '../../kernel/plural.ts'
 import { liveEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
-import { EXPORT_EXTENSIONS, findExportFiles, type ProgressExport, readProgressExports } from '../progress-exports.ts'
+import {
+  EXPORT_EXTENSIONS,
+  findProgressExportFiles,
+  type ProgressExport,
+  readProgressExports,
+} from '../progress-exports.ts'
 import { describeInput } from '../read-input.ts'
 import { quoted, UsageError } from '../usage-error.ts'
 import { studentNamesFromPaths } from './names-from-paths.ts'
@@ -32,8 +37,8 @@ export interface WorkshopParticipant {
 
 interface ProgressFile extends ProgressExport {
   /**
-   * An "ID TIMESTAMP" string for each event that this version of netsplit can read, oldest first. The id alone is not
-   * enough, because in the legacy format different people have the same event ids.
+   * An "ID TIMESTAMP" string for each event that this version of netsplit can read, inserted oldest first. They reveal
+   * duplicate files. The id alone is not enough, because in the legacy format different people have the same event ids.
    */
   readonly eventIdentities: ReadonlySet<string>
 }
@@ -56,7 +61,7 @@ const mayBeExport = (file: string): boolean =>
  * subfolders are skipped, because they may belong to another class.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
-  const direct = findExportFiles(path)
+  const direct = findProgressExportFiles(path)
   if (direct === null || !isFolder(path)) return direct
   if (unreadableFolders(path, 0).length > 0)
     throw new UsageError(`the folder ${describeInput(path)} ${UNREADABLE_FOLDER_MESSAGE}`)
@@ -66,7 +71,7 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
   if (fileNamesIn(path, ['.jsonl']).length > 0) {
-    // Warn only if `path` is the sole argument. Any further arguments may already name the skipped subfolders.
+    // The subfolders are skipped. Warn only if `path` is the sole argument, because other arguments may name them.
     if (commandLinePaths.length === 1)
       warn(
         `skipped: the folders in ${describeInput(path)}, which has exports of its own; to include them, name them too`,
@@ -95,9 +100,8 @@ const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
 }
 
 /**
- * Whether `superset` has all events of `subset`, which makes `subset` redundant. `superset` may lack one event for each
- * of its damaged lines, since the line may have held that event. However damaged it is, it must have more than half of
- * the events of `subset`.
+ * Whether `superset` has all events of `subset`, which makes `subset` redundant. Each damaged line of `superset`
+ * excuses one missing event, as long as fewer than half are missing.
  */
 const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean => {
   const maxMissing = Math.min(superset.damagedLineCount, (subset.eventIdentities.size - 1) / 2)
@@ -108,9 +112,9 @@ const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean
 }
 
 /**
- * Drops each progress file whose events are all in another file, such as a duplicate or an earlier export. This also
- * rightly drops the export of an unused classroom computer: if the computers were cloned from one image, that export
- * holds only the events that they all started with.
+ * Drops each progress file whose events are all in another file, such as a duplicate or an earlier export. This
+ * includes the export of an unused classroom computer, which holds only the events that all the computers were cloned
+ * with.
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
@@ -133,8 +137,8 @@ const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readon
  * Groups the progress files by person, going by their paths, because the events do not say whose they are. Normally
  * each file counts as one person.
  *
- * Two folders whose only files have the same name, as with ada/progress.jsonl and bob/progress.jsonl, suggest that
- * there is a folder per person. If there is even one such pair, every folder counts as one person.
+ * Every folder counts as one person instead if two folders each hold a single file of the same name, as with
+ * ada/progress.jsonl and bob/progress.jsonl.
  */
 const groupByPerson = (all: readonly ProgressFile[]): readonly PersonFiles[] => {
   const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]

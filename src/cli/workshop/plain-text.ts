@@ -16,7 +16,6 @@ export const wrapParagraph = (text: string, prefix = ''): string =>
     .map((row, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + restoreCodeSpaces(plainText(row)))
     .join('\n')
 
-/** The text with a line of `rule` characters under it. */
 export const underlinedHeading = (text: string, rule = '-'): string => `${text}\n${rule.repeat(stringWidth(text))}`
 
 /** Formats minutes since the start of the workshop as hours and minutes: 1:05. */

@@ -26,13 +26,13 @@ export interface ExperimentResult {
   /** The display text for what the client gets in response, such as `OK`, `no answer` or `$200, stale`. */
   readonly gets: string
   /**
-   * The name of the row's colour, which is not an operation's outcome. `bad` marks a stale or lost value. `unknown`
-   * marks every request that did not succeed, whether it was refused or went unanswered.
+   * Selects the row's colour. `bad` marks a stale or lost value. `unknown` marks every request that did not succeed,
+   * even one that was refused.
    */
   readonly tone: 'ok' | 'unknown' | 'bad'
   /** How long the request took; null unless it succeeded. */
   readonly tookMs: number | null
-  /** The time in the run that playback shows to illustrate this result. */
+  /** The simulated time to which playback jumps to show this result. */
   readonly atUs: number
 }
 
@@ -100,7 +100,7 @@ const describeOutcome = (op: Operation | undefined, run: Session): Pick<Experime
   return hasFinding('dirty-read') ? { gets: `${read}, then lost`, tone: 'bad' } : { gets: read, tone: 'ok' }
 }
 
-/** For a request that gets no response, playback shows the run this long after the request was sent. */
+/** For a request that gets no response, playback jumps to the time of sending plus this offset. */
 const SHOW_PENDING_AFTER_US = 40_000
 
 const resultOf = (
@@ -127,15 +127,15 @@ export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => 
   const cutMs = lab.openAtMs + 1
   // Press `e`, the key that starts the partition experiment in every atlas lab.
   const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
-  // Each request is found in the history by the time at which it was sent. Those times depend on the system's `waitMs`,
-  // which an atlas lab stores as its `openAtMs` (see parse-atlas.ts).
+  // Each request is found in the history by the time at which it was sent. In an atlas lab, `openAtMs` equals the
+  // system's `waitMs` (see `presetLab`).
   const results = partitionRequests(lab.openAtMs).map(request => {
     const op = session.history.find(({ invokedUs }) => invokedUs === (cutMs + request.atMs) * 1000)
     return resultOf(request, op, session)
   })
   const ids = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
   const lostPrices = session.history.filter(({ id }) => ids.includes(id)).map(({ input }) => input)
-  // If Alice and Bob still read different values at the end, any later reconciliation must discard one write.
+  // If Alice's and Bob's final reads differ, only one of the two prices can be kept.
   const staysDiverged = results.at(-1)?.gets !== results.at(-2)?.gets
   const lossText = lostPrices.length > 0 ? formatPrices(lostPrices) : staysDiverged ? 'one must go' : 'nothing'
   const loss: ExperimentResult = {
@@ -161,8 +161,8 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
     { phase: 'no cut', who: 'Alice' },
     { phase: 'no cut', who: 'Bob' },
   ]
-  // Alice and Bob both read once this condition holds. If Bob is the writer, the condition names his second write
-  // (`#2`), because his first one stored the initial price.
+  // Alice and Bob both read once this condition holds. For Bob it is write `#2`, because his first write stored the
+  // starting price of $200.
   const writeAcknowledged = aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
   const script = requests.map(
     (request, index) =>

@@ -31,7 +31,7 @@ const presetSchema = z.strictObject({
   setting: z.string(),
   label: z.string(),
   says: z.string(),
-  /** Protocol options for this configuration. They override the `config` of the first role in the `model`. */
+  /** Protocol options for this configuration. They override the `config` of the first role in `model.roles`. */
   set: z.record(z.string(), z.json()).default({}),
   /** Replaces the system's `model` (its simulated servers and protocols) for this configuration. */
   model: simulationSchema.optional(),
@@ -79,7 +79,7 @@ const threeServers = (store: RoleDefinition | undefined): LabDefinition['nodes']
 
 /**
  * Builds the lab for one configuration of a system. The servers store a price, which Bob sets to $200 before the
- * learner sees the run. The key `e` starts the partition experiment, which cuts n1 off, sends requests to both sides
+ * learner sees the run. Pressing `e` starts the partition experiment, which cuts n1 off, sends requests to both sides
  * and then heals the network.
  */
 const presetLab = (

@@ -54,10 +54,7 @@ export const ATLAS_HEADINGS = {
 export const SIMULATION_ASSUMPTIONS_NOTE =
   'The results come from a model, not from the product. Alice stays with n1, and Bob with n2. Where there is a leader, it is n1 at first. Only Bob retries. Messages take 10 ms, and disks take no time. Where the product reports an error, the model may just not answer. A Raft follower learns of a commit only with the next heartbeat.'
 
-/**
- * Tells the learner that the first three requests of the partition experiment overlap. The results list those requests
- * under the heading "cut".
- */
+/** Tells the learner that the first three requests of the partition experiment (those of the phase `cut`) overlap. */
 export const OVERLAPPING_REQUESTS_NOTE =
   'The three requests at "cut" start within half a second, and do not wait for each other.'
 

@@ -52,7 +52,7 @@ export interface LessonSummary {
   readonly quizItems: readonly string[]
   /** The ids of the lab's predictions. */
   readonly predictions: readonly string[]
-  /** The ids of the lab's claims: statements in the lesson that are verified by simulation. */
+  /** The ids of the lab's claims, which the lesson can quote and the build verifies. */
   readonly claims: readonly string[]
   readonly taughtOn?: TeachingPages | undefined
 }

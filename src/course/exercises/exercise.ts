@@ -9,9 +9,8 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
   readonly id: string
   readonly mapPositions: MapPositions
   /**
-   * The exercises that precede this one in its project, in order. A project is a series of exercises that extend one
-   * program, and each of them is called a project stage. Their judges are kept here because this exercise's judge.ts
-   * may import them. Empty if the exercise continues no other.
+   * The exercises that precede this one in its project (a series of exercises that extend one program), in order. Their
+   * judges are kept here because this exercise's judge.ts may import them.
    */
   readonly earlierProjectStages: readonly { readonly id: string; readonly judge: TextFile }[]
   /**
@@ -48,7 +47,7 @@ export const nextProjectStage = (exercises: readonly ExerciseSummary[], id: stri
 export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, rule: string | null | undefined): readonly string[] =>
   lookup(ruleTips, rule ?? '') ?? tips
 
-/** The name of the learner's file without its extension. All stages of a project use the same file. */
+/** The name of the learner's file without its extension. All exercises of a project use the same file. */
 export const exerciseFileName = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
 /** A sample solution for testing the judge. `breaks` is the rule that it must break, or null if it must pass. */
@@ -63,8 +62,7 @@ export interface SampleSolution extends TextFile {
 export const LEARNER_PROGRAM = 'solution'
 
 /**
- * The id that is reported in place of a broken rule's id if the learner's code throws, hangs or misuses the API. It
- * marks a slip in the code, as opposed to a flaw in the algorithm. The value appears in saved progress and in exercise
- * files.
+ * The id that is reported in place of a broken rule's id if the learner's code throws, hangs or misuses the API. The
+ * value appears in saved progress and in exercise files.
  */
 export const CODE_ERROR_RULE = 'slip'

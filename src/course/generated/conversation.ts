@@ -38,7 +38,7 @@ export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): reado
   let lastInvolved = random.choose(PHONE_OWNERS)
   // Each pattern gives the order of the steps. A letter is a local write with that name, and a dash is a message.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
-    // Often the author of the last write, or the recipient of the last message, acts next. This creates causal chains.
+    // Often the person who made the last write, or received the last message, acts next. This creates causal chains.
     const actor = random.next() < 0.5 ? lastInvolved : random.choose(PHONE_OWNERS)
     lastInvolved = step === '-' ? random.choose(PHONE_OWNERS.filter(person => person !== actor)) : actor
     const argument = step === '-' ? `to ${lastInvolved}` : `note ${step}`
@@ -52,20 +52,20 @@ export interface WritePair {
   readonly first: LaneEvent
   readonly second: LaneEvent
   /**
-   * The names of the people along the chain of messages from the first write to the second, including both writers.
-   * Empty if the writes are concurrent.
+   * The display names of the nodes along the chain of messages from the first write to the second, including both
+   * writers. Empty if the writes are concurrent.
    */
   readonly path: readonly string[]
 }
 
-/** All pairs of writes in a space-time diagram. A write involves no message, so its event has the kind `local`. */
+/** All pairs of writes in a space-time diagram, concurrent or not. The writes are the events of the kind `local`. */
 export const writePairsOf = (events: readonly LaneEvent[]): readonly WritePair[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []
     const pairs: WritePair[] = []
     /**
-     * The nodes and messages that know of the write `first`, keyed by id. Each value names the nodes through which the
-     * news travelled, starting with the writer.
+     * The nodes and messages in the causal future of `first`, keyed by id. Each value is the chain of nodes that leads
+     * there from the writer.
      */
     const causalPathTo = new Map<string, readonly string[]>([[first.node, [toDisplayName(first.node)]]])
     for (const event of events.slice(index + 1)) {

@@ -1,6 +1,6 @@
 /**
- * The kinds of generated quiz question, described here so that menus need not load the generators. Each kind is
- * `taughtLike` a hand-written question: a learner who needs help is sent to the page that teaches that question.
+ * The kinds of generated quiz question, described here so that menus need not load the generators. `taughtLike` names a
+ * similar hand-written question. A learner who needs help is sent to the page that teaches that question.
  */
 export const GENERATED_QUESTION_KINDS = [
   {

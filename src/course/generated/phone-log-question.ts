@@ -14,13 +14,12 @@ import { SeededRandom } from './seeded-random.ts'
 
 type Option = GeneratedQuestion['options'][number]
 
-/** The names of the writes in the printed logs, where each write appears as a person picking a dish: "picks soup". */
+/** The names of the writes in the question's logs, where a write reads like "picks soup". */
 const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
 
 /**
- * Formats the events as one log per node, without the message losses. Each write is named after a dish, and each
- * message gets a number. Both are assigned in the order of the printed lines, because assigning them chronologically
- * would give the true order away.
+ * Formats the events as one log per node, without the message losses. Writes get their names, and messages their
+ * numbers, in the order of the printed lines. Assigning them chronologically would reveal which event happened first.
  */
 const logOf = (events: readonly LaneEvent[]) => {
   const logged = PHONE_OWNERS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))

@@ -30,13 +30,14 @@ export interface ReadQuestionSetup {
 
 /**
  * Calculates, without simulating, whether the read returns the old value 1 or the new value 2. The newest value among
- * the fastest `r` replies wins. Returns null if two replies, or the write and the read, arrive almost together.
+ * the fastest `r` replies wins. Returns null if two replies, or the write and the read, arrive less than
+ * `MIN_ARRIVAL_GAP_MS` apart.
  */
 export const expectedReadValue = (setup: ReadQuestionSetup): 1 | 2 | null => {
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
   const toOtherReplicaMs = setup.coordinator === 'n2' ? setup.n1ToN3Ms : setup.n1ToN2Ms
-  // There is one entry per replica: the coordinator itself, n1 (where Alice writes), and the remaining replica.
-  // `writeLeadMs` is positive if the write reaches the replica before the read request does.
+  // The entries are for Bob's coordinator, n1 (where Alice writes) and the third replica. `writeLeadMs` is positive if
+  // the write reaches the replica before the read request does.
   const replies = [
     { roundTripMs: 0, writeLeadMs: setup.readAfterWriteMs - toCoordinatorMs },
     { roundTripMs: 2 * toCoordinatorMs, writeLeadMs: setup.readAfterWriteMs + toCoordinatorMs },
@@ -53,7 +54,7 @@ export const expectedReadValue = (setup: ReadQuestionSetup): 1 | 2 | null => {
 }
 
 /**
- * A random setup for the question "What will this read return?", without near ties in its timing. The seed first
+ * A random setup for the question "What will this read return?", whose timing gives a clear answer. The seed first
  * decides whether the read should return the old value 1 or the new value 2, so that both answers are common.
  */
 export const generateReadQuestionSetup = (seed: number): ReadQuestionSetup => {
@@ -70,7 +71,7 @@ export const generateReadQuestionSetup = (seed: number): ReadQuestionSetup => {
       readAfterWriteMs: random.between(1, 15) * 20,
     }
     // A read of all three replicas always returns the new value. Learners should meet that case, so R = 3 is accepted
-    // even if the seed asked for the old value.
+    // regardless of `wantedValue`.
     const expected = expectedReadValue(setup)
     if (expected !== null && (expected === wantedValue || setup.r === 3)) return setup
   }

@@ -19,7 +19,7 @@ export interface ConflictQuestionSetup {
   readonly clockOffsetsMs: readonly [number, number]
   readonly partitionAtMs: number
   readonly aliceWritesAtMs: number
-  /** Null if Bob does not read x before he writes it. */
+  /** When Bob reads x before his write; null if he does not. */
   readonly bobReadsAtMs: number | null
   readonly bobWritesAtMs: number
   /** The values that Alice and Bob write. */
@@ -141,7 +141,7 @@ export const simulateConflictQuestion = (setup: ConflictQuestionSetup, seed: num
   return runForQuestion(lab, `cut(n1|n2)@${setup.partitionAtMs} ${writes} heal@${HEAL_MS}`, seed)
 }
 
-/** The values that every node holds at the end of the run. Throws if the nodes disagree. */
+/** The values of x that every node holds at the end of the run. Throws if the nodes disagree. */
 export const survivingValuesOf = (run: RunView): readonly Json[] => {
   const [held, ...others] = run.servers.map(node => {
     const copy = run.view(node).values.x

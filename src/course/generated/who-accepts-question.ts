@@ -160,7 +160,7 @@ export const simulatePartitionQuestion = (
   seed: number,
 ): RunView => {
   const lab = labOf({
-    // The prefix `drawn/` marks a lab that was drawn at random for a question.
+    // The prefix `drawn/` marks a lab that was generated at random for a question.
     id: 'drawn/who-accepts',
     title: 'A cut',
     nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },

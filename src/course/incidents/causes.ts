@@ -10,8 +10,8 @@ export interface IncidentCause {
   readonly affects: 'carts' | 'payments'
   readonly faultScript: string
   /**
-   * Set only for a fault that comes and goes. `faultScript` then runs periodically, and these commands undo the fault
-   * shortly after each time.
+   * The commands that end a fault that comes and goes. If they are set, `faultScript` runs periodically, and each time
+   * these commands follow after `INTERMITTENT_FAULT_DURATION_MS`.
    */
   readonly intermittentEndScript?: string
   /**
@@ -20,8 +20,8 @@ export interface IncidentCause {
    */
   readonly changeLogEntry?: string
   /**
-   * The remedy that the last hint and the instructor's sheet recommend. Other remedies may work too, because the
-   * simulation decides whether the shop recovers.
+   * The remedy that the incident's final hint and the instructor's sheet recommend. Other remedies may work too,
+   * because the simulation decides whether the shop recovers.
    */
   readonly remedy: RemedyName
   readonly explanation: string

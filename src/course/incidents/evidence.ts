@@ -15,7 +15,6 @@ export interface IncidentEvidence {
   readonly headerRow?: string
   /** The table's rows, already formatted. `isAnomalous` marks those that a monitoring tool would highlight. */
   readonly rows: readonly { readonly text: string; readonly isAnomalous?: boolean }[]
-  /** Explains how to read the rows. */
   readonly legend: string
 }
 
@@ -28,7 +27,7 @@ const formatRow = (name: string, ...cells: readonly (string | number)[]): string
 const messageEntries = (entries: readonly TelemetryEntry[], kind: 'sent' | 'received') =>
   entries.filter(entry => entry.kind !== 'note').filter(entry => entry.kind === kind)
 
-/** The log message for each note, given the machine that the note is about. */
+/** The log message for each note, keyed by the note's text. `peer` is the other machine involved. */
 const LOG_MESSAGES: { readonly [note: string]: (peer: string) => string } = {
   [RESTART_NOTE]: () => 'started',
   [NOTES.suspect]: peer => `no answer from ${peer}`,

@@ -44,8 +44,7 @@ const scheduleAt = (commands: string, ms: number): string => commands.replaceAll
 
 /**
  * Builds commands that recur every `everyMs`, for the `INCIDENT_ROUND_MS` that follow `fromMs`. `commands` is called
- * for each multiple of `everyMs` in that span, and receives the time and the multiplier. With `everyMs` at 200, the
- * call for 14,200 ms has a `count` of 71.
+ * for each multiple `ms` of `everyMs` in that span, with `count` equal to `ms / everyMs`.
  */
 const periodicCommands = (
   fromMs: number,

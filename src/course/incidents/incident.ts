@@ -39,8 +39,8 @@ export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
 /**
- * Generates an incident with this cause. `variant`, from 0 to 3, selects the faulty db and the rate of payments, so
- * that incidents with the same cause differ.
+ * Generates an incident with this cause. `variant`, from 0 to 3, selects both the faulty db and the rate of payments,
+ * so that incidents with the same cause differ.
  */
 const generateIncident = (id: string, seed: number, cause: IncidentCause | undefined, variant: number): Incident => {
   if (cause === undefined) throw new Error(`there is no incident ${id}`)
@@ -72,9 +72,9 @@ const generateIncident = (id: string, seed: number, cause: IncidentCause | undef
 /**
  * The incident for a date. The days cycle through all causes, in a new order each cycle.
  *
- * Each cycle begins with the first five causes, shuffled, and continues with the others, shuffled. So one whole group
- * always comes between two uses of a cause. A cause also moves on to the next of its four variants (which db is faulty)
- * in each cycle, so the same cause and variant recur only after more than a month.
+ * The first five causes and the rest are shuffled separately, so that a cause cannot recur within a few days. Each
+ * cycle also moves a cause on to the next of its four variants (which db is faulty), so the same cause and variant
+ * recur only after more than a month.
  */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS

@@ -120,8 +120,8 @@ export const actionForDb = (action: OperatorAction, db: string): OperatorAction 
 })
 
 /**
- * Starts a backup, which shares its bandwidth with the traffic from `web` to the dbs. On its own, this action causes an
- * incident. `FALSE_LEADS` also uses it as a harmless distraction, by switching the knob `throttle` on first.
+ * Starts a bulk copy of data, which shares its bandwidth with the traffic from `web` to the dbs. Unthrottled, it causes
+ * an incident. `FALSE_LEADS` has a throttled version, which is harmless.
  */
 export const START_BACKUP_ACTION = { description: 'The daily backup starts', script: 'write(backup all)' }
 

@@ -9,7 +9,7 @@ import type { World } from '../../sim/world.ts'
 // What the machines and customers can observe of a run. The simulator also knows the faults and why each message was
 // lost, but none of that appears here.
 
-/** The note that a machine logs when it restarts. No protocol writes it. */
+/** The text of the log entry that `telemetryOf` adds when a machine restarts. */
 export const RESTART_NOTE = 'started'
 
 /** A record in a machine's log: a message sent or received, or something that its protocol reported with `out.note`. */
@@ -30,8 +30,8 @@ export type TelemetryEntry = {
 /**
  * The telemetry that an event produces. `world` supplies the machines' clocks.
  *
- * Pass the same `inboxIds` for consecutive events. The function adds to that set the id of each message that it logs on
- * arrival, so that the message is not logged again on delivery.
+ * Pass the same `inboxIds` for consecutive events. The function keeps in it the ids of messages that wait in a node's
+ * inbox. Those are logged on arrival, and must not be logged again when they are handled.
  */
 export const telemetryOf = (
   { index, atUs, cause, effects }: TraceEvent,

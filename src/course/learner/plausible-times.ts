@@ -6,11 +6,11 @@ export const CLOCK_TOLERANCE_MS = 60_000
 
 /**
  * Corrects the times of events that are dated in the future. Such an event would otherwise count as the latest one
- * until its date arrives. The journal is append-only, so its order is the true order, and each such event is dated just
- * after the events before it.
+ * until its date arrives. The journal is append-only, so each such event is moved to just after the events that precede
+ * it in the journal.
  *
- * If the journal begins with such an event, the event is dated a day before all others. As a result, a wrong answer
- * that it records is already due for review.
+ * If the journal begins with such an event, the event is moved to a day before all others. A wrong answer that it
+ * records is then already due for review.
  */
 export const withPlausibleTimes = (events: readonly ProgressEvent[], nowMs: number): readonly ProgressEvent[] => {
   const limit = new Date(nowMs + CLOCK_TOLERANCE_MS).toISOString()

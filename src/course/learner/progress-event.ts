@@ -36,14 +36,14 @@ export type NewProgressEvent =
        * `predicted` events therefore always have `CERTAINTY_FAIRLY_SURE`.
        */
       readonly certainty: Certainty
-      /** Which of a workshop's two votes this is: 1 before the discussion with a neighbour, 2 after it. */
+      /** The round of voting in a workshop: 1 before the discussion with a neighbour, 2 after it. */
       readonly vote?: number
     }
   | {
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /** The id of the option that the learner, having watched the run, believes came true. */
+      /** The id of the option that the learner reported as the outcome. In new events it equals `truth`. */
       readonly option: string
       /** The id of the option that really came true. Absent if the run does not decide between the options. */
       readonly truth?: string
@@ -79,13 +79,12 @@ export type NewProgressEvent =
       readonly kind: 'position'
       readonly lesson: string
       readonly page: string
-      /** Whether only a selection of the lesson's pages was shown. If so, the full lesson does not resume here. */
+      /** Whether only a selection of the lesson's pages was shown. If so, the full lesson does not resume at `page`. */
       readonly excerpt?: boolean
       readonly route?: string
     }
 
 export type EventMetadata = {
-  /** A random id. */
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */
   readonly at: string

@@ -18,14 +18,14 @@ export interface PredictionState {
   /** The learner's latest choice. It differs from `option` if they went back and changed their mind. */
   readonly latestChoice: string
   /**
-   * The last of a workshop's two votes in which the learner took part: 1 before the discussion with a neighbour, 2
+   * The latest round of a workshop's voting in which the learner voted: 1 before the discussion with a neighbour, 2
    * after it.
    */
   readonly lastVoteRound?: number
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
-  /** The option that the learner, having watched the run, last said came true. Null until they have answered. */
+  /** The `option` of the latest `observed` event for this prediction; null if there is none. */
   readonly observed: string | null
   /** The option that the run proved right; null while that is unknown. */
   readonly truth: string | null

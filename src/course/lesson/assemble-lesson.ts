@@ -31,8 +31,8 @@ export interface LessonParts {
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
   /**
-   * Returns the text that begins the line of a page's `setting` in this lesson's format, such as `start:`. It is used
-   * to find that line for an error message.
+   * How a page setting's line begins in `lesson.md`, such as `start:` for `start`. Used to find that line for an error
+   * message.
    */
   settingPrefix(setting: string): string
 }

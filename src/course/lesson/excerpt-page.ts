@@ -3,7 +3,7 @@
  * make up for the pages that are skipped.
  */
 export interface ExcerptPage {
-  /** The id of the selected page, not its number. */
+  /** The page's id, not its number. */
   readonly page: string
   /**
    * An introduction in plain text, shown above the page's prose. It tells the learner what they need to know from

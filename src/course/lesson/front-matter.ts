@@ -18,7 +18,6 @@ const corePage = z.strictObject({
     .describe("A sentence above the page's text that replaces the omitted pages."),
 })
 
-/** The front matter of a `lesson.md`. */
 export const frontMatterSchema = z.strictObject({
   id: z
     .string()

@@ -16,21 +16,17 @@ import type { Page } from './page.ts'
 interface GoalWithControls {
   readonly lab: Lab
   readonly goal: Goal
-  /**
-   * The knob settings and commands that are in place when the page opens. No puzzle is involved; `PuzzleMoves` merely
-   * has the right shape.
-   */
+  /** The knob settings and commands that are in place when the page opens. */
   readonly initialInputs: PuzzleMoves
   readonly labKeys: readonly string[]
   readonly offeredKnobs: readonly Knob[]
 }
 
 /**
- * The knob settings and commands that are in place when the last of `pages` opens. No puzzle is involved; `PuzzleMoves`
- * merely has the right shape.
+ * The knob settings and commands that are in place when the last of `pages` opens.
  *
- * A page without `start:` continues the run of the page before it. The learner is assumed to leave a goal page with the
- * goal's solution, and an answer page with the prediction's run.
+ * A page without `start:` continues the run of the page before it. After a goal page, that run is assumed to be the
+ * goal's solution. After an answer page, it is the prediction's run.
  */
 const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves =>
   pages.reduce<PuzzleMoves>(
@@ -58,8 +54,8 @@ const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: K
 }
 
 /**
- * How long to pause between key presses when imitating a learner who presses keys blindly. Each value is tried in a
- * separate run, and is a fraction of the time that the goal's solution takes.
+ * The pauses between key presses to try when searching for a shortcut to a goal. Each value is a fraction of the time
+ * that the goal's solution takes, and gets a separate run.
  */
 const WAIT_FRACTIONS = [0, 0.02, 0.2, 1]
 
@@ -70,9 +66,9 @@ const runWithKeyPresses = (
   settings: KnobSettings,
 ): RunRecipe => {
   const openingUs = lab.openAtMs * 1000
-  // Normally each pause is `waitFraction` of the solution's duration, and the run is extended by the pauses. A workload
-  // keeps a lab busy for as long as it runs, which makes a longer run costly to simulate. In such a lab, shorten the
-  // pauses so that all presses fit into the solution's duration.
+  // Normally the keys are pressed `waitFraction` of the solution's duration apart, and the run is extended to match.
+  // Extending a run is costly if the lab has a workload, so in that case all presses must fit into the solution's
+  // duration.
   const hasWorkload = lab.workloads.length > 0
   const parts = hasWorkload ? keys.length + 1 : 1
   const gapUs = 1000 * Math.round((waitFraction * (goal.solution.untilUs - openingUs)) / parts / 1000)
@@ -109,7 +105,7 @@ const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly RunReci
 }
 
 /** The knob settings and script of the first run that reaches the goal, as in `policy=AP p@500`; undefined if none. */
-const findWinningRun = (lab: Lab, goal: Goal, runs: readonly RunRecipe[]): string | undefined => {
+const describeFirstWinningRun = (lab: Lab, goal: Goal, runs: readonly RunRecipe[]): string | undefined => {
   const print = ({ settings, commands }: RunRecipe): string =>
     [...Object.entries(settings).map(entry => entry.join('=')), printScript(commands)].join(' ').trim()
   const distinct = new Map(runs.map(run => [print(run), run]))
@@ -122,7 +118,7 @@ const requiredKnobErrors = (page: GoalWithControls): readonly LabError[] => {
     // Drop the goal's own requirement for this knob's value. That requirement would reject every run that leaves the
     // knob alone, and so hide whether the knob makes a difference.
     const { [knob]: _, ...settings } = goal.settings
-    const winner = findWinningRun(lab, { ...goal, settings }, runsWithoutKnob(page, knob))
+    const winner = describeFirstWinningRun(lab, { ...goal, settings }, runsWithoutKnob(page, knob))
     if (winner === undefined) return []
     return new LabError(
       ['goals', lab.goals.indexOf(goal), 'needs'],
@@ -142,7 +138,7 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
     ),
   }
   return Object.entries(bruteForceRuns).flatMap(([name, runs]) => {
-    const winner = findWinningRun(lab, goal, runs)
+    const winner = describeFirstWinningRun(lab, goal, runs)
     if (winner === undefined) return []
     return new LabError(
       ['goals', lab.goals.indexOf(goal), 'tradeoff'],

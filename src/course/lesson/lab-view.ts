@@ -1,11 +1,10 @@
 /**
- * An entry of a page's `show:` setting that names something in the lab: a panel (`panel=queue`), a chart, or an
+ * An entry of a page's `show:` setting that selects a view defined by the lab: a panel (`panel=queue`), a chart, or an
  * alternative set of texts for the nodes' cards.
  */
-export type NamedShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
+export type LabViewName = `${'cards' | 'chart' | 'panel'}=${string}`
 
-export const isNamedShowEntry = (showEntry: string): showEntry is NamedShowEntry =>
-  /^(cards|chart|panel)=/.test(showEntry)
+export const isLabViewName = (showEntry: string): showEntry is LabViewName => /^(cards|chart|panel)=/.test(showEntry)
 
 /**
  * The names that a page's `show:` entries give for one `kind`. For example, with the entries `map` and `panel=queue`,

@@ -13,16 +13,16 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizItem[]
   /**
-   * Whether this is a copy of the lesson that skips some pages of the main path. Reading such a copy does not mark the
-   * lesson as finished, and the learner's place in the copy is saved separately.
+   * Whether a route or workshop skips some pages of this lesson's main path. Reading the shortened lesson does not mark
+   * it as finished, and the learner's place in it is saved separately.
    */
   readonly isShortened?: boolean
   /**
-   * Whether the page numbers on the screen run 1, 2, 3 without gaps for the pages that a route or workshop skips.
-   * `Page.number` is unchanged.
+   * Whether the screen numbers only the pages that a route or workshop shows, as 1, 2, 3 and so on. `Page.number` is
+   * unchanged.
    */
   readonly isRenumbered?: boolean
-  /** The id of the route for which this copy of the lesson was made, if any. */
+  /** The id of the route that selected this lesson's pages, if any. */
   readonly route?: string
 }
 

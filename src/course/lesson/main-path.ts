@@ -45,8 +45,8 @@ const problemOf = (page: Page, previous: Page | undefined): string | null => {
 }
 
 /**
- * Throws ContentError unless the optional pages can be skipped or read later. For example, a regular page must not
- * continue the run of an optional one. Also throws if every page is optional. `pages` must be in file order.
+ * Throws ContentError unless the optional pages can be skipped or read later. For example, a page of the main path must
+ * not depend on the run of an optional page. Also throws if every page is optional. `pages` must be in file order.
  */
 export const checkOptionalPages = (pages: readonly Page[], file: string): void => {
   for (const [index, page] of pages.entries()) {
@@ -61,8 +61,8 @@ export const checkOptionalPages = (pages: readonly Page[], file: string): void =
 }
 
 /**
- * The 1-based position of the page at `index`, for "page 3 of 9". Regular and optional pages are counted separately.
- * `pages` must be in reading order.
+ * The 1-based position of the page at `index`, for "page 3 of 9". The main path and the optional pages are counted
+ * separately. `pages` must be in reading order.
  */
 export const pagePosition = (
   pages: readonly Page[],
@@ -75,9 +75,9 @@ export const pagePosition = (
 }
 
 /**
- * Whether `a` and `b` are the same page, or are both optional with no regular page between them in the file. The pages
- * of such a group belong together, because one may continue the run of another. The generated "More questions" page is
- * always a group by itself.
+ * Whether `a` and `b` are the same page, or are both optional with only optional pages between them in the file. The
+ * pages of such a group belong together, because one may continue the run of another. The generated "More questions"
+ * page is always a group by itself.
  */
 export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page): boolean =>
   a === b ||

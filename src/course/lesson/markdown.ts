@@ -40,8 +40,8 @@ export const parseMarkdown = (text: string, file: string, firstLine: number): Bl
 }
 
 /**
- * Converts tokens to a flat list of blocks. A nested block gets a margin that shows the quotes and list items around
- * it.
+ * Converts tokens to a flat list of blocks. A nested block gets a `margin`, which is a prefix of quote bars and list
+ * indents.
  */
 const blocksOf = (tokens: readonly Token[], start: MarkdownLocation, fullMargin: string): Block[] => {
   const margin = fullMargin.slice(0, MAX_MARGIN_COLUMNS)

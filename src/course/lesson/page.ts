@@ -1,7 +1,7 @@
 import { idFromText, STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { DEFAULT_VIEWS, isNamedShowEntry, type NamedShowEntry, shownNames } from './lab-view.ts'
+import { DEFAULT_VIEWS, isLabViewName, type LabViewName, shownNames } from './lab-view.ts'
 import { parseMarkdown } from './markdown.ts'
 import type { Block } from './prose.ts'
 
@@ -21,7 +21,7 @@ export type PageTask =
   | { readonly kind: 'puzzle' }
 
 /**
- * The built-in views that a page can show on the stage, besides the `map` and the `story`:
+ * The built-in views that a page can show on the stage. `map` and `story` are the default, and the others are:
  * - `lanes`: a space-time diagram.
  * - `bars`: the lab's charts.
  * - `tradeoff`: latency plotted against stale reads.
@@ -31,9 +31,8 @@ export type PageTask =
  */
 export const STAGE_VIEWS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
 /** An entry of a page's `show:`: a built-in view such as `map`, or one that the lab defines, such as `panel=queue`. */
-export type ViewName = (typeof STAGE_VIEWS)[number] | NamedShowEntry
+export type ViewName = (typeof STAGE_VIEWS)[number] | LabViewName
 
-/** One page of a lesson: its title, task, stage setup and prose. */
 export interface Page {
   /**
    * The id by which saved progress, workshop files and `--page` refer to the page. It defaults to a slug of the title.
@@ -48,7 +47,7 @@ export interface Page {
   readonly title: string
   readonly task: PageTask
   readonly views: readonly ViewName[]
-  /** The keyboard keys that this page offers. Each triggers one of the lab's actions or turns one of its knobs. */
+  /** The keyboard keys that this page offers. Each runs a script from the lab's `keys`, or turns a knob. */
   readonly keys: readonly string[]
   /**
    * The knob settings and script with which the page starts a new run. For example, `policy=AP p@500` sets a knob and
@@ -93,10 +92,7 @@ interface SettingLine {
 
 type PageSettings = ReadonlyMap<string, SettingLine>
 
-/**
- * The settings that can follow a page's title, one per line, with the descriptions that docs/labs.md lists. The "main
- * path" is the pages that are not optional.
- */
+/** The `name: value` lines that can follow a page's title, with the descriptions that docs/labs.md lists. */
 export const PAGE_SETTINGS = {
   goal: { example: 'goal: charged-twice', means: 'The learner has to reach this goal of the lab, or several.' },
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },
@@ -250,7 +246,7 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
   if (splitWords(value).includes('nothing'))
     throw new ContentError({ file, line }, '"nothing" leaves the stage empty; remove it, or the other words')
   const explicitViews = splitWords(value)
-    .filter(word => word !== 'chatter' && !isNamedShowEntry(word))
+    .filter(word => word !== 'chatter' && !isLabViewName(word))
     .map(word => {
       const view = STAGE_VIEWS.find(name => name === word)
       if (view === undefined)
@@ -267,10 +263,10 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
       : isProseOnly && previous !== undefined
         ? previous.views
         : DEFAULT_VIEWS
-  const labViews = splitWords(value).filter(isNamedShowEntry)
+  const labViews = splitWords(value).filter(isLabViewName)
   return labViews.length === 0
     ? views
-    : [...views.filter(view => !isNamedShowEntry(view) || view.startsWith('panel=')), ...labViews]
+    : [...views.filter(view => !isLabViewName(view) || view.startsWith('panel=')), ...labViews]
 }
 
 const parsePage = (lines: readonly string[], file: string, line: number, earlier: readonly PageDraft[]): PageDraft => {

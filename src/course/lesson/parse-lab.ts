@@ -9,8 +9,8 @@ import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
 export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 
 /**
- * Validates a lab and checks that it can be run. This can be slow, because the values of some chart bars are measured
- * by simulation. Throws ContentError.
+ * Validates a lab and checks that it can be run. This can be slow, because a chart bar that quotes a claim gets its
+ * value by simulation. Throws ContentError.
  */
 export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labRunner: LabRunner): LabDefinition => {
   const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
@@ -20,8 +20,8 @@ export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labRunner: 
 }
 
 /**
- * Gives a fixed `value` to each chart bar that has a `claim` field in the lab file. The value is measured by simulating
- * the runs of the claim with that id.
+ * For each chart bar that has a `claim` field, simulates that claim's runs and copies their statistic `value` into the
+ * bar.
  */
 const resolveClaimBars = (
   lab: LabDefinition,

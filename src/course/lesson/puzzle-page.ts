@@ -9,7 +9,7 @@ import type { Page } from './page.ts'
  * allows.
  *
  * Throws ContentError if the lesson has a puzzle page without a `puzzle.yaml`, or the reverse. Also throws if the page
- * does not end the main path, or has a setting that the puzzle does not allow.
+ * does not end the main path, has `start:` or `at:`, or lists an unavailable key.
  */
 export const withPuzzleKeys = (
   pages: readonly Page[],
@@ -32,7 +32,7 @@ export const withPuzzleKeys = (
   if (page.start || page.at !== null)
     throw errorHere('a puzzle takes no "start:" or "at:"; set it up with "script" and "openAtMs" in puzzle.yaml')
   const knobKeys = Object.values(puzzleLab.knobs ?? {}).flatMap(({ key }) => key ?? [])
-  // A puzzle with fixed scenarios (which the YAML calls `days`) is solved by knob settings alone.
+  // A puzzle with fixed scenarios (`days`) is solved by knob settings alone, so it offers only the knobs' keys.
   const letters = puzzleLab.puzzle.days === undefined ? [...Object.keys(puzzleLab.keys ?? {}), ...knobKeys] : knobKeys
   const unknownKey = page.keys.find(key => !letters.includes(key))
   if (unknownKey !== undefined)

@@ -7,8 +7,8 @@ const showsNothing = ({ views, lineOfShowSetting }: Page): boolean =>
   views.length === 0 && lineOfShowSetting !== undefined
 
 /**
- * Whether the page's prose fills the whole width of the screen, leaving no stage. The page must not use the run. In
- * addition, it must either say `show: nothing`, or be a summary that contains code or a table.
+ * Whether the page's prose fills the whole width of the screen, leaving no stage. The page must have no task, keys,
+ * `start:` or `at:`. It must also either say `show: nothing`, or be a summary that contains code or a table.
  */
 export const takesWholeWidth = (page: Page): boolean =>
   page.task.kind === 'read' &&

@@ -32,13 +32,12 @@ export interface CoursePart {
   check(): PartCheckResult
 }
 
-/** A `CoursePartResult` with warnings added. */
 interface PartCheckResult extends CoursePartResult {
   /** Likely mistakes in the content, which do not make the check fail. */
   readonly warnings: readonly ContentError[]
 }
 
-/** What the checks need to know about netsplit itself: its screen and its bundled course. */
+/** What the checks need from netsplit itself: its reserved keys, its page layout and its bundled course. */
 export interface CourseCheckContext extends UiConstraints {
   /** The course that ships with netsplit, whose glossary and misconceptions the checked course may refer to. */
   readonly bundled?: Course

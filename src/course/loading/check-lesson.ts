@@ -30,7 +30,6 @@ export interface CoursePartResult {
   readonly errors: readonly ContentError[]
 }
 
-/** The limits that the user interface imposes on a lesson's content. */
 export interface UiConstraints {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
@@ -82,7 +81,7 @@ export const checkLesson = (
 }
 
 /**
- * Returns the lesson with the introductions that a short workshop adds to its core pages. The result is used only to
+ * Returns the lesson with each core page's introduction (`scene` in the front matter) added. The result is used only to
  * check that the pages fit the screen: a page that fits with its introduction also fits without it.
  */
 const withWorkshopIntroductions = (lesson: Lesson): Lesson => {

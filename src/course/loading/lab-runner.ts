@@ -29,7 +29,9 @@ export interface LabRunner {
 
 /** A lab runner that caches the simulations behind a lab's `claims`, so that `measure` and `verifyClaim` share them. */
 export interface CachingLabRunner extends LabRunner {
-  /** Simulates a claim's runs and reports whether the claim is true. Unlike `measure`, it accepts a false claim. */
+  /**
+   * Simulates a claim's runs and reports whether the claim is true. Unlike `measure`, it does not throw if it is false.
+   */
   verifyClaim(lab: Lab, claim: Claim): ClaimResult
 }
 
@@ -39,7 +41,7 @@ export interface CachingLabRunner extends LabRunner {
  */
 export const createLabRunner = (memoize = memoizeInMemory()): CachingLabRunner => {
   const verifyClaim = (lab: Lab, claim: Claim): ClaimResult => {
-    // Charts and panels are left out of the cache key, because they only display what claims measure.
+    // Charts and panels are left out of the cache key, because they cannot affect a claim's result.
     const { charts: _, panels: __, ...definition } = lab.definition
     return memoize(`Simulating the claim ${claim.id}`, [JSON.stringify(definition)], () => checkClaim(lab, claim))
   }

@@ -21,14 +21,13 @@ export interface LessonSource {
   /** Parses the lesson's Markdown, which starts on line `firstLine` of `file`, into pages. */
   parsePages(text: string, file: string, firstLine: number): readonly Page[]
   /**
-   * Returns the text that begins the line of a page's `setting` in `lesson.md`, so that an error can point at that
-   * line. For `start`, the text is `start:`, or `> lab:` in the legacy format.
+   * How a page setting's line begins in `lesson.md`, so that an error can point at that line. For `start`, it is
+   * `start:`, or `> lab:` in the legacy format.
    */
   settingPrefix(setting: string): string
   /**
-   * Performs the migration steps that need the assembled lesson. It moves the texts of predictions to where the current
-   * format keeps them, and adds remarks about the migration to the first page. A lesson in the current format is
-   * returned unchanged.
+   * Performs the migration steps that need the assembled lesson (see `migratePredictionTexts`), and adds remarks about
+   * the migration to the first page. A lesson in the current format is returned unchanged.
    */
   finishMigration(lesson: Lesson): Lesson
 }

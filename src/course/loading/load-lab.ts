@@ -25,6 +25,6 @@ export const labFromSource = (
   ...(migration && { migration }),
 })
 
-/** Loads a lab file of any released format. Throws ContentError. */
+/** Loads a lab file in the current or the legacy format. Throws ContentError. */
 export const loadLab = (text: TextFile, identity: LabIdentity, labRunner: LabRunner): LoadedLab =>
   labFromSource(readLab(text), identity, labRunner)

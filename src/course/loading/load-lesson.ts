@@ -28,8 +28,8 @@ const lessonSourceOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labR
 }
 
 /**
- * Loads a lesson of any released format. At the first error, throws a ContentError that gives the file, the line and
- * how to fix it.
+ * Loads a lesson in the current or the legacy format. At the first error, throws a ContentError that gives the file,
+ * the line and how to fix it.
  */
 export const loadLesson = (files: LessonFiles, labRunner: LabRunner): Lesson => {
   const { file } = files.lesson

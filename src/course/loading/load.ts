@@ -26,7 +26,10 @@ export const isLabFile = (name: string): boolean => /\.ya?ml$/i.test(name)
  */
 export interface Course {
   readonly index: CourseIndex
-  /** Set for a user's own course, which inherits the glossary and other shared content from the bundled course. */
+  /**
+   * The course that ships with netsplit, from which this course inherits shared content. Set only for a user's own
+   * course.
+   */
   readonly bundled?: Course | undefined
   /** Throws ContentError for a lesson that is not in the index. */
   lesson(id: string): Lesson
@@ -53,7 +56,6 @@ export const contentFiles = {
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
 } as const
 
-/** The error for an unknown lesson id. It lists the lessons that exist. */
 export const unknownLessonError = (id: string, index: Pick<CourseIndex, 'tracks'>): ContentError =>
   new ContentError(
     { file: id },

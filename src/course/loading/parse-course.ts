@@ -293,7 +293,7 @@ export const checkSharedContentReferences = (
   files: LessonFiles,
   { glossary, misconceptions }: SharedContent,
 ): void => {
-  checkTerms(lesson, glossary, files.lesson.file)
+  checkGlossaryLinks(lesson, glossary, files.lesson.file)
   checkMisconceptions(files.lab, 'predictions', lesson.lab.predictions ?? [], misconceptions)
   checkMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
 }
@@ -302,7 +302,7 @@ export const checkSharedContentReferences = (
  * Throws ContentError for a broken glossary link in a page's main text. A broken link in the "More" section gets only a
  * warning, from `lessonWarnings`.
  */
-const checkTerms = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
+const checkGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages) {
     const [message] = unknownTermMessages(blocks, glossary)
     if (message !== undefined) throw new ContentError({ file, line }, message)

@@ -10,7 +10,6 @@ export interface TextFile {
   readonly text: string
 }
 
-/** No lesson needs a larger file. */
 const MAX_FILE_BYTES = 2 ** 20
 
 /** Reads a content file. Throws ContentError if it is missing, is not text, or contains a control character. */

@@ -7,7 +7,7 @@ import type { Course } from './load.ts'
 import { type Memoize, memoizeInMemory } from './memoize.ts'
 import { parseCourse } from './parse-course.ts'
 
-/** How many results the disk cache keeps. A typical one is a parsed lesson, which takes about 30 kB. */
+/** How many files the disk cache keeps. A typical one holds a parsed lesson, which takes about 30 kB. */
 const MAX_CACHE_ENTRIES = 500
 
 const hashOf = (text: string | Buffer): string => createHash('sha256').update(text).digest('hex')

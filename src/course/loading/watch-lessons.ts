@@ -12,8 +12,8 @@ const DEBOUNCE_MS = 100
 /** Matches content files and folders, but not the backup and lock files that editors leave beside them. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
 /**
- * Matches TypeScript files. A change to such a file reloads the course only if the file is in an exercise's folder.
- * TypeScript files elsewhere may be the learner's own solutions.
+ * Matches TypeScript files, but not editors' backup and lock files. They trigger a reload only in an exercise's folder,
+ * because elsewhere they may be the learner's own solutions.
  */
 const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 

@@ -1,7 +1,7 @@
 /**
- * Recognises lessons and labs in the legacy format, which is the format of release f186573. Files do not name their
- * version, so the format is inferred from their content. A legacy file is migrated in memory and then checked like any
- * other; it is never rewritten.
+ * Recognises lessons and labs in the legacy format, that of the first release (see docs/formats.md). Files do not name
+ * their version, so the format is inferred from their content. A legacy file is migrated in memory and then checked
+ * like any other; it is never rewritten.
  */
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { labSchema } from '../../lab/definition/lab-schema.ts'

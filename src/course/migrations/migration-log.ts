@@ -43,8 +43,8 @@ export class MigrationLog {
   }
 
   /**
-   * Migrates a list, and records where each resulting entry came from. `migrate` turns one original entry into any
-   * number of new entries.
+   * Migrates a list, and records each new entry's original path for error messages. `migrate` turns one original entry
+   * into any number of new entries.
    *
    * `from` is the list's path in the original file, and `to` is its path in the migrated file. `migrate` receives the
    * corresponding paths of the entry.

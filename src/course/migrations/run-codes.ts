@@ -8,8 +8,8 @@ import type { ShippedLegacyLab } from './shipped-labs.ts'
 /**
  * Finds the lab for an old run code among the legacy labs, which still ship so that such codes keep working.
  *
- * The returned lab's `hash()` is `OLD.NEW`, where OLD is the lab's hash before migration and NEW its hash afterwards. A
- * new run code for this lab therefore also begins with the old hash, and leads back to the same lab.
+ * The returned lab's `hash()` is `OLD.NEW`, its hashes before and after migration. The search matches only the start of
+ * a code's hash, so it also finds the lab for a new code that holds `OLD.NEW`.
  */
 export const findShippedLegacyLab = (code: RunCode, legacyLabs: readonly ShippedLegacyLab[]): Lab | undefined => {
   const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.hash.startsWith(hash))

@@ -11,7 +11,6 @@ import { shuffle } from './shuffle.ts'
 export type QuestionSource =
   /** `item` is the question's id, and `lesson` is the id of the lesson or track whose `quiz.yaml` holds it. */
   | { readonly kind: 'hand-written'; readonly lesson: string; readonly item: string }
-  /** A question that is generated from a simulator run with this seed. */
   | { readonly kind: 'generated'; readonly generatedKind: GeneratedQuestionKind; readonly seed: number }
 
 export type HandWrittenQuestionSource = Extract<QuestionSource, { kind: 'hand-written' }>
@@ -99,8 +98,8 @@ export const topicIds = (course: CourseIndex): readonly string[] => [
 ]
 
 /**
- * How well the learner knows a question, from 0 to 4, judging by their latest answer to it. The order is: confidently
- * wrong, unanswered, otherwise wrong, guessed right, and right. Questions with a lower value are asked first.
+ * How well the learner knows a question, judging by their latest answer: 0 wrong but sure, 1 unanswered, 2 wrong and
+ * not sure, 3 right by guessing, 4 right. Questions with a lower value are asked first.
  */
 const masteryOf = (progress: Progress, lesson: string, item: string): number => {
   const answer = lessonProgress(progress, lesson).answers.get(item)
@@ -118,8 +117,8 @@ const questionsInAskingOrder = (lesson: QuestionSet, progress: Progress): readon
 
 /**
  * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. The lessons are
- * interleaved, so that a learner who stops early has seen questions from all of them. Within a lesson, the least
- * mastered questions come first.
+ * interleaved, so that a learner who stops early has seen questions from all of them. Within a lesson, the questions
+ * are sorted by `masteryOf`.
  */
 export const remainingTopicQuestions = (
   topic: QuizTopic,

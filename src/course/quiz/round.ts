@@ -6,7 +6,9 @@ import { type HandWrittenQuestionSource, QUESTIONS_PER_ROUND, type QuizTopic } f
 import { RETRY_QUIZ_ID, teachingLessonOf } from './scores.ts'
 import { shuffle } from './shuffle.ts'
 
-/** A question that could be picked for a round, which is one sitting of a long quiz. */
+/**
+ * A question that could be picked for a round, which is a batch of `QUESTIONS_PER_ROUND` questions from a long quiz.
+ */
 interface Candidate {
   readonly source: HandWrittenQuestionSource
   /** The id of the lesson that teaches the question. */
@@ -15,8 +17,7 @@ interface Candidate {
   readonly attempts: number
   /**
    * Whether this is a "which lesson" question, which describes a situation and offers the titles of a track's lessons
-   * as answers. An example is "Which fallacy is behind it?", in a track with a lesson for each fallacy. The flag is set
-   * only if the quiz's topic is the track that owns the question.
+   * as answers. An example is "Which fallacy is behind it?" Always false unless the quiz is about that one track.
    */
   readonly isWhichLessonQuestion: boolean
 }
@@ -44,10 +45,9 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
 }
 
 /**
- * How many more questions a round needs in order to meet two quotas. Both concern "which lesson" questions, which
- * describe a situation and ask which of the track's lessons explains it. One question can count towards both quotas.
- * - They make up half of the round, if the track has enough of them.
- * - Each lesson that is the right answer to one of them gets at least one question of any kind.
+ * How many more questions a round needs in order to meet two quotas. One question can count towards both.
+ * - Half of the round asks which lesson explains a situation, if the track has enough such questions.
+ * - Each lesson that is the right answer to such a question gets at least one question of any kind.
  */
 const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], picked: readonly Candidate[]): number => {
   const uncovered = new Set(whichLessonQuestions.map(({ lesson }) => lesson))
@@ -61,8 +61,7 @@ const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], pi
 
 /**
  * The priority of a question by its status. A lower rank is asked sooner. Missed (wrongly answered) and unseen
- * questions tie, so that a round mixes them. Rank 1 is reserved: `penaltiesOf` gives it to further missed questions
- * once half of a round consists of missed questions.
+ * questions tie, so that a round mixes them. Rank 1 is used only by `penaltiesOf`.
  */
 const RANKS = { missed: 0, unseen: 0, guessed: 2, known: 3 } as const
 
@@ -81,13 +80,11 @@ const penaltiesOf = (
 ): readonly number[] => {
   const count = (matches: (other: Candidate) => boolean): number => picked.filter(matches).length
   const isMissed = candidate.status === 'missed'
-  // A lower rank is picked sooner. Once half of the round consists of questions that the learner got wrong before,
-  // further such questions get rank 1, between unseen (0) and guessed (2). Otherwise a round that went badly would be
-  // repeated in full.
+  // Once missed questions fill half of the round, rank further ones just behind the unseen questions. Otherwise a round
+  // that went badly would be repeated in full.
   const rank = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND ? 1 : RANKS[candidate.status]
-  // Prefer the tracks and lessons with the fewest picks so far. Skip this if the quiz has questions that ask which
-  // lesson explains a situation. If every lesson came up exactly once, the learner could answer the last such question
-  // by elimination.
+  // Prefer the tracks and lessons with the fewest picks so far, unless some questions ask which lesson explains a
+  // situation. An even spread would let the learner answer the last of those by elimination.
   const spread =
     whichLessonQuestions.length > 0
       ? []
@@ -109,7 +106,7 @@ const compareLexicographically = (a: readonly number[], b: readonly number[]): n
  * unseen questions come first, then guessed ones. Each group is shuffled by `seed`, so that the order does not reveal
  * which lesson a question comes from.
  *
- * If a track has questions that ask which of its lessons explains a situation, they get about half of the round.
+ * A track's `whichLessonQuestions`, if it has any, get about half of the round.
  */
 export const pickQuizRound = (
   course: CourseIndex,

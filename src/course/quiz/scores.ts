@@ -9,7 +9,6 @@ import type { HandWrittenQuestionSource, QuestionSource } from './quiz-topic.ts'
 /** Saved as an answer's `quiz` id when the learner retries their mistakes straight after a quiz. */
 export const RETRY_QUIZ_ID = 'retry'
 
-/** The parts of an answer that count towards a score. */
 export interface ScoredAnswer {
   readonly source: QuestionSource
   readonly right: boolean
@@ -18,7 +17,7 @@ export interface ScoredAnswer {
 
 /** The learner's score on the questions that one lesson teaches. */
 export interface LessonScore {
-  /** The lesson's id. Questions in a track's own `quiz.yaml` that name no page are scored under the track's id. */
+  /** The lesson's id, or the track's id for a track's own questions that no lesson teaches. */
   readonly id: string
   readonly title: string
   readonly asked: number
@@ -49,9 +48,8 @@ const latestScoredAnswers = (answers: readonly AnswerEvent[]): readonly ReturnTy
 }
 
 /**
- * Finds the page that explains a question's answer, and the lesson that contains that page. The question is scored
- * under that lesson. If no page explains the answer, the result names the lesson or track whose quiz holds the
- * question.
+ * The lesson under which a question is scored, with the page in it that explains the answer. If no page explains the
+ * answer, the result names the lesson or track whose quiz holds the question.
  *
  * A generated question has no page of its own. It borrows the page of a similar hand-written question, which is named
  * by `taughtLike` in `GENERATED_QUESTION_KINDS`.

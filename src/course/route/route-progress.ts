@@ -2,7 +2,7 @@ import type { CourseIndex } from '../catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../learner/progress.ts'
 import { findRoute, type Route, type RoutePage, routePageIndex, routePages } from './route.ts'
 
-/** Whether every question of the route has been answered in its quiz. */
+/** Whether the learner has answered every question of the route's closing quiz, within that quiz. */
 const isQuizDone = ({ id, questions }: Route, progress: Progress): boolean =>
   questions.every(({ lesson, item }) =>
     lessonProgress(progress, lesson)

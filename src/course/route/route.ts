@@ -17,7 +17,7 @@ export interface RouteStop {
   readonly shownPages: readonly ExcerptPage[]
 }
 
-/** Something that the end of a route recommends. */
+/** A suggestion for what to do after a route. */
 export interface RouteRecommendation {
   readonly kind: 'route' | 'track' | 'lesson' | 'exercise'
   readonly id: string

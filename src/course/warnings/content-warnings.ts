@@ -32,7 +32,7 @@ export const labWarnings = (
 ): readonly ContentError[] => {
   const lab = labOf(definition)
   const { yaml, migration } = readLab(labFile)
-  // Skip the card templates of a migrated lab. They are generated, so the author cannot correct them.
+  // Skip the names in a migrated lab's `cards`. The migration generates those, so the author cannot correct them.
   const inLab = nameReferencesOf(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
   const inPages = pages.flatMap(({ start, at, line }) =>
     [start, at]

@@ -6,14 +6,15 @@ import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
 /**
- * A name that a lab file uses, but that no protocol declares. Its spelling can be checked only by simulating the lab.
+ * The name of a fact, data key or story event in a lab file. No protocol declares these names, so their spelling can be
+ * checked only by simulating the lab.
  */
 export interface NameReference {
   /**
    * - `fact`: the label of a value that a node reports, as used in a condition or measure.
    * - `card`: the `x` of `{x}` in a card template.
    * - `field`: the `x` of `{n1.x}` in a panel.
-   * - `event`: an event to which the lab file's `story` section gives a sentence.
+   * - `event`: a key of the lab file's `story` section.
    */
   readonly kind: 'fact' | 'card' | 'field' | 'event'
   readonly name: string

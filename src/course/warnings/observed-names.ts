@@ -17,7 +17,7 @@ export interface ObservedNames {
   readonly keys: Set<string>
   /** The texts of the notes that protocols wrote into the trace. */
   readonly notes: Set<string>
-  /** The kinds of fault, such as `crash`. */
+  /** The kinds of fault that occurred, such as `crash`. */
   readonly faults: Set<string>
 }
 
@@ -54,8 +54,8 @@ const recordNames = (names: ObservedNames, { cause, effects }: TraceEvent, run: 
     const { facts, values, clockCorrectionUs } = run.view(node)
     for (const { label } of facts) names.facts.add(label)
     for (const key of Object.keys(values)) names.keys.add(key)
-    // The card of a node that corrects its clock can show `{clock}`. The UI supplies that value, but a card template
-    // uses it like a data key, so record it as a data key.
+    // The card of a node that corrects its clock can show `{clock}`. The UI supplies that value, so count `clock` as a
+    // known name.
     if (clockCorrectionUs !== undefined) names.keys.add('clock')
   }
 }

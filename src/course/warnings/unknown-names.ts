@@ -31,7 +31,7 @@ const knownNames = (lab: Lab, observed: ObservedNames): Record<Reference['kind']
   const { facts, keys } = observed
   return {
     fact: [...facts],
-    // The placeholder `{x}` in a card template also matches a fact labelled `x?`, an uncommitted value of `x`.
+    // `{x}` in a card template is also valid if there is a fact `x?`, which is an uncommitted value of `x`.
     card: [...facts, ...[...facts].map(label => label.replace(/\?$/, '')), ...keys, 'role'],
     field: [...facts, ...keys, 'role', 'term', 'answer'],
     event: storyKeysOf(lab, observed),
@@ -39,8 +39,8 @@ const knownNames = (lab: Lab, observed: ObservedNames): Record<Reference['kind']
 }
 
 /**
- * Whether `name` is in `known`. Clients label their open requests `alice#1`, `alice#2` and so on, so if `alice#1` is
- * known, any number is accepted.
+ * Whether `name` is in `known`. A client reports its open requests as facts `alice#1`, `alice#2` and so on, so if
+ * `alice#1` is known, any number is accepted.
  */
 const isKnown = (name: string, known: readonly string[]): boolean =>
   known.includes(name) || known.includes(name.replace(/#\d+$/, '#1'))

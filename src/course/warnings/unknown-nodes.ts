@@ -9,7 +9,10 @@ import { protocolsOfRole, resolveProtocolOption } from '../../lab/definition/res
 import { protocolsByName } from '../../protocols/registry.ts'
 import { runsDeclaredIn } from './observed-names.ts'
 
-/** One place where a lab file sets a protocol option. `roles` are the kinds of node that the setting applies to. */
+/**
+ * One place where a lab file sets a protocol option. `roles` names the entries of the file's `roles` that it applies
+ * to.
+ */
 interface OptionSetting {
   readonly roles: readonly string[]
   readonly option: string

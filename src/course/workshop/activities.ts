@@ -55,9 +55,8 @@ const exercisesOf = (course: ChosenCourse, wanted: readonly ExerciseSummary[]): 
   })
 
 /**
- * Everything that a workshop on `course` could do, before the agenda is cut to the time available. Each lesson is
- * followed by its puzzle and its exercises. Exercises that follow no lesson come first. A page is allowed the time that
- * it took in `pastWorkshop`, if that is known.
+ * Everything that a workshop on `course` could do if time were unlimited. Each lesson is followed by its puzzle and its
+ * exercises. Exercises that follow no lesson come first. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
   const exercisesAfter = (id: string): readonly Activity[] =>
@@ -91,7 +90,7 @@ export const exercisesUpTo = (lesson: string, course: ChosenCourse, fullIndex: C
 }
 
 /**
- * The numbers of the incidents (simulated outages to diagnose) that an agenda item's pages list under `incidents:`. An
+ * The numbers of the incidents (simulated outages to diagnose) that an activity's pages list under `incidents:`. An
  * incident's number is its 1-based position in `INCIDENT_CAUSES`.
  */
 export const incidentsIn = (activity: Activity): readonly number[] =>
@@ -100,8 +99,8 @@ export const incidentsIn = (activity: Activity): readonly number[] =>
     : []
 
 /**
- * An activity for each incident (a simulated outage to diagnose) that no page on the agenda lists under `incidents:`.
- * An incident's number is its 1-based position in `INCIDENT_CAUSES`.
+ * The incidents (simulated outages to diagnose) that the agenda's lessons do not already include, as activities. An
+ * incident's number is its 1-based position in `INCIDENT_CAUSES`.
  */
 export const incidentsNotOnAgenda = (agenda: readonly Activity[]): readonly Activity[] =>
   INCIDENT_CAUSES.flatMap((_, at) =>

@@ -75,9 +75,8 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Selects as many of a lesson's first pages as the budget allows, plus its core pages if `includesCorePages`. The
-   * first pages may end on any page of the main path except the puzzle (`corePageCandidates`), but never between a
-   * prediction and its answer page.
+   * Selects the longest prefix of a lesson that the budget allows, plus its core pages if `includesCorePages`. The
+   * prefix never includes the puzzle, and never ends between a prediction and its answer page.
    *
    * Returns false, and changes nothing, if the lesson would grow by less than `ACTIVITY_MINUTES.minLessonPart` minutes.
    */
@@ -130,8 +129,8 @@ export const selectBreadthFirst = (
     if (firstOverBudget === essential[0]) builder.trySelectFirstPages(firstOverBudget, false)
     return builder.selection
   }
-  // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. If there is only
-  // one lesson, completing it matters more, so its exercises are considered below, once all its pages fit.
+  // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. A workshop with
+  // only one lesson completes that lesson before it gets an exercise.
   const [shortest] = essential.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
   if (shortest !== undefined && lessons.length > 1) builder.selectExerciseIfItFits(shortest)
   const included = lessons.filter(
@@ -139,16 +138,15 @@ export const selectBreadthFirst = (
   )
 
   const shortenedLessons = included.filter(entry => {
-    // Try the whole lesson, and then the lesson without its puzzle. (`corePageCandidates` is the main path without the
-    // puzzle.) Either counts as a full lesson.
+    // Try the whole lesson, and then the lesson without its puzzle. Either counts as a full lesson.
     const fitsInFull =
       builder.trySelect(entry, {}) ||
       builder.trySelect(entry, { upToPage: corePageCandidates(entry.lesson.pages).at(-1)?.number })
     if (fitsInFull) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
     return !fitsInFull
   })
-  // Spend the remaining time on one lesson that is still shortened. Keep its core pages (`includesCorePages` is true),
-  // and add as many of its first pages as fit.
+  // Spend the remaining time on one lesson that is still shortened. Keep its core pages, and add as many of its first
+  // pages as fit.
   shortenedLessons.some(entry => builder.trySelectFirstPages(entry, true))
   return builder.selection
 }

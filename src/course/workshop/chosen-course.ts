@@ -65,8 +65,8 @@ export interface ChosenCourse extends Course {
 }
 
 /**
- * A copy of the course whose index lists only these lessons. The others can still be loaded by id, as run codes and the
- * lab gallery require.
+ * A copy of the course whose index lists only these lessons. The others can still be loaded by id, as run codes and
+ * `netsplit gallery` require.
  */
 const courseWithOnlyLessons = (course: Course, title: string, lessons: readonly Lesson[]): Course => ({
   ...course,
@@ -86,12 +86,10 @@ const unlockCodeOf = (lesson: Lesson, page: Page): string =>
   shuffledOrder(10, `${lesson.id} ${page.id}`).slice(0, 3).join('')
 
 /**
- * Moves optional pages to the main path if the workshop file's entry for the lesson lists them under `pages` or
- * `locked`.
+ * Makes pages non-optional if the workshop file's entry for the lesson lists them under `pages` or `locked`.
  *
- * The returned pages are in the order of `lesson.md`; the remaining optional pages are not yet moved to the end. The
- * caller needs this order because a lock also covers all later pages. If an optional page from before the lock were
- * moved to the end first, it would be locked too.
+ * The result is in the order of `lesson.md`, not in reading order. Locking a page also locks all later pages, and in
+ * reading order that would include every optional page.
  */
 const withListedPagesOnMainPath = (lesson: Lesson, { pages: wanted = [], locked = [] }: Entry): Lesson =>
   promoteToMainPath(
@@ -104,7 +102,7 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
 
 /**
  * Makes each orphan exercise follow the last lesson of `chosen`. An exercise is an orphan if its `after` names no
- * lesson of `fullCourse`. For example, a user's own exercise may follow a lesson of the bundled course.
+ * lesson of `fullCourse`. For example, an exercise in a user's own course may name a bundled lesson.
  *
  * `chosen` is the part of `fullCourse` that the user named on the command line. If it has no lessons, the workshop
  * consists of the exercises alone.
@@ -233,9 +231,9 @@ export const contentPathOf = (name: string): string => {
 }
 
 /**
- * Presents a route as a course without exercises, so that a workshop can teach it. The empty `prescribedExercises`
- * makes the workshop plan take the route's pages in order. That matters because the introduction that a route adds to a
- * page assumes that the earlier pages were read.
+ * Presents a route as a course without exercises, so that a workshop can teach it. `prescribedExercises` is defined
+ * because that stops `planWorkshop` from choosing among the pages. A route's introduction to a page assumes that the
+ * route's earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
   const lessons = stops.map(stop => routeExcerptOf(stop, course.lesson(stop.lesson)))
@@ -277,8 +275,7 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
  * lessons 3 to 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
  *
  * Throws ContentError if the selection is invalid. Also throws if `course` comes from a workshop file, a route or an
- * earlier selection, because these already list their pages. A defined `prescribedExercises` marks such a course.
- * `name` is what the user typed, for the error message.
+ * earlier selection, because these already list their pages. `name` is what the user typed, for the error message.
  */
 export const applySelection = (course: ChosenCourse, selection: string, name = selection): ChosenCourse => {
   if (course.prescribedExercises !== undefined)

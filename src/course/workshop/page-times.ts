@@ -40,7 +40,7 @@ export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number
   return sum(pages.map(weight)) * (lesson.minutes / sum(mainPath(lesson.pages).map(weight)))
 }
 
-/** How many minutes a learner needs on their own for a lesson, or for the part that a route or workshop shows. */
+/** The minutes that a learner working alone needs for a lesson. For a shortened lesson, only the shown pages count. */
 export const selfStudyMinutes = (lesson: Lesson): number =>
   lesson.isShortened ? Math.round(estimatedMinutes(lesson, numberedPages(lesson))) : lesson.minutes
 

@@ -29,9 +29,8 @@ export interface WorkshopPlan {
   readonly leftOut: readonly Activity[]
   readonly spareMinutes: number
   /**
-   * The lessons and pages that the plan keeps, written as on the command line after a track's name and a colon (see
-   * `formatSelection`). Dots separate the items: `1c.3` means the core pages of lesson 1, and then all of lesson 3. Set
-   * only if the planner chose pages to leave out.
+   * The lessons and pages that the plan keeps, in the syntax of `formatSelection`. For example, `1c.3` means the core
+   * pages of lesson 1, and all of lesson 3. Set only if the planner chose pages to leave out.
    */
   readonly selection?: string
   /**
@@ -48,7 +47,7 @@ interface AgendaSplit {
 
 /** A workshop of at least this length has a break. */
 const MIN_MINUTES_FOR_BREAK = 60
-/** A workshop with breaks gets one for each full period of this length, and at least one. */
+/** A workshop that is long enough for breaks gets one per full period of this length, and at least one. */
 const MINUTES_PER_BREAK = 80
 const MIN_MINUTES_FOR_LONG_BREAKS = 120
 
@@ -136,7 +135,7 @@ const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number 
 }
 
 /**
- * The length of the shortest workshop that covers all of the chosen `course`, including the welcome, the breaks and the
+ * The length of the shortest workshop that covers everything in `course`, including the welcome, the breaks and the
  * closing. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const workshopMinutesForWholeCourse = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
@@ -205,8 +204,8 @@ export const planWorkshop = (
 
   const chosen = selectBreadthFirst(course, agenda, budgetMinutes, pastWorkshop)
   const selection = formatSelection(chosen)
-  // Participants choose their pages by typing the `selection` string, such as `1c.3`, in a command. Build the plan by
-  // parsing the same string, so that their pages always match the plan.
+  // Participants choose their pages by typing the `selection` string in a command. Build the plan by parsing the same
+  // string, so that their pages always match the plan.
   const taken = chosen.lessons.length === 0 ? [] : agendaOf(applySelection(course, selection), pastWorkshop)
   const leftOut = without(agenda, taken)
   if (pageCount(taken) === pageCount(agenda)) return scheduleWithFillers({ taken: without(agenda, leftOut), leftOut })

@@ -7,8 +7,8 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * Which pages of a lesson a workshop includes: the core pages (the author's short version), the first pages, or both.
- * If neither is specified, the workshop includes the whole lesson and its puzzle.
+ * Which pages of a lesson a workshop includes: the core pages (the author's short version), plus the pages up to
+ * `upToPage`. If neither is specified, the workshop includes the whole lesson and its puzzle.
  */
 export interface LessonSelection {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
@@ -56,15 +56,15 @@ export const formatSelection = ({ lessons, exercises }: WorkshopSelection): stri
 }
 
 /**
- * Marks the lesson's puzzle and all unselected pages as skipped. If the selection asks for neither the core pages nor
- * the first pages, the lesson is returned whole.
+ * Marks the lesson's puzzle and all unselected pages as skipped. If neither `includesCorePages` nor `upToPage` is set,
+ * the lesson is returned whole.
  */
 export const shortenLesson = (lesson: Lesson, { includesCorePages, upToPage }: LessonSelection): Lesson => {
   if (!includesCorePages && upToPage === undefined) return lesson
   const body = corePageCandidates(lesson.pages)
-  // A core page may come with a recap of the skipped pages before it. A page among `firstPages` follows no skipped
-  // pages, so it must not get that recap. `excerptOf` uses the first entry for each page, so put the entries without a
-  // recap first.
+  // A core page may have a `scene` that sums up the skipped pages before it. A page among `firstPages` follows no
+  // skipped pages, so it must not get that `scene`. `excerptOf` uses the first entry for each page, so `firstPages` go
+  // first.
   const firstPages = body
     .slice(0, body.findIndex(({ number }) => number === upToPage) + 1)
     .map(({ id }) => ({ page: id }))

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 
 /**
- * Splits a command-line argument such as `fallacies:1-3` into a base (a track, lesson or path) and a selection of its
- * lessons (see `formatSelection`). The argument is left whole if no digit follows the colon, or if a file has that
- * exact name.
+ * Splits a command-line argument such as `fallacies:1-3` into a base (a track, lesson or file path) and a selection of
+ * lessons and pages (see `formatSelection`). The argument is left whole if no digit follows the colon, or if a file has
+ * that exact name.
  */
 export const splitSelection = (name: string): { readonly base: string; readonly selection?: string } => {
   const [, base, selection] = /^(.+):(\d[\w.-]*)$/.exec(name) ?? []

@@ -9,7 +9,7 @@ export const ACTIVITY_MINUTES = {
   discussion: 2,
   // A page with a goal gets at least this long, even if its share of the lesson's estimated time is less.
   goal: 2,
-  // The minimum for a page with a puzzle.
+  // A page with a puzzle gets at least this long.
   puzzle: 6,
   // Added to each exercise, for discussing it afterwards.
   debrief: 5,

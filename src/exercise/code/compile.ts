@@ -52,7 +52,7 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
     },
     // biome-ignore lint/correctness/noComponentHookFactories: a visitor, not a React component
     TemplateLiteral: ({ start }) => {
-      // A Markdown fence parses as template literals, so it would fail only later, with a baffling error.
+      // A pasted Markdown fence parses as template literals, so it would fail only later, with a baffling error.
       if (code.startsWith('```', start)) throw new SyntaxError('Unexpected ```')
     },
     ExpressionStatement: node => {

@@ -3,7 +3,7 @@ import type { CodeError, CodeLocation } from './code-error.ts'
 
 /** The most steps (loop iterations and function calls) that handling one event may take. */
 const MAX_STEPS_PER_EVENT = 1_000_000
-/** A run's total budget of loop iterations and function calls grows by this much every ten simulated seconds. */
+/** The loop iterations and function calls that a run may use per ten simulated seconds. Unused ones carry over. */
 const MAX_STEPS_PER_TEN_SECONDS = 50_000_000
 
 /**
@@ -42,8 +42,8 @@ export interface InstrumentationHooks {
   /** Called with the operand of each `return`, so that a reply object can be traced to its line. Returns `value`. */
   returns(line: number, value: unknown): unknown
   /**
-   * Called with the result of an expression that may have changed a variable. A listener can then compare the
-   * variables, and attribute any change to `line`. Returns `value`.
+   * Called with the result of an expression that may have changed a variable, so that the change can be attributed to
+   * `line`. Returns `value`.
    */
   afterExpression(line: number, value: unknown): unknown
 }
@@ -56,7 +56,10 @@ export interface InstrumentationHooks {
 export class ExecutionMonitor {
   codeError: CodeError | null = null
   steps = 0
-  /** The line that last returned each object, to show where a reply was made. Null unless the run is recorded. */
+  /**
+   * For each returned object, the line of its latest `return`, to show where a reply was made. Null unless the run is
+   * recorded.
+   */
   returnLineByObject: WeakMap<object, number> | null = null
   /**
    * The likeliest bug among the errors that the solution has caught: the first ReferenceError or, failing that, the
@@ -64,8 +67,8 @@ export class ExecutionMonitor {
    */
   swallowedError: Error | null = null
   /**
-   * Called with the line number after the solution has run a statement that may have changed a variable: an expression
-   * statement, or a declaration initialised by a call or an increment.
+   * Called with the line number after the solution has run a statement that may have changed a variable, such as `x =
+   * 1`, `const y = f()` or `const id = next++`.
    */
   onStatement: ((line: number) => void) | null = null
   #stepLimit = 0
@@ -94,18 +97,15 @@ export class ExecutionMonitor {
 
   /**
    * Sets the limit on loop iterations and function calls for the next event. It is the lesser of the limit per event
-   * and what remains of the run's budget.
-   *
-   * The run's budget is `MAX_STEPS_PER_TEN_SECONDS` for each of `tenSecondPeriods`. The caller stops counting periods
-   * at the scenario's end, so they cannot be derived from `nowMs`.
+   * and what remains of the run's budget, which is `MAX_STEPS_PER_TEN_SECONDS` times `limitMultiplier`.
    */
-  startEvent(tenSecondPeriods: number, nowMs: number): void {
+  startEvent(limitMultiplier: number, nowMs: number): void {
     // Whenever simulated time reaches a new second, tell the watchdog that the code is not hanging. Code that keeps
-    // time moving but does too much work is stopped by the step limit below.
+    // time moving but does too much work is stopped by `#stepLimit`.
     const second = Math.floor(nowMs / 1000)
     if (second > this.#latestSimulatedSecond) this.heartbeat()
     this.#latestSimulatedSecond = second
-    this.#stepLimit = Math.min(this.steps + MAX_STEPS_PER_EVENT, tenSecondPeriods * MAX_STEPS_PER_TEN_SECONDS)
+    this.#stepLimit = Math.min(this.steps + MAX_STEPS_PER_EVENT, limitMultiplier * MAX_STEPS_PER_TEN_SECONDS)
     this.#suspectLoop = null
     if (this.#caught.size > 0) this.#caught.clear()
   }
@@ -120,7 +120,7 @@ export class ExecutionMonitor {
     this.codeError ??= { ...location, text }
   }
 
-  /** Like `report`, but unwinds the code at once. */
+  /** Like `report`, but also throws, to stop the running code at once. */
   halt(location: CodeLocation, text: string): never {
     this.report(location, text)
     throw HALT
@@ -156,8 +156,8 @@ export class ExecutionMonitor {
   }
 
   /**
-   * Runs an observer, such as a `machine.inspect` callback, and halts it after `maxSteps`. Its steps and errors do not
-   * count towards the run.
+   * Runs an observer, such as a `machine.inspect` callback, and halts it after `maxSteps` loop iterations and calls. It
+   * uses none of the run's budget, and its errors do not fail the run.
    */
   runUncounted<Result>(maxSteps: number, action: () => Result): { readonly result: Result; readonly steps: number } {
     const [codeError, steps, limit, loop] = [this.codeError, this.steps, this.#stepLimit, this.#suspectLoop]

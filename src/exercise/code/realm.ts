@@ -26,8 +26,8 @@ const createRealmIntrinsics = () => ({
   Promise,
   Error,
   parse: JSON.parse,
-  // The globals that `Realm.load` redeclares with `const`. Two are left out: `eval`, which strict code cannot declare,
-  // and `globalThis`, which each evaluation of a file gets afresh.
+  // The names of the globals that `Realm.load` protects from assignment. Two are left out: `eval`, which strict code
+  // cannot redeclare, and `globalThis`, which each evaluation of a file gets afresh.
   globals: Object.freeze(Object.getOwnPropertyNames(globalThis).filter(name => !/^(eval|globalThis)$/.test(name))),
   // Wraps a function in one that belongs to the realm. When the wrapper is used as a promise callback, it goes into the
   // realm's microtask queue, which `drain` runs, rather than into Node's queue.

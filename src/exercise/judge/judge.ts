@@ -6,7 +6,7 @@ import type { ExerciseVerdict, Replay } from './verdict.ts'
 
 export interface JudgeOptions {
   readonly seed: number
-  /** How many runs a solution has to survive. */
+  /** How many runs a solution has to survive in total. */
   readonly runs: number
   /** The scenario that the previous version of the solution failed. The judge tries it first. */
   readonly lastFailedScenario?: ExerciseScenario | undefined
@@ -19,26 +19,26 @@ export interface SearchWorkers {
   start(): void
   stop(): void
   /**
-   * Returns a run's cost in simulated events, if a worker has found that the run passes. The judge then skips the run,
-   * but still adds its cost to the total, so that budgets do not depend on the workers. Returns null if the run fails
-   * or no worker has tried it, in which case the judge executes the run itself.
+   * The cost of a run in simulated events, if a worker has found that the run passes. The judge then skips the run, but
+   * still counts its cost, so that the verdict does not depend on the workers. Null if the run fails or no worker has
+   * tried it, in which case the judge executes the run itself.
    */
   costOfPassingRun(index: number): Promise<number | null>
 }
 
 interface Failure extends RunOutcome {
   /**
-   * The scenario as generated, with its random faults. In the inherited `scenario`, they are replaced by deterministic
-   * faults at the points where they struck.
+   * The scenario as generated, with its random faults. In `RunOutcome.scenario`, each is replaced by the faults that
+   * actually struck.
    */
   readonly originalScenario: ExerciseScenario
 }
 
-/** After the first failing run, the judge looks for a simpler failing run until either of these limits is reached. */
+/** After the first failing run, the judge tries new scenarios for a smaller failure until either limit is reached. */
 const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
 /**
- * The budget for shrinking the failing runs of one rule, in simulated events. Once it is spent, the judge finishes the
- * current run and shrinks no more.
+ * The budget for shrinking the failing runs of one rule, in simulated events. It is checked only before the judge
+ * starts on each failing run.
  */
 const SHRINKING_BUDGET_EVENTS = 15_000
 /**
@@ -48,14 +48,14 @@ const SHRINKING_BUDGET_EVENTS = 15_000
 const COUNTING_BUDGET_EVENTS = 250_000
 
 /**
- * Workers are slow to start. The judge starts them only after executing `runs` runs itself, and only if it expects the
- * remaining runs to cost more than `events` simulated events.
+ * `SearchWorkers` are slow to start. The judge starts them only after executing `runs` runs itself, and only if it
+ * expects the remaining runs to cost more than `events` simulated events.
  */
 const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<Replay> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Shrinking starts from a scenario in which deterministic faults replace the random ones. That replacement can
+  // Shrinking starts from a scenario that lists the faults that struck, instead of random ones. That replacement can
   // reorder events within a microsecond, and so hide the failure. In that case, record the scenario as it was
   // generated.
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
@@ -96,7 +96,7 @@ const FAULTY_SCENARIOS_TO_COMPARE = 10
  * Finds a scenario for the learner to watch once their solution has passed. It tries a few scenarios, and picks the
  * smallest in which a fault strikes, or else the smallest of all.
  */
-const findSmallFaultyScenario = async (runner: SolutionRunner, seed: number): Promise<ExerciseScenario> => {
+const findScenarioToShowOnPass = async (runner: SolutionRunner, seed: number): Promise<ExerciseScenario> => {
   const scenarios: ExerciseScenario[] = []
   for (let index = 0; index < FAULTY_SCENARIOS_TO_COMPARE; index++)
     scenarios.push((await runner.run(runner.generateScenario(seed, FAULT_FREE_RUN_COUNT + index))).scenario)
@@ -160,7 +160,7 @@ export async function* judge(
   }
   const [rule] = brokenRules()
   if (rule === undefined) {
-    const survived = await runner.record(lastFailedScenario ?? (await findSmallFaultyScenario(runner, seed)))
+    const survived = await runner.record(lastFailedScenario ?? (await findScenarioToShowOnPass(runner, seed)))
     return yield { status: 'passed', runs: runCount, replays: survived.rule === null ? [survived] : [] }
   }
   const replays = await smallestReplays(runner, failures, rule)

@@ -2,8 +2,8 @@ import type { ExerciseScenario } from '../run/scenario.ts'
 import type { RunOutcome, SolutionRunner } from './solution-runner.ts'
 
 /**
- * Shrinking a failure may simulate as many events as `BUDGET_IN_RERUNS` reruns of it would. That budget is kept between
- * `MIN_BUDGET_EVENTS` and `MAX_BUDGET_EVENTS`.
+ * The budget for shrinking, in simulated events, is `BUDGET_IN_RERUNS` times the cost of the failing run. It is kept
+ * between `MIN_BUDGET_EVENTS` and `MAX_BUDGET_EVENTS`.
  */
 const MIN_BUDGET_EVENTS = 40_000
 
@@ -27,9 +27,8 @@ export const shrinkFailure = async (
   failing: RunOutcome,
   rule: string,
 ): Promise<ExerciseScenario> => {
-  // A costly run normally gets a larger budget, but not if it ended in a code error, such as an exceeded quota. Its
-  // cost then probably comes from flooding the network or another resource, and repeating the flood would only use up
-  // memory.
+  // A run that ended in a code error gets only the minimum budget. If that run had many events, it was probably
+  // flooding the network or another resource, and repeating the flood would only use up memory.
   const reruns = failing.codeError === null ? BUDGET_IN_RERUNS : 0
   const limit =
     runner.totalCostInEvents +
@@ -41,8 +40,8 @@ export const shrinkFailure = async (
     if (rest.length === best[part].length || runner.totalCostInEvents > limit) return
     const candidate = { ...best, [part]: rest }
     const { breaches, scenario } = await runner.run(candidate)
-    // Keep only the faults that took effect in this run. For example, a fault that delays a particular message is
-    // dropped if that message is no longer sent.
+    // The returned `scenario` has only the faults that took effect. For example, a fault that delays a particular
+    // message is dropped if that message is no longer sent.
     if (breaches.has(rule)) best = { ...candidate, faults: scenario.faults }
   }
   for (let before = Infinity; scenarioSizeOf(best) < before; ) {

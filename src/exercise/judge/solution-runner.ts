@@ -25,20 +25,20 @@ interface JudgeModule {
    */
   goodDay?(random: Random): Day
   readonly rules?: Rules
-  /** Creates a `Watcher`, which checks the invariants: the rules that must hold after every event. */
+  /** Creates the checker for the invariants, which are the rules that must hold after every event. */
   readonly watch?: CreateInvariantWatcher
 }
 
 /** The result of running a solution through one scenario of requests and faults. */
 export interface RunOutcome {
   /**
-   * The scenario as it turned out, without randomness. Each request has its actual start time. A random fault that
-   * struck three times, say, is replaced by three deterministic faults.
+   * The scenario with its random choices fixed. Each request has its actual start time. A random fault that struck
+   * three times, say, is replaced by three deterministic faults.
    */
   readonly scenario: ExerciseScenario
   /**
-   * The broken rules, keyed by rule id, in the exercise's order. If a code error (`CODE_ERROR_RULE`) or a broken
-   * invariant has ended the run early, that is the only entry.
+   * The broken rules, keyed by rule id, in the order of exercise.yaml. If the run ended early, the only entry is the
+   * code error (`CODE_ERROR_RULE`) or broken rule that ended it.
    */
   readonly breaches: ReadonlyMap<string, Breach>
   readonly codeError: CodeError | null
@@ -84,8 +84,8 @@ export class SolutionRunner {
     this.#program = { ...this.#program, watch }
     if (typeof day !== 'function') this.#throwJudgeError('There is no "export function day(random)"; add it.')
     const [declared, implemented] = [Object.keys(exercise.rules).sort(), Object.keys(rules)]
-    // Every rule in exercise.yaml needs a function in `rules`. If the exercise's judge.ts exports `watch`, functions
-    // may be missing, because the watcher can check those rules as invariants.
+    // Every rule in exercise.yaml needs a function in `rules`, unless judge.ts exports `watch`, which can check the
+    // other rules.
     if (implemented.some(id => !declared.includes(id)) || (watch === undefined && implemented.length < declared.length))
       this.#throwJudgeError(`Export "rules" with exactly the rules of exercise.yaml: ${declared.join(', ')}.`)
   }

@@ -5,12 +5,9 @@ import type { Realm } from '../code/realm.ts'
 import { findScenarioProblem, withKeyPressFault } from '../run/scenario.ts'
 import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
 
-/** The options of `validateJudge`, which tests that an exercise accepts right solutions and rejects wrong ones. */
 export interface JudgeValidationOptions {
   readonly seed: number
-  /**
-   * The minimum number of runs in which a deliberately wrong solution must break the rule that it is meant to break.
-   */
+  /** In how many of the exercise's `runs`, at least, a deliberately wrong solution must break its intended rule. */
   readonly minFailingRuns: number
 }
 

@@ -14,8 +14,8 @@ export interface Replay extends ExerciseRecording {
    */
   readonly swallowedError: CodeError | null
   /**
-   * The 1-based position of the array entry that breaks the rule, such as an entry of a Raft log. The exercise's panel,
-   * which shows that array for each machine, marks this position.
+   * The 1-based position of the entry that breaks the rule, in the list that the exercise draws (`panel.list` in
+   * exercise.yaml), such as a Raft log.
    */
   readonly offendingListPosition?: number | undefined
 }

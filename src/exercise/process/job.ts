@@ -20,7 +20,7 @@ export type JudgeJob = {
    * exhaust the memory. If the process dies after calling the callback, the job is therefore retried with this flag.
    */
   readonly skipsInspect?: boolean
-  /** How many cores the search for a failing run may use. The default is all cores, and the maximum is three. */
+  /** How many cores the search for a failing run may use. The default is all of them, up to the limit of three. */
   readonly cores?: number
 } & (
   | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)

@@ -64,16 +64,15 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       errors += error
     }
     createInterface({ input: child.stdout }).on('line', line => {
-      // The watchdog writes an error and then kills the child. If the child has called a `machine.inspect` callback,
-      // the callback may be at fault, so ignore that error. The status then stays `judging`, and the `close` handler
-      // retries the job without the callbacks.
+      // Ignore the watchdog's error once a `machine.inspect` callback has run, because the callback may be what hung.
+      // The `close` handler then retries the job without the callbacks.
       if (!(isFromWatchdog(line) && report.hasInspected)) apply(parseUpdate(line))
     })
     child.stderr.on('data', collect)
     child.stdin.on('error', collect).end(JSON.stringify(job))
     child.on('error', collect).on('close', (code, killedBy) => {
-      // The child may have died because of a `machine.inspect` callback that it called only for display. That must not
-      // give the solution a failing verdict, so retry without the callbacks.
+      // A `machine.inspect` callback may have killed the child. Those callbacks are only for display and must not
+      // affect the verdict, so retry without them.
       if (report.hasInspected && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob({ ...job, skipsInspect: true }, options))
       const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errors)

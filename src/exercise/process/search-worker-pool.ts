@@ -2,10 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import type { SearchWorkers } from '../judge/judge.ts'
 import type { JudgeJob } from './job.ts'
 
-/**
- * The result of one run from a worker, a child process that helps the judge to search for a failing run. Workers report
- * no details of a failure, so the judge repeats a failing run itself.
- */
+/** A worker's report on one run. It has no details of a failure, so the judge repeats a failing run itself. */
 export interface SearchWorkerResult {
   readonly index: number
   /**
@@ -24,9 +21,9 @@ const MIN_RUNS_AHEAD = 6
 const QUEUED_RUNS = 3
 
 /**
- * Child processes that try upcoming runs in parallel. The judge skips any run that has passed in a worker, and executes
- * all other runs itself, in order. The verdict therefore does not depend on how many workers there are, or on whether a
- * worker dies.
+ * Child processes that help the judge to find a failing run, by trying upcoming runs in parallel. The judge skips any
+ * run that has passed in a worker, and executes all other runs itself, in order. The verdict therefore does not depend
+ * on how many workers there are, or on whether a worker dies.
  */
 export class SearchWorkerPool implements SearchWorkers {
   readonly #job: JudgeJob & { kind: 'judge' }
@@ -55,7 +52,7 @@ export class SearchWorkerPool implements SearchWorkers {
     return (await this.#assignedRuns.get(index)) ?? null
   }
 
-  /** Picks a worker's next run. One run in every `#count + 1` is left for this process to execute itself. */
+  /** Picks a worker's next run, leaving an equal share of the runs for this process to execute itself. */
   #assignNextRun(): number {
     this.#lastAssignedIndex = Math.max(this.#lastAssignedIndex + 1, this.#judgeIndex + MIN_RUNS_AHEAD)
     if (this.#lastAssignedIndex % (this.#count + 1) === 0) this.#lastAssignedIndex++

@@ -41,7 +41,9 @@ const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partia
 /** The search for a failing run uses few cores, because each process needs over 100 MB. */
 const MAX_CORES = 3
 
-/** The main loop of a process in `SearchWorkerPool`: executes each run that the judge asks for, and reports back. */
+/**
+ * The main loop of a worker in the search for a failing run. It executes and reports each run that the judge asks for.
+ */
 const serveAsWorker = async (runner: SolutionRunner, seed: number): Promise<void> => {
   const messages = on(process, 'message')
   // Tells the pool that this worker is ready.

@@ -7,14 +7,11 @@ import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
 import { type FoldedEntries, foldEntries } from './fold.ts'
 import { entryTextOf, type RunLogEntry } from './run-log-entry.ts'
 
-/**
- * The maximum number of log entries in a recording. A recording is larger only if more entries than this must always be
- * kept (see `rankOf`).
- */
+/** The number of log entries to which a recording is reduced. Entries of rank 0 (see `rankOf`) are kept regardless. */
 const MAX_ENTRIES = 4000
 const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 
-/** Message bodies are kept in full until together they reach `totalChars`. The rest are cut to `truncatedChars`. */
+/** Message bodies are kept in full, latest first, up to `totalChars` in all. The rest are cut to `truncatedChars`. */
 const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 
 const MAX_SENTENCE_LENGTH = 120
@@ -22,9 +19,9 @@ const MAX_SENTENCE_LENGTH = 120
 const selectEntries = (entries: readonly RunLogEntry[], foldedStory: FoldedEntries): ReadonlySet<RunLogEntry> => {
   // An entry's priority. Rank 0 is always kept: the scenario's requests, its faults such as crashes, and the end of the
   // run. The other ranks are kept in this order while there is room:
-  // 1. entries of the folded story, the run's summary
+  // 1. entries that the run's summary shows
   // 2. changes of variables
-  // 3. other foreground entries (role `main`), unless they are in a `FaultGroup`
+  // 3. other entries with the role `main`, except message faults that are counted as a group
   // 4. the remaining message faults, and the sends of the messages that they affect
   // 5. the rest
   const rankOf = (entry: RunLogEntry, index: number): number => {
@@ -100,7 +97,7 @@ export const abridgeEntries = (
       const isBackground = !storyPackets.has(packet) && !storyPackets.has(packet.call ?? packet)
       envelopes.push(...latenciesMs.map(ms => envelopeOf(packet, ms, isBackground)))
     }
-    // The first entry is never skipped, so that the recording has an initial state.
+    // `latestState` is null only at the first entry, which is kept to give the recording an initial state.
     if (!kept.has(entry) && latestState !== null) {
       if (entry.text !== null) skipped++
       continue

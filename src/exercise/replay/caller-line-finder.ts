@@ -21,8 +21,8 @@ const linesOnStack = (): readonly number[] => {
 export class CallerLineFinder {
   readonly #lines: readonly string[]
   /**
-   * The line that last called each of the solution's helper functions, such as a retry loop. The key joins three parts:
-   * the `activityId` and `typeOrKey` arguments of `find`, and the line inside the helper.
+   * The line that last called each of the solution's helper functions, such as a retry loop. The key joins the
+   * arguments of `find` and the line inside the helper.
    */
   readonly #lastCallerOfHelper = new Map<string, number>()
   /**
@@ -31,8 +31,8 @@ export class CallerLineFinder {
    */
   readonly #onlyLineByTypeOrKey = new Map<string, number | null>()
   /**
-   * Results of `find`, keyed by its two arguments, which save taking a slow stack trace again. A result is cached only
-   * if it is unambiguous: the line calls the `machine` API directly, and no other line contains `typeOrKey` as a string
+   * Caches the results of `find` by its arguments, because stack traces are slow. A line is cached only if no other
+   * could be the answer: it calls the `machine` API directly, and it alone contains the message type or disk key as a
    * literal.
    */
   readonly #cachedLines = new Map<string, number>()
@@ -59,9 +59,8 @@ export class CallerLineFinder {
     if (caller === innermost && caller === this.#onlyLineWith(typeOrKey))
       this.#cachedLines.set(`${activityId} ${typeOrKey}`, caller)
     if (caller === innermost) return caller
-    // The API was called from a helper, such as a retry loop. After the helper's first `await`, the helper's caller may
-    // be missing from the async stack trace, which includes only callers that await the helper. So remember the caller
-    // for later attempts.
+    // The API was called from a helper, such as a retry loop. Remember the caller for later attempts, because an async
+    // stack trace omits a caller that does not await the helper.
     const key = `${activityId} ${typeOrKey} ${innermost}`
     if (caller !== undefined) this.#lastCallerOfHelper.set(key, caller)
     return this.#lastCallerOfHelper.get(key) ?? innermost

@@ -1,8 +1,8 @@
 import type { MachineProcess } from '../run/machine/machine-process.ts'
 
 /**
- * The limit on loop iterations and function calls each time that the tracker calls a `machine.inspect` callback, which
- * it does after every statement.
+ * The limit on steps (loop iterations plus function calls) each time that the tracker calls a `machine.inspect`
+ * callback, which it does after every statement.
  */
 const MAX_STEPS_PER_CHECK = 10_000
 
@@ -39,7 +39,7 @@ export class ChangeLineTracker {
           this.#changes.set(key, { fingerprint, line })
       }
     } catch {
-      // Skip this check. The `machine.inspect` callback may throw while the variables are only half updated.
+      // Ignore the error. The `machine.inspect` callback may throw while the variables are only half updated.
     } finally {
       this.#isReading = false
     }

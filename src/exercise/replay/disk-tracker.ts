@@ -50,10 +50,9 @@ export class DiskTracker {
     return keys.length > 0
   }
 
-  /** Reverts the unsynced keys to their durable values, and returns those keys. */
+  /** Reverts the tracker's copy of each unsynced key to its durable value, and returns those keys. */
   recordCrash(): readonly string[] {
-    // A sync may have finished while the machine was paused. A paused machine handles no events, so the tracker would
-    // not have been told.
+    // A paused machine handles no events, so the tracker may have missed a sync that finished during a pause.
     this.refreshUnsynced()
     const keys = [...this.#unsynced]
     for (const key of keys)

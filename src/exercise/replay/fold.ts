@@ -6,7 +6,7 @@ import { entryTextOf, type FaultGroup, type RunLogEntry } from './run-log-entry.
 
 /** The folded story, a run's summary, replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
-/** The folded story reports the faults of a `FaultGroup` in one sentence once there are this many. */
+/** The run's summary reports the faults of a `FaultGroup` in one sentence once there are this many. */
 const MIN_GROUPED_FAULTS = 3
 
 /**
@@ -16,10 +16,7 @@ const MIN_GROUPED_FAULTS = 3
  */
 export type FoldedEntries = Map<RunLogEntry, string | null>
 
-/**
- * The message that began the exchange to which the entry belongs. For a reply, that is the call that it answers.
- * Otherwise it is the entry's own packet.
- */
+/** For an entry about a reply, the call that the reply answers. For any other entry, its own packet. */
 const initiatingPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
 
 const sendsInitiatingPacket = ({ packet, latenciesMs }: RunLogEntry): boolean =>
@@ -35,8 +32,8 @@ const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
 }
 
 /**
- * Adds a segment of the log to `foldedStory`. A segment is the entries between two of the scenario's requests or
- * faults.
+ * Adds a segment of the log to the run's summary, `foldedStory`. A segment is the entries between two of the scenario's
+ * requests or faults.
  *
  * Similar entries share a `repeatKey`, as do all `charge` calls from shop to bank. If there are `MIN_REPEATS` or more,
  * the first and the last are kept, and a count replaces the rest.
@@ -46,9 +43,9 @@ const foldRepeats = (segment: readonly RunLogEntry[], foldedStory: FoldedEntries
   const retries = groups.filter(group => group.length >= MIN_REPEATS && sendsInitiatingPacket(group[0]!))
   const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(initiatingPacketOf)))
   for (const group of groups) {
-    // When a count such as "5 more times" replaces the attempts of a retry loop, hide the losses and timeouts of those
-    // attempts too. Such a group may be one short of `MIN_REPEATS`: four attempts cause only three losses if the last
-    // attempt succeeds.
+    // When a count such as "5 more times" replaces the attempts of a retry loop, hide their losses and timeouts too.
+    // The threshold is one less than `MIN_REPEATS`, because four attempts cause only three losses if the last attempt
+    // succeeds.
     const visible =
       group.length < MIN_REPEATS - 1
         ? group
@@ -65,8 +62,8 @@ const foldRepeats = (segment: readonly RunLogEntry[], foldedStory: FoldedEntries
  */
 export const foldEntries = (entries: readonly RunLogEntry[]): FoldedEntries => {
   const foldedStory: FoldedEntries = new Map()
-  // The folded story describes the solution's machines either by their changes of variables or by their messages to
-  // each other, never by both. It uses the messages only if the run has no change to show.
+  // The summary shows messages between the solution's machines only if the run has no change of variables to show
+  // instead.
   const showsPeerMessages = entries.every(({ kind, text }) => kind !== 'change' || text === null)
   const summarisedGroups = new Set<FaultGroup | undefined>()
   for (const [faultGroup, faults] of groupBy(entries, entry => entry.faultGroup)) {

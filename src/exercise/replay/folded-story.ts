@@ -8,7 +8,7 @@ export interface FoldedLine extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
   readonly step: number | null
 }
 
-/** A pause of at least this length gets a line of its own, such as `12 s pass`. */
+/** At least this much time between two lines gets a line of its own, such as `12 s pass`. */
 const LONG_GAP_US = 10e6
 
 const describeGap = (us: number): string => {

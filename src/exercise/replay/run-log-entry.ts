@@ -32,33 +32,34 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
    * are never needed.
    */
   readonly text: string | (() => string) | null
-  /** Text that is appended to `text` only in the folded story, for example ` and loses 3 unsynced keys`. */
+  /** Text that is appended to `text` only in the run's summary, for example ` and loses 3 unsynced keys`. */
   readonly foldedSuffix?: string
   /**
-   * Similar entries share this key, such as all `charge` calls from shop to bank, and the folded story may replace them
-   * with a count. If they also share `detail`, such as the message body, the count reads "5 more times" rather than
-   * "and 4 more like it".
+   * Similar entries share this key, such as all `charge` calls from shop to bank, and the run's summary may replace
+   * them with a count. If they also share `detail`, such as the message body, the count reads "N more times" rather
+   * than "and N more like it".
    */
   readonly repeatKey: string
   readonly detail: string
   /**
-   * The type of the request or `world.note` call that the entry describes, if any. An exercise can limit the folded
-   * story to certain types (see `restrictToOutline`).
+   * The type of the request or `world.note` call that the entry describes, if any. An exercise can limit the run's
+   * summary to certain types.
    */
   readonly requestOrNoteType?: string
   /** How much a fault has delayed the entry's message, on top of its latency. */
   readonly lateMs?: number
-  /** Set on a message fault that may be merged with similar ones, as in "12 messages are delayed". */
+  /**
+   * Set on a lost, delayed or duplicated message that the summary may count with others, as in "12 messages are
+   * delayed".
+   */
   readonly faultGroup?: FaultGroup | undefined
   /** The message that the entry is about, or that caused it. */
   readonly packet: ExercisePacket | null
   /** Set on the entry that sends `packet`: its latency, then that of each duplicate. Empty if the packet is lost. */
   readonly latenciesMs?: readonly number[]
-  /** The kind of arrow to draw for the message in the timeline view, which is a space-time diagram. */
+  /** The kind of arrow to draw for the message in the space-time diagram. */
   readonly arrow?: 'lost' | 'arrives' | undefined
-  /** The state of the cluster after this entry. */
   readonly clusterState: Omit<ClusterState, 'atUs' | 'stepCount'>
 }
 
-/** Evaluates the entry's `text`. Empty if it has none. */
 export const entryTextOf = ({ text }: RunLogEntry): string => (typeof text === 'function' ? text() : (text ?? ''))

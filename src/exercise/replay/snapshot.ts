@@ -30,7 +30,7 @@ const isPlaceholder = (value: unknown): boolean => types.isStringObject(value)
 export const isSnapshotContainer = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
-/** The key-value pairs of a snapshot. For an array or a Set, the keys are indexes. */
+/** The key-value pairs of a copy made by `Snapshotter`. For an array or a Set, the keys are indexes. */
 export const snapshotEntriesOf = (value: object): readonly Pair[] => {
   if (value instanceof Map) return [...value]
   return value instanceof Set || Array.isArray(value) ? [...[...value].entries()] : Object.entries(value)
@@ -82,7 +82,6 @@ const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<P
  * Sets. Any part that equals the previous snapshot is shared with it, so comparing references detects changes.
  */
 export class Snapshotter {
-  /** Whether any value was too large to be copied in full. */
   hasTruncated = false
   /** Roughly how many values have been visited so far. Callers use it to limit the time spent on snapshots. */
   visitedValueCount = 0
@@ -96,8 +95,8 @@ export class Snapshotter {
   }
 
   /**
-   * Takes a separate snapshot of each property of `inspected`, so that one large variable cannot crowd out the others.
-   * If `inspected` is not an ordinary object, it becomes a single variable named "state". Returns `before` itself if
+   * Takes a snapshot of each property of a `machine.inspect` callback's result, with a separate size limit for each. If
+   * the result is not an ordinary object, it becomes a single variable named "state". Returns `before` itself if
    * nothing has changed.
    */
   variablesOf(inspected: unknown, before: InspectedVariables): InspectedVariables {

@@ -42,9 +42,9 @@ export class TrafficClassifier {
   }
 
   /**
-   * Records a send, and returns its `role`, which decides whether the folded story shows it. A message is background
-   * traffic if its body repeats the previous message of that type to that receiver, and it stems from a machine's own
-   * activity, such as a gossip timer.
+   * Records a send, and returns the `role` that decides whether the run's summary shows it. A message is background
+   * traffic if it stems from a machine's own activity, such as a gossip timer, and repeats the body last sent with that
+   * type to that receiver.
    */
   classifySend(packet: ExercisePacket): RunLogEntry['role'] {
     const repeatKey = repeatKeyOf(packet)
@@ -55,20 +55,19 @@ export class TrafficClassifier {
   }
 
   /**
-   * Records a timeout, and returns `background` to hide it from the folded story or `main` to show it. A timeout is
+   * Records a timeout, and returns `background` to hide it from the run's summary or `main` to show it. A timeout is
    * hidden if the call is between the solution's machines and stems from their own activity, such as a gossip timer.
    */
   classifyTimeout(call: ExercisePacket): RunLogEntry['role'] {
     if (this.isBetweenSolutionMachines(call) && this.#isSelfInitiated(call)) return 'background'
-    // A retry after this timeout would repeat the call's body, and so look like background traffic. Forget the body to
-    // prevent that.
+    // Forget the call's body, so that `classifySend` does not take a retry for repetitive background traffic.
     this.#latestBodies.delete(repeatKeyOf(call))
     return 'main'
   }
 
   /**
-   * Returns the current group for messages lost at a cut link or a crashed machine. The folded story reports a group in
-   * one sentence, such as "12 messages are lost at the cut". Losses with the same `verbPhrase` join the same group
+   * Returns the current group for messages lost at a cut link or a crashed machine. The run's summary reports a group
+   * in one sentence, such as "12 messages are lost at the cut". Losses with the same `verbPhrase` join the same group
    * until `onReachabilityChange` is called.
    */
   unreachableGroup(verbPhrase: string): FaultGroup {
@@ -76,9 +75,9 @@ export class TrafficClassifier {
   }
 
   /**
-   * Returns the current group for a random message fault. The folded story reports a group in one sentence, such as "12
-   * messages are delayed". Faults with the same `verbPhrase` join the same group until `startNewRandomFaultGroups` is
-   * called. Returns undefined unless the packet is between the solution's machines.
+   * Returns the group to which a random message fault belongs. The run's summary reports a group in one sentence, such
+   * as "12 messages are delayed". Faults with the same `verbPhrase` join the same group until
+   * `startNewRandomFaultGroups` is called. Returns undefined unless the packet is between the solution's machines.
    */
   randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroup | undefined {
     return this.isBetweenSolutionMachines(packet)
@@ -87,9 +86,8 @@ export class TrafficClassifier {
   }
 
   /**
-   * Called when links are cut or healed, or when `machine` crashes, pauses or comes back. It restarts counts such as
-   * "12 messages are lost at the cut". It also forgets what `machine` has sent, so that the machine's next messages are
-   * not taken for background traffic.
+   * Called when links are cut or healed, or when `machine` crashes, pauses or comes back. The summary then counts lost
+   * messages afresh. What `machine` has sent is forgotten, so that its next messages are not hidden as repeats.
    */
   onReachabilityChange(machine?: string): void {
     this.#unreachableGroups.clear()
@@ -97,7 +95,7 @@ export class TrafficClassifier {
       if (repeatKey.startsWith(`${machine} `)) this.#latestBodies.delete(repeatKey)
   }
 
-  /** Restarts counts such as "12 messages are lost". Called at each of the scenario's requests and faults. */
+  /** Makes the summary count random message faults afresh. Called at each of the scenario's requests and faults. */
   startNewRandomFaultGroups(): void {
     this.#randomFaultGroups.clear()
   }

@@ -47,8 +47,7 @@ export class VariableInspector {
    * Reads the machine's variables through its `machine.inspect` callback. `before` is the previous result.
    *
    * If the callback fails, this returns null and stores an explanation for the learner in `this.problem`. With
-   * `isMidEvent`, a handler is still running and the variables may be half updated, so an ordinary failure is not
-   * stored.
+   * `isMidEvent`, the variables may be half updated, so only an exceeded limit or a side effect is stored.
    */
   read(machineProcess: MachineProcess, before: InspectedVariables, isMidEvent: boolean): InspectedVariables | null {
     if (machineProcess.inspectCallback === null || this.#isReading || this.#hasStopped) return null

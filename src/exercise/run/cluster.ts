@@ -95,8 +95,8 @@ export class Cluster {
     requests.schedule(scenario.requests)
     this.#runUntilQuiet(scenario.settleMs ?? exercise.settleMs)
     simulation.isInFinalPhase = true
-    // An exercise may set `patienceMs`, the longest wait for unfinished requests after the scenario's last request or
-    // fault. If that wait has just run out, end the run without making the final requests.
+    // If a request is still unfinished and the exercise sets `patienceMs`, the wait above has run out. In that case,
+    // skip the requests that normally close the run (`finalRequests`).
     const hasGivenUp = exercise.patienceMs !== undefined && !requests.areFinished
     if (scenario.finalRequests.length > 0 && !hasGivenUp) {
       requests.schedule(scenario.finalRequests)
@@ -105,9 +105,8 @@ export class Cluster {
     realm.currentRuntime = null
   }
 
-  // Runs until `settleMs` after the last request or fault. While a request is unfinished, it runs until the exercise's
-  // `patienceMs` after that same moment instead. Either way, it stops waiting for requests and faults `limitMs` after
-  // this call.
+  // Runs until `settleMs` after the scenario's last request or fault, or `patienceMs` after it while a request is
+  // unfinished. The run never goes beyond `limitMs` from now, except to settle.
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this
     const { exercise, realm } = this.#program

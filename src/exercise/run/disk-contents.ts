@@ -1,4 +1,4 @@
-/** The contents of a machine's disk, as JSON texts. The property for each key is `diskPropertyOf(key)`. */
+/** The contents of a machine's disk, as JSON texts. Each key is stored with a prefix (see `diskPropertyOf`). */
 export type DiskContents = Record<string, string>
 
 /**

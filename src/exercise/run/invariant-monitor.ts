@@ -17,13 +17,13 @@ export interface InvariantBreach extends Breach {
    */
   readonly line: number | null
   /**
-   * The 1-based position of the array entry that breaks the rule, such as an entry of a Raft log. The exercise's panel,
-   * which shows that array for each machine, marks this position.
+   * The 1-based position of the list item that breaks the rule, such as an entry of a Raft log. The replay highlights
+   * this position.
    */
   readonly offendingListPosition: number | undefined
 }
 
-/** How long a starting machine may go unchecked while its async main function has yet to call `machine.inspect`. */
+/** How long the invariant checks wait for a starting machine to expose its state through `machine.inspect`. */
 const STARTUP_GRACE_MS = 1000
 
 /**
@@ -34,7 +34,7 @@ const STARTUP_GRACE_MS = 1000
 export class InvariantMonitor {
   breach: InvariantBreach | null = null
   #watcher: Watcher | null = null
-  // The machine that the exercise's `Watcher` is checking. Whatever the watcher reports is about this machine.
+  // The machine most recently passed to the `Watcher`. The watcher's reports are attributed to this machine.
   #observedMachine = ''
   readonly #lines = new ChangeLineTracker()
   readonly #create: CreateInvariantWatcher

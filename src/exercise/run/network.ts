@@ -50,7 +50,7 @@ export class Network {
     }
   }
 
-  /** Called when a packet reaches its machine. `line` is the line of the solution that handles it. */
+  /** Called when a packet reaches its machine. `line` is the solution's source line that handles it, if known. */
   onArrival(packet: ExercisePacket, line: number | null): void {
     this.#simulation.correlationId = packet.correlationId
     this.#recorder?.recordReceive(packet, line)

@@ -48,11 +48,11 @@ export interface PacketFate {
   latencyMs: number
   isLost: boolean
   lateMs: number
-  /** The extra delay of each duplicate. */
+  /** The extra delay of each duplicate, on top of `latencyMs`. */
   duplicateDelaysMs: number[]
 }
 
-/** A call and its outcome. Bodies are parsed only if the exercise's judge.ts reads them. */
+/** A call and its outcome. `body` and `answer` are parsed on demand. */
 export class CallExchange implements Call {
   readonly from: string
   readonly to: string
@@ -80,8 +80,8 @@ export class CallExchange implements Call {
   }
 
   /**
-   * The call as the serving machine saw it, with the reply that was sent. If that reply has not reached the caller, the
-   * result is a copy that includes it. Otherwise the result is this call itself.
+   * The call as the serving machine saw it. Unlike this object, the result includes a reply that was sent but has not
+   * reached the caller.
    */
   get served(): CallExchange {
     const { reply } = this.request

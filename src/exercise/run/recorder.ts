@@ -57,8 +57,8 @@ export class Recorder {
 
   /**
    * Builds the recording up to `atMs`. Its last step is the judge's conclusion, `text`, which points at `line` of the
-   * solution. `rule` is the broken rule, if any. It selects the entry of `outline` in exercise.yaml that says which
-   * requests and notes the folded story shows.
+   * solution. `rule` is the broken rule, if any. For each rule, `outline` in exercise.yaml may list the requests and
+   * notes that the run's summary shows.
    */
   finish(text: string, atMs: number, line: number | null, rule: string | null): ExerciseRecording {
     const atUs = msToUs(atMs)
@@ -89,8 +89,8 @@ export class Recorder {
   }
 
   /**
-   * Called before an action such as a send. Logs the changes of variables so far, so that the story has them before the
-   * action.
+   * Called before a machine acts, for example by sending. Logs the changes of its variables so far, so that they
+   * precede the action in the story.
    */
   beforeAction(machineProcess: MachineProcess): void {
     this.#inspect(machineProcess, true)
@@ -102,7 +102,7 @@ export class Recorder {
     this.#log(`${this.#narrator.nameOf(machine)} ${verbPhrase}`, { machine, line, repeatKey })
   }
 
-  /** Logs a `disk.set`, or a deletion if `json` is undefined. A write that changes nothing is logged as background. */
+  /** Logs a `disk.set`, or a deletion if `json` is undefined. The summary omits a write that changes nothing. */
   recordWrite(machine: string, key: string, json: string | undefined, line: number | null): void {
     const disk = this.#diskOf(machine)
     const isNew = disk.set(key, json)
@@ -123,8 +123,8 @@ export class Recorder {
   }
 
   /**
-   * Logs a `world.note` about the machine `subject`, such as "an account was charged". The note appears in the story
-   * only if exercise.yaml has a sentence template for its type.
+   * Logs a note about the machine `subject`, which the exercise's code has made with `world.note`. The story shows the
+   * note only if exercise.yaml has a sentence template for `type`.
    */
   recordNote(subject: string, type: string, data: unknown, line: number | null): void {
     const packet = this.#cause?.packet
@@ -183,8 +183,8 @@ export class Recorder {
   }
 
   /**
-   * Remembers the packet as the cause of what the code does next. The entry for the send already covers a normal
-   * arrival, so the arrival is logged only if the packet is a duplicate or was delayed.
+   * Remembers the packet as the cause of what the code does next. The arrival is logged only if the packet is a
+   * duplicate or was delayed, because `recordSend` already covers a normal arrival.
    */
   recordReceive(packet: ExercisePacket, line: number | null): void {
     this.#cause = { packet, line, needsMention: this.#traffic.isBetweenSolutionMachines(packet) }
@@ -271,8 +271,7 @@ export class Recorder {
 
   /**
    * Reads a solution's variables through `machine.inspect`, and logs any change. If the callback fails, the recorded
-   * variables are cleared. With `isMidEvent` they are left as they were, because the callback may have failed only on
-   * half-updated variables.
+   * variables are cleared. With `isMidEvent` they are kept, because the failure may be due to half-updated variables.
    */
   #inspect(machineProcess: MachineProcess, isMidEvent: boolean): void {
     if (this.inspector === null || !machineProcess.isSolution) return
@@ -345,8 +344,8 @@ export class Recorder {
   }
 
   /**
-   * Logs one of the scenario's requests or faults. The folded story counts message faults separately before and after
-   * such an entry, in sentences such as "12 messages are lost".
+   * Logs one of the scenario's requests or faults. After such an entry, the summary's counts, such as "12 messages are
+   * lost", start again from zero.
    */
   #logScenarioEntry(text: string | null, rest: Partial<RunLogEntry>): void {
     this.#traffic.startNewRandomFaultGroups()

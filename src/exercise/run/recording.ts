@@ -8,16 +8,13 @@ export interface RecordedEnvelope {
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /**
-   * Whether the folded story, the run's summary, omits the message. The map hides such a message while the story is
-   * folded.
-   */
+  /** Whether the run's summary omits the message. While the summary is shown, the map hides such a message too. */
   readonly isBackground: boolean
 }
 
 /** The contents of a message, for the screen to show with a step. */
 export interface MessageBody {
-  /** The sender, message type and receiver, as in `shop's charge to bank`. */
+  /** A heading for the body, as in `shop's charge to bank`. */
   readonly title: string
   /** The body, which is truncated if the recording had no room for all of it. */
   readonly json: string
@@ -57,7 +54,7 @@ export interface ReplayStep {
 /** One key on a machine's disk. Values are copies for display, and undefined means that the key is absent. */
 export interface DiskEntry {
   readonly key: string
-  /** What `disk.get` returns. */
+  /** The current value, including unsynced writes. */
   readonly value: unknown
   /** Present while `value` is not yet synced. `durable` is the value that would survive a crash. */
   readonly unsynced?: { readonly durable: unknown }
@@ -72,7 +69,7 @@ export interface MachineState {
   /** Whether the machine has crashed, so that `variables` are stale values from before the crash. */
   readonly hasLostVariables: boolean
   readonly disk: readonly DiskEntry[]
-  /** How many keys are missing from `disk`, whose length is capped. */
+  /** How many keys the recording leaves out of `disk`, whose length is capped. */
   readonly omittedKeyCount: number
 }
 
@@ -103,12 +100,12 @@ export interface ExerciseRecording {
   readonly clusterStates: readonly ClusterState[]
   /**
    * A hash of everything that the machines did, used to check that a rerun went the same way. It leaves out changes of
-   * inspected variables, which only some reruns record.
+   * variables, because only a rerun with `machine.inspect` records them.
    */
   readonly fingerprint: string
   /**
-   * Whether the solution has registered a `machine.inspect` callback. If so, the judge adds the variables in a separate
-   * rerun, so that reading them for display cannot affect the verdict.
+   * Whether the solution has registered a `machine.inspect` callback. If so, the judge records the variables in a
+   * separate rerun, so that reading them for display cannot affect the verdict.
    */
   readonly usesInspect: boolean
   /** What is wrong with the `machine.inspect` callback, if anything. */

@@ -7,8 +7,8 @@ import type { Simulation } from './simulation.ts'
 /** Hands a scenario's requests to the clients, and keeps track of the unfinished ones. */
 export class RequestScheduler {
   /**
-   * The requests that have been handed to a client. `atMs` is a request's actual start. Its `endMs` and `result` are
-   * filled in when it finishes.
+   * The requests that have been handed to a client. `atMs` is when a request started, after any queueing. Its `endMs`
+   * and `result` are filled in when it finishes.
    */
   readonly started: (Run['requests'][number] & ScenarioRequest)[] = []
   /** The requests that are due and not yet finished, oldest first. */

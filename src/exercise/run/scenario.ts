@@ -30,7 +30,9 @@ export const isTriggeredFault = (fault: ScenarioFault): boolean =>
 /** The input of one run: everything that the run depends on besides the code, above all its requests and faults. */
 export interface ExerciseScenario {
   readonly seed: number
-  /** Data that the exercise's author generates for this run, which the exercise's own machines and rules can read. */
+  /**
+   * Data that the exercise generates for this run. The rules and the machines that do not run the solution can read it.
+   */
   readonly setup: unknown
   readonly requests: readonly ScenarioRequest[]
   /**
@@ -60,8 +62,8 @@ export const toExerciseScenario = (
 })
 
 /**
- * Adds a fault that the learner has injected with a key press. The fault strikes at `atMs`. If it targets an action
- * such as a send or a sync, it strikes at the first such action from `atMs` on. By default, it strikes only once.
+ * Adds a fault that the learner has injected with a key press. The fault strikes at `atMs`, or at the next matching
+ * action of a machine, such as a send, if it targets one. By default, it strikes only once.
  */
 export const withKeyPressFault = (
   scenario: ExerciseScenario,

@@ -45,8 +45,8 @@ export type BootMachine = (
  * the simulator gets indexes instead:
  * - a node's memory is an index into `instances`
  * - a message is an index into `Network.packets`
- * - a node's configuration is an index into `Simulation.scenarioInputs`, because client requests are delivered as
- *   changes of configuration
+ * - a node's configuration is an index into `Simulation.scenarioInputs`, because the simulator has no event for client
+ *   requests
  *
  * As a result, the simulator's state cannot be copied, and the screen uses a recording to step backwards.
  */

@@ -8,10 +8,10 @@ import type { World } from '../../sim/world.ts'
 import { type BootMachine, exerciseSimSpecOf } from './sim-spec.ts'
 
 /**
- * A client request or a custom fault, as delivered to one of the exercise's own machines. The machine registers a
+ * A client request or a custom fault, as delivered to a machine that does not run the solution. The machine registers a
  * handler for the input's type with `world.on`.
  *
- * A custom fault (kind `event`) is a disturbance that the exercise's author defines, and its handler carries it out.
+ * A custom fault is a disturbance that the exercise's author defines, and its handler carries it out.
  */
 export interface ScenarioInput {
   /**
@@ -41,15 +41,15 @@ interface SimulationListener {
 export class Simulation {
   readonly world: World
   /**
-   * The inputs that the scenario has handed to `world.on` handlers so far: client requests, and faults that the
-   * exercise defines itself. The simulator refers to them by index.
+   * The client requests and custom faults delivered so far. An event of the simulator carries only an index into this
+   * list.
    */
   readonly scenarioInputs: ScenarioInput[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * Identifies the origin of the current event. It is the id of a client request, the type of a fault that the exercise
-   * defines itself, or a machine's id for anything that stems from that machine's start. Messages, timers and syncs
-   * carry this id along. `FaultSampler` uses it to recognise the same message after a scenario has been shrunk.
+   * The origin of the current event: a client request (its id), a custom fault (its type) or a machine's start (the
+   * machine's id). Messages, timers and syncs carry this id along. `FaultSampler` numbers messages per origin, so that
+   * their numbers survive the shrinking of a scenario.
    */
   correlationId = ''
   /**
@@ -63,8 +63,8 @@ export class Simulation {
   /** The scheduled callbacks in reverse order of time, so that the next one is last. */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
   /**
-   * The time of the latest scheduled callback that has already run, or a later time given to `extendScenarioUntil`.
-   * `scenarioEndUs` needs it, because a callback leaves `#scheduled` when it runs.
+   * A lower bound on `scenarioEndUs`. It covers the callbacks that have already left `#scheduled`, and the times given
+   * to `extendScenarioUntil`.
    */
   #minScenarioEndUs = 0
 
@@ -80,17 +80,17 @@ export class Simulation {
   }
 
   /**
-   * When the scenario's last request is made or its last fault ends, as far as is known yet. The run goes on for
-   * `settleMs` after this time.
+   * When the scenario's last request is made or its last fault ends. A triggered fault can postpone this time. The run
+   * goes on for `settleMs` after it.
    */
   get scenarioEndUs(): number {
     return Math.max(this.#minScenarioEndUs, this.#scheduled[0]?.us ?? 0)
   }
 
   /**
-   * The factor by which the solution's step limit and quotas grow in a long run: one for each `LIMIT_PERIOD_US` that
-   * has begun. Only time up to the scenario's last request or fault counts, so code that never finishes a request does
-   * not get a larger budget.
+   * The factor by which the solution's limits, such as those on loop iterations and messages, grow in a long run: one
+   * for each `LIMIT_PERIOD_US` that has begun. Only time up to the scenario's last request or fault counts, so code
+   * that never finishes a request does not get a larger budget.
    */
   get limitMultiplier(): number {
     return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / LIMIT_PERIOD_US))
@@ -130,8 +130,8 @@ export class Simulation {
   }
 
   /**
-   * Delivers a client request or a custom fault to a machine. The simulator has no event for such inputs, so the
-   * input's index travels as a change of the node's configuration.
+   * Delivers a client request or a custom fault to a machine. The simulator has no event for such inputs, so a
+   * `configure` action carries an index into `scenarioInputs`.
    */
   deliverScenarioInput(machine: string, input: ScenarioInput): void {
     this.apply({ act: 'configure', node: nodeId(machine), config: this.scenarioInputs.push(input) - 1 })
@@ -146,8 +146,8 @@ export class Simulation {
   }
 
   /**
-   * Runs the simulator's next event or the next scheduled callback, whichever is due first. The callback wins a tie. If
-   * neither is due by `endUs`, this advances the time to `endUs` and returns false.
+   * Runs the simulator's next event or the next callback given to `at`, whichever is due first. The callback wins a
+   * tie. If neither is due by `endUs`, this advances the time to `endUs` and returns false.
    */
   advance(endUs: number): boolean {
     const eventUs = nextEventUs(this.world) ?? Infinity

@@ -9,8 +9,8 @@ import type { KnobDefinition, LabDefinition } from './lab-schema.ts'
  */
 const SIMULATION_REVISION = 1
 /**
- * Increment this instead of `SIMULATION_REVISION` if a change affects only labs with a slow disk (`syncMs` above 0). It
- * changes the hashes of those labs alone.
+ * Increment this instead of `SIMULATION_REVISION` if a code change alters traces only in labs with a slow disk
+ * (`syncMs` above 0). Only the run codes of those labs then warn.
  */
 const SLOW_DISK_REVISION = 1
 
@@ -38,8 +38,11 @@ const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition
  * A hash of everything in a lab that can alter a trace. A run code carries the hash, to detect that the lab has changed
  * since the code was made. Prose, goals and claims do not affect it.
  *
- * The hash joins four digests of three characters each. They cover the nodes and their workloads, the revisions of the
- * protocols and the simulator, the network, and the lab's controls and script.
+ * The hash joins four digests of three characters each:
+ * - nodes and workloads;
+ * - the revisions of the protocols and the simulator;
+ * - the network;
+ * - groups, keys, knobs and the script.
  */
 export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): string => {
   const { nodes, roles, addresses, workloads, values, untilMs, deadlineMs, network, groups, keys, script } = definition

@@ -17,7 +17,6 @@ import type { PanelDefinition } from './panels/panel-schema.ts'
 
 /** The name of each knob's chosen value, keyed by the knob's name. */
 export type KnobSettings = { readonly [knob: string]: string }
-/** Values for a protocol's options, by name. */
 export type ProtocolConfig = { readonly [option: string]: Json }
 
 /** A protocol with the declarations of its options. */
@@ -28,7 +27,7 @@ export interface ProtocolEntry {
 
 export type ProtocolRegistry = ReadonlyMap<string, ProtocolEntry>
 
-/** A machine or client of a lab, with the defaults filled in. */
+/** A server or client of a lab, with the defaults filled in. */
 export interface LabNode {
   readonly id: NodeId
   /** The name of the node's `LabRole`, the template that supplies its protocol and options. */
@@ -89,7 +88,6 @@ export interface KnobValue {
   readonly label: string
   /** Replacement protocols, keyed by the name of the `LabRole` whose nodes run them. */
   readonly protocolByRole: { readonly [role: string]: ProtocolEntry }
-  /** Overrides of protocol options for all nodes of a role. */
   readonly optionsByRole: { readonly [role: string]: ProtocolConfig }
   /** Overrides of protocol options for single nodes. */
   readonly optionsByNode: { readonly [node: string]: ProtocolConfig }
@@ -105,7 +103,7 @@ export interface KnobValue {
   readonly zones: readonly Zone[] | null
 }
 
-/** A setting that the learner can change. Text on the screen calls it a "switch". */
+/** A choice that the lab offers the learner. Text on the screen calls it a "switch". */
 export interface Knob {
   readonly name: string
   readonly label: string
@@ -160,8 +158,7 @@ export interface Workload {
 /** A run that a lab file specifies, such as a goal's solution: complete `RunInputs`, plus texts for display. */
 export interface RunRecipe {
   /**
-   * The values that set this run apart, such as `machines=three`, if a claim repeats its run with several values. Empty
-   * for any other run.
+   * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
    */
   readonly label: string
   readonly settings: KnobSettings
@@ -188,7 +185,6 @@ export interface Prediction {
   readonly options: readonly {
     readonly id: string
     readonly say: string
-    /** The explanation that is shown after the run. */
     readonly why: string
     /** The answer is right if this condition holds at the end of the run. Null for an answer that is always wrong. */
     readonly rightWhen: Condition | null
@@ -224,8 +220,8 @@ export interface Goal {
   /** The goal counts as reached only while these knobs have these values. */
   readonly settings: KnobSettings
   /**
-   * The knobs that the learner must change to reach the goal. For each of them, `lesson check` tries runs in which the
-   * knob keeps the value that it has when the page opens. None of those runs may reach the goal.
+   * The knobs that the learner must change to reach the goal. `lesson check` verifies that its trial runs miss the goal
+   * if any one of these knobs stays as it is when the page opens.
    */
   readonly requiredKnobs: readonly string[]
   /**
@@ -238,8 +234,8 @@ export interface Goal {
   /**
    * Conditions that end the attempt as a failure, each with the reason that the learner is given.
    *
-   * An exceeded count needs no entry here. For example, if the goal allows at most 10 messages, the attempt fails
-   * automatically at the 11th.
+   * A goal's upper limit needs no entry here: if the goal allows at most 10 messages, the attempt fails automatically
+   * at the 11th.
    */
   readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
@@ -256,7 +252,7 @@ export interface PuzzleScenario {
   readonly goal: Goal
 }
 
-/** The challenge that ends a lesson: a goal for which the learner is told the outcome, but not what to press. */
+/** The challenge that ends a lesson: a goal for which the learner is told what to achieve, but not what to press. */
 export interface Puzzle extends Goal {
   /**
    * In a `break` puzzle, the learner breaks the system with a few key presses. In a `hold` puzzle, the learner sets the
@@ -265,7 +261,7 @@ export interface Puzzle extends Goal {
   readonly kind: 'break' | 'hold'
   /**
    * The scripted runs on which the learner's knob settings are tried. Empty if the learner solves the puzzle by
-   * pressing keys in a single run (the kind `break`).
+   * pressing keys in a single run.
    */
   readonly scenarios: readonly PuzzleScenario[]
   readonly why: PuzzleExplanation | null
@@ -273,8 +269,8 @@ export interface Puzzle extends Goal {
 
 /**
  * The explanation that is shown once the learner has solved a puzzle or asked for its solution. It says why the
- * solution `works`, why the most `tempting` wrong attempt fails, and what to do in `production`. A replayed run
- * illustrates it.
+ * solution `works`, why the most `tempting` wrong attempt fails, and what to do in `production`. The other fields
+ * control the replay that accompanies it.
  */
 export interface PuzzleExplanation {
   readonly works: string
@@ -289,7 +285,7 @@ export interface PuzzleExplanation {
   readonly scenarioIndex: number
 }
 
-/** A statement in a lesson that is verified by simulation, such as "reads are sometimes stale". */
+/** A statement about many runs, such as "reads are sometimes stale", which is verified by simulation. */
 export interface Claim {
   readonly id: string
   /**
@@ -297,11 +293,11 @@ export interface Claim {
    * seeds.
    */
   readonly variants: readonly RunRecipe[]
-  /** How many consecutive seeds each of the `variants` is simulated with, starting at its own seed. */
+  /** How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`. */
   readonly seedCount: number
   /**
    * If set, the claim is checked by enumerating all interleavings of the requests and their messages, instead of by
-   * trying seeds. `expectedFrequency` then says how many of the interleavings must show this finding.
+   * trying seeds. `expectedFrequency` then says what share of the interleavings must show this finding.
    */
   readonly findingToCount: FindingName | null
   /** The condition that is tested at the end of each simulated run. Null if only `measure` is checked. */
@@ -309,15 +305,15 @@ export interface Claim {
   /** In how many runs the condition `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. */
   readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
   /**
-   * A metric that must lie between `atLeast` and `atMost`, where null means no bound. A sum or count is averaged over
-   * the runs. Any other statistic, such as a p99, is taken over the samples of all runs together.
+   * The measure that must lie between `atLeast` and `atMost`, where null means no bound. A sum or count is averaged
+   * over the runs. Any other statistic, such as a p99, is taken over the samples of all runs together.
    */
   readonly measure: MeasureSelector | null
   readonly atLeast: number | null
   readonly atMost: number | null
 }
 
-/** One series in a chart of events per time bucket. `measure` names the events to count, such as `ok of buyers`. */
+/** One series in a chart of events per time bucket. `measure` says what to count, such as successful operations. */
 export interface RateSeries {
   readonly label: string
   readonly measure: MeasureSelector
@@ -331,7 +327,7 @@ export interface LabChart {
   /** A page may ask for charts by id. If it names none, it shows the charts whose id is null. */
   readonly id: string | null
   readonly rates: readonly RateSeries[]
-  /** The width of the time buckets in which `rates` counts events. */
+  /** The width of the time buckets of the series in `rates`. */
   readonly intervalUs: number
   readonly title: string
   readonly unit: ChartUnit
@@ -375,7 +371,10 @@ export interface Lab extends FromDefinition {
   /** The properties in which individual links differ from `network`, keyed by directed link, such as `n1>n2`. */
   readonly links: { readonly [link: string]: Partial<LinkSpec> }
   readonly groups: { readonly [name: string]: readonly NodeId[] }
-  /** The node behind each logical address. For example, a lab can send messages for `bank` to an attacker's node. */
+  /**
+   * Aliases to which messages can be sent, each with the node that receives them. For example, `bank` may lead to an
+   * attacker's node.
+   */
   readonly addresses: { readonly [address: string]: NodeId }
   readonly map: MapPositions
   /** The labelled outlines around groups of nodes on the map. */

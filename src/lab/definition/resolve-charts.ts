@@ -21,7 +21,10 @@ const resolveTable = (
   })),
 })
 
-/** Parses a measure for a chart of rates. Throws LabError unless it is a plain count of events (`RATE_COUNTERS`). */
+/**
+ * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of `RATE_COUNTERS`, without a
+ * statistic such as `p99`.
+ */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureSelector => {
   const selector = parseAt(path, () => parseMeasure(measure, names))
   if (selector.name in RATE_COUNTERS && selector.statistic === undefined) return selector
@@ -53,8 +56,8 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
   }))
 
 /**
- * Resolves the staleness experiment, which a lab file calls `tradeoff`, by looking up its knob and its clients. Each
- * client needs a home server (`at`). Throws LabError.
+ * Resolves a lab file's `tradeoff`, the experiment that plots latency against stale reads, by looking up its knob and
+ * its clients. Each client needs a home server (`at`). Throws LabError.
  */
 export const resolveStalenessExperiment = (
   { knob: name, writer, readers, afterMs = 0, key = 'x' }: StalenessExperimentDefinition,

@@ -18,8 +18,8 @@ interface Context {
 type ProtocolOverrides = Pick<KnobValue, 'protocolByRole' | 'optionsByRole' | 'optionsByNode'>
 
 /**
- * Resolves the protocols and protocol options that a knob value overrides. An option applies to a single node, or to
- * all nodes that share an entry of the lab file's `roles`.
+ * Resolves the protocols and protocol options that a knob value overrides. An option is set either for one node or for
+ * a whole role.
  */
 const protocolOverridesOf = (
   definition: KnobValueDefinition,
@@ -107,7 +107,7 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
     restartsOnKeyPress: definition.restarts === 'on-screen',
     canChangeDuringRun:
       definition.restarts !== true &&
-      // A puzzle's knob that has a keyboard shortcut is set before an attempt, so it cannot change during the run.
+      // In a puzzle, knobs with a keyboard shortcut are the learner's, who must choose them before each attempt.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
       // A knob cannot change during the run if any of its values leaves nodes out (`without`) or replaces a protocol.
       values.every(value => value.without.length === 0 && Object.keys(value.protocolByRole).length === 0),

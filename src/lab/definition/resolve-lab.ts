@@ -46,7 +46,7 @@ const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): read
   return letters
 }
 
-/** Rejects unknown roles and nodes in the lab's display settings, because such typos would otherwise go unnoticed. */
+/** Rejects unknown roles and nodes in the lab's cards and display names (`called`), where typos would go unnoticed. */
 const checkDisplaySettings = (
   { cards, cardSets, called }: LabDefinition,
   nodes: Lab['nodes'],
@@ -63,8 +63,8 @@ const checkDisplaySettings = (
 }
 
 /**
- * The data type that the checkers assume if the lab names none. It is the first candidate that supports every kind of
- * operation in the lab.
+ * The object model that the checkers assume if the lab names none: the first of `register`, `kv`, `counter` and `set`
+ * that supports all the lab's operations.
  */
 const defaultModel = (
   lab: Pick<Lab, 'keys' | 'script' | 'workloads' | 'goals' | 'claims' | 'predictions' | 'puzzle'>,
@@ -120,8 +120,8 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     script,
     workloads,
     ...tasks,
-    // A `break` puzzle, in which the learner breaks the system, is judged like any other goal. A `hold` puzzle is left
-    // out, because each of its scenarios has its own goal.
+    // A `break` puzzle (break the system) is judged like any other goal. A `hold` puzzle (keep the system working) is
+    // left out, because each of its scenarios has its own goal.
     goals: puzzle?.kind === 'break' ? [...tasks.goals, puzzle] : tasks.goals,
     puzzle,
   }

@@ -72,7 +72,7 @@ const layOutServers = (servers: readonly MapNode[]): MapPositions => {
   )
 }
 
-/** The fraction of the map's width that is reserved for the clients at an edge, at the expense of the servers. */
+/** The fraction of the map's width that the servers leave free at each edge that has clients. */
 const CLIENT_MARGIN = 0.26
 
 /**
@@ -108,7 +108,7 @@ const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPos
 
 /**
  * Returns the first member of the node's crowd, or the node's own id if it is in no crowd. A crowd is three or more
- * clients of one role whose names differ only in a final number. The map draws a crowd as a single figure.
+ * clients of one role whose names differ only in a final number. A crowd shares one position on the map.
  */
 const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): NodeId => {
   const name = id.replace(/\d+$/, '')
@@ -143,7 +143,10 @@ export const resolveMap = (drawing: readonly string[] | undefined, nodes: readon
   )
 }
 
-/** Lists the nodes in each labelled outline on the map. Throws LabError for a node that is unknown or in two zones. */
+/**
+ * Lists the nodes in each zone, a labelled box drawn on the map. Throws LabError for a node that is unknown or in two
+ * zones.
+ */
 export const resolveZones = (
   zones: { readonly [label: string]: readonly string[] },
   names: NodeNames,

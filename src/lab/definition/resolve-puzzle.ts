@@ -46,8 +46,8 @@ const resolveExplanation = (
 }
 
 /**
- * Resolves a lab's puzzle. If it has scenarios, which the lab file calls `days`, the learner must find knob settings
- * that work in all of them. Otherwise the learner must break the system by pressing keys.
+ * Parses and validates a lab's puzzle. If it has scenarios (`days` in the lab file), the learner must find knob
+ * settings that work in all of them. Otherwise the learner must break the system by pressing keys.
  *
  * `openAtMs` is when the learner takes control of the run, so the author's example attempts (`solution` and `wrong`)
  * may press no key earlier. Throws LabError.

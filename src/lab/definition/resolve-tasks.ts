@@ -32,8 +32,8 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 /**
  * Turns a run as written in a lab file into one that can be simulated. Throws LabError.
  *
- * A claim can repeat its run with different values, and `variantValues` holds the values for one repetition. A name
- * that belongs to a knob sets that knob. Any other name is a placeholder: `{who: 'bob'}` replaces `$who` in the
+ * A claim can repeat its run with different values, and `variantValues` holds the values for one repetition. An entry
+ * named after a knob sets that knob. Any other entry fills a placeholder: `{who: 'bob'}` replaces `$who` in the
  * commands with `bob`.
  */
 export const resolveRunRecipe = (

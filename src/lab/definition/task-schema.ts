@@ -212,8 +212,7 @@ export type ClaimDefinition = DeepReadonly<z.infer<typeof claimSchema>>
  * A run as a lab file writes it: knobs, commands, seed and end time. The type is taken from a claim's run, which has
  * every field that other runs have.
  *
- * Only a claim's run may also have `over`, which repeats the run for each of several values. For example, `over: {who:
- * [alice, bob]}` gives two runs, and each puts its name in place of `$who` in the commands. `over` can vary a knob in
- * the same way.
+ * Only a claim's run may also have `over`, which repeats the run over several values of a knob or a placeholder. For
+ * example, `over: {who: [alice, bob]}` runs once with `alice` and once with `bob` as `$who`.
  */
 export type RunDefinition = ClaimDefinition['run']

@@ -81,8 +81,8 @@ export interface Exploration {
    */
   readonly states: number
   /**
-   * The number of transitions in the counterexample. Without a counterexample, it is the length of the exhaustive
-   * search's longest path. It is 0 if simply running the requests in the simulator produced a counterexample.
+   * The number of transitions in the counterexample or, without one, in the exhaustive search's longest path. It is 0
+   * if `findRunByTryingSeeds` found the counterexample before the search began.
    */
   readonly depth: number
   /**
@@ -95,7 +95,6 @@ export interface Exploration {
   readonly found: RunInputs | null
   /** Why the result is not conclusive. Null if the search is complete. */
   readonly incompleteReason: string | null
-  /** The size in memory of the stored states. */
   readonly bytes: number
 }
 
@@ -151,9 +150,8 @@ function* reproduce(
       yield
       if (commands === null) continue
       wasReplayed = true
-      // A finding with a grace period, such as a lost write, is reported only if some event happens after that period.
-      // To supply such an event, also try the run with an extra read at its end. The client of the first request makes
-      // that read.
+      // Detectors run only after events, so a finding that takes time, such as a lost write, needs a late event to
+      // reveal it. Also try the run with an extra read at its end, made by the client of the first request.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shortenIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
@@ -211,8 +209,8 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
     found: RunInputs | null = null,
     depth = exhaustive.depth,
   ): Exploration => {
-    // The delay-bounded search holds the initial state even before its first turn. Leave it out of the count until it
-    // has begun.
+    // A search stores the initial state from the outset, so count the delay-bounded search only once it has stored
+    // more.
     const states = exhaustive.table.size + (delayBounded.table.size > 1 ? delayBounded.table.size : 0)
     return {
       states,

@@ -12,9 +12,9 @@ import type { SearchOrigin } from './search-origin.ts'
 interface MonitorState {
   readonly history: History
   /**
-   * A clock that advances only when a client invokes an operation or gets a response. Detectors need timestamps, so an
-   * invocation or a response is stamped `2 * logicalTime` µs. Any other event is stamped `2 * logicalTime + 1` µs, so
-   * that it never ties with an invocation or a response.
+   * A counter that only clients' invocations and responses can advance. Detectors need timestamps, so an invocation or
+   * a response is stamped `2 * logicalTime` µs. Any other event is stamped `2 * logicalTime + 1` µs, so that it never
+   * ties with an invocation or a response.
    */
   readonly logicalTime: number
   readonly detectorState: unknown
@@ -40,29 +40,29 @@ const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
 ]
 
 /**
- * How long, and under which conditions, a problem must persist before it is reported as a finding. For example, a
+ * How long, and under which conditions, an anomaly must persist before it is reported as a finding. For example, a
  * missing write counts as lost only after the cluster has had time to recover.
  */
 export interface FindingGracePeriod {
   /**
-   * The field of `Lab` that holds how long the problem must persist. `settlingUs` is the time that the cluster gets to
-   * recover from a fault. `deadlineUs` is the time that a client waits for a reply.
+   * The field of `Lab` that holds the grace period's length. `settlingUs` is the time that the cluster gets to recover
+   * from a fault. `deadlineUs` is the time that a client waits for a reply.
    */
   readonly durationField: 'settlingUs' | 'deadlineUs'
-  /** The problem must persist while no fault is active. Time during a fault does not count. */
+  /** Only time without an active fault counts towards the grace period. */
   readonly requiresNoFaults?: true
-  /** The problem must persist while servers exchange only heartbeats. Any other message restarts the wait. */
+  /** The grace period restarts whenever servers exchange anything but heartbeats. */
   readonly requiresQuietNetwork?: true
   /**
-   * The detector skips the grace period in some cases, where the evidence is already conclusive. For example, replicas
-   * with conflicting writes have certainly diverged.
+   * The detector skips this grace period whenever the evidence is conclusive. For example, replicas with conflicting
+   * writes have certainly diverged.
    */
   readonly canBeReportedAtOnce?: true
 }
 
 /**
- * How long each finding's detector waits before it reports the finding. The model checker has to imitate this wait
- * itself.
+ * The grace period of each finding that has one. In the model checker, detectors see only logical time, so the search
+ * must do the waiting.
  */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
   'acked-write-lost': { durationField: 'settlingUs', requiresNoFaults: true },
@@ -106,8 +106,8 @@ export class FindingMonitor {
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
    * Whether every invocation and response advances logical time. If false, consecutive invocations share a time, so
-   * that more paths merge into one state. A detector then cannot tell whether an event, such as an election, came
-   * before or after one of those invocations. It is true for the findings that depend on such events.
+   * that more paths merge into one state. Findings need the exact order if it matters between which two invocations
+   * another event, such as an election, happened.
    */
   readonly #keepsExactOrder: boolean
 
@@ -118,11 +118,10 @@ export class FindingMonitor {
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
     this.#keepsExactOrder = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
-    // The detector's state comes from the simulator, and may hold timestamps up to `nowUs`. New events are stamped `2 *
-    // logicalTime` and must come later, so logical time has to start above `nowUs / 2`.
+    // The detector's state comes from the simulator, and may hold timestamps up to `nowUs`. New events are stamped at
+    // least `2 * logicalTime` µs (see `MonitorState`), so logical time must start above `nowUs / 2`.
     //
-    // The formula rounds `nowUs / 2` up to an even number, and adds 2 to get strictly above it. To `nextLogicalTime`,
-    // an even time means that no response has come since the latest invocation.
+    // The start is also an even number, because `nextLogicalTime` reserves odd times for responses.
     const state = run.detectorStates[run.setup.detectors.indexOf(detector)]
     const logicalTime = 2 * Math.ceil(world.nowUs / 4) + 2
     this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
@@ -142,7 +141,7 @@ export class FindingMonitor {
   #couldMatter({ cause, effects, changesAuthority }: LocalTransition): boolean {
     if (changesAuthority || cause.type === 'invoke' || cause.type === 'start' || cause.type === 'act') return true
     const { name } = this.#detector
-    // Convergence needs a quiet network, and any transition may add or remove a message in flight.
+    // Every transition matters to `converged`, which depends on the messages in flight.
     if (name === 'converged') return true
     if (name === 'refused-at-live-node' && carriesOperationId(cause, effects)) return true
     return effects.some(
@@ -221,7 +220,9 @@ export class FindingMonitor {
     return this.#states.intern(parts.join(), () => state)
   }
 
-  /** Interns an operation or a detector's state, so that the string that identifies a monitor state stays short. */
+  /**
+   * Returns a short id for part of a `MonitorState` (an operation, or `detectorState`), for use in that state's key.
+   */
   #internPart(value: unknown): number {
     const isObject = typeof value === 'object' && value !== null
     const known = isObject ? this.#partIds.get(value) : undefined
@@ -265,7 +266,10 @@ const openOperation = ({ node, request }: Extract<TraceCause, { type: 'invoke' }
   gaveUpUs: null,
 })
 
-/** Inserts an operation into the history. Operations that are invoked at the same time are sorted by id. */
+/**
+ * Inserts an operation into the history. Simultaneous operations are sorted by id, so that equal histories look the
+ * same.
+ */
 const withOperation = (history: History, operation: Operation): History => {
   const index = history.findIndex(op => op.invokedUs === operation.invokedUs && op.id > operation.id)
   return index < 0 ? [...history, operation] : history.toSpliced(index, 0, operation)

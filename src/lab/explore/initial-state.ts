@@ -14,7 +14,7 @@ interface StateEncoding {
   readonly clients: readonly NodeId[]
   /** Whether any node reads its clock, so that the time is part of a state. */
   readonly isTimed: boolean
-  /** The id of the `FindingMonitor`'s initial state. */
+  /** The `initialStateId` of the `FindingMonitor`. */
   readonly monitorStart: number
 }
 

@@ -8,8 +8,8 @@ import type { MessageRecord } from '../../kernel/trace.ts'
  */
 export interface SearchMessage {
   /**
-   * The message as detectors see it. The model checker does not track individual sends, so `id`, `sentUs` and `sentAt`
-   * are placeholders.
+   * The message as detectors see it. The model checker does not track individual sends, so the id and the sending time
+   * (`sentUs`, `sentAt`) are placeholders.
    */
   readonly record: MessageRecord
   readonly content: Json

@@ -25,7 +25,7 @@ export type NodeInput =
 
 /** What one node does on one input: the local state that it moves to, and its outputs. */
 export interface LocalTransition {
-  /** Unique within a `LocalTransitionCache`. Other caches use it as a key. */
+  /** Unique within a `LocalTransitionCache`. `FindingMonitor` memoises by this id. */
   readonly id: number
   /** The interned id of the node's `NodeLocalState` after it has handled the input. */
   readonly nextLocalStateId: number
@@ -40,10 +40,10 @@ export interface LocalTransition {
   /** The event that the node handles, as the simulator's trace would record it. */
   readonly cause: TraceCause
   readonly effects: readonly TraceEffect[]
-  /** The client requests that this transition completes. */
   readonly completions: readonly { readonly op: RequestId; readonly result: Completion }[]
   /**
-   * Whether the node's claim to be leader, primary or lease holder began, ended or changed. Detectors watch for this.
+   * Whether the node began or ceased to act as leader, primary or lease holder, or changed its term or scope as one.
+   * Detectors watch for this.
    */
   readonly changesAuthority: boolean
 }
@@ -66,14 +66,12 @@ export class LocalTransitionCache {
   #transitionCount = 0
   readonly #views: (NodeView | undefined)[][]
   /**
-   * The transitions that happen at the search's start time, indexed by node, local state id and input id. A node that
-   * ignores its clock behaves the same at any time, so `transitionOf` is always given the start time for it. Most nodes
-   * are like that, and this cache spares them the cost of building a string key.
+   * The cached transitions that are computed for the search's start time, indexed by node, local state id and input id.
+   * Most nodes ignore their clock and use these at any time, which saves building a string key.
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
   /**
-   * The transitions that happen later than the search's start time. Only nodes that read their clock have any. The keys
-   * include the time.
+   * The cached transitions for later times, with the time in the key. Nodes that ignore their clock never need these.
    */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>

@@ -31,8 +31,8 @@ export const describeMissingRequests = ({ lab, inputs, finding, requests }: Expl
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)
   // Gather every request that might happen. A scripted request may be counted twice, once from the history and once
-  // from the script. Counting too many is safe, because it never rules out a finding that can occur. At worst, the
-  // caller runs a search that finds nothing.
+  // from the script. Counting too many can only hide a shortage, so at worst the caller runs a search that finds
+  // nothing.
   const all: readonly Request[] = [
     ...runLab(lab, inputs, { findings: [], incrementalChecks: false }).history,
     ...[...scripted, ...requests].flatMap(command =>

@@ -17,7 +17,7 @@ export interface PartitionChoice {
  * search only isolates single servers.
  */
 const MAX_SERVERS_FOR_ALL_PARTITIONS = 5
-/** For the same reason, only this many servers are tried in isolation. */
+/** In a larger cluster, the search tries isolating only this many servers, one at a time. */
 const MAX_ISOLATED_SERVERS = 16
 
 const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[])[] => {
@@ -34,8 +34,7 @@ const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[]
 /**
  * Lists the ways to split the servers in two, with the smaller side named first. A client stays with its home server.
  *
- * In a large cluster, only the splits that isolate one server are listed. The loop enumerates subsets of the servers,
- * so it is limited to the first 16, and later servers are never isolated.
+ * In a large cluster, each split isolates one of the first `MAX_ISOLATED_SERVERS` servers.
  */
 export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
   const { servers } = run.setup

@@ -101,8 +101,8 @@ export class RecordingOutbox implements Outbox<Json, string> {
   }
 
   /**
-   * Ends the oldest disk sync and returns the snapshot that is now durable. Sync timers are named by their position in
-   * the queue, so the remaining ones are renumbered.
+   * Ends the oldest disk sync and returns the disk as it was when that sync began. Sync timers are named by queue
+   * position, so the remaining ones are renumbered.
    */
   finishSync(): Json | undefined {
     for (const position of this.syncs.keys()) {

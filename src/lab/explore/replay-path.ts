@@ -15,8 +15,8 @@ import type { SearchTransition } from './transitions.ts'
 type MessageCommand = Extract<Command, { readonly verb: 'message' }>['do']
 
 /**
- * Decides when a replay delivers a message. With `natural`, the message arrives after its simulated latency, unless it
- * has to be held back to keep the path's order. With `at once`, it arrives as soon as its turn comes, with no latency.
+ * Decides when a replay delivers a message. With `natural`, it arrives after its simulated latency, unless it must be
+ * held back to keep the model checker's order. With `at once`, it arrives as soon as its turn comes.
  */
 type DeliveryTiming = 'natural' | 'at once'
 
@@ -166,8 +166,8 @@ class PathReplayer {
 
   /**
    * Advances the run through the event that `isTarget` picks: a delivery, a timer or a disk sync. Messages that would
-   * arrive earlier are held, until `deliver` or `releaseAll` lets them go. Gives up if any timer is due before the
-   * target.
+   * arrive earlier are held, until `deliver` or `releaseAll` lets them go. Gives up if a timer is due earlier, as no
+   * command can hold a timer.
    */
   #advanceTo(isTarget: (entry: QueueEntry) => boolean): 'reached' | 'not next' {
     for (;;) {

@@ -8,7 +8,7 @@ import type { RequestCommand } from './requests.ts'
 /** How many seeds are tried to make the simulator show a finding. The seed decides latencies and timeouts. */
 export const MAX_SEED_ATTEMPTS = 300
 
-/** The gaps to try between consecutive requests. Each new seed is tried with the next gap in this list. */
+/** The pauses between one client request and the next. Each seed is tried with one of these, in rotation. */
 const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 
 type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
@@ -22,8 +22,8 @@ const settledUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number
 
 /**
  * Returns `commands` plus a final read, which uses the key and the clients of the given request. The read comes after
- * earlier requests have timed out and the cluster has recovered. The simulator runs the checkers only after events, so
- * in an idle cluster it takes a request to reveal a lost write.
+ * earlier requests have timed out and the cluster has recovered. Detectors run only after events, so in an idle cluster
+ * it takes a request to reveal a lost write.
  */
 export const withLateRead = (
   lab: Lab,
@@ -69,7 +69,7 @@ function* searchSeeds(
     const commands = commandsOf(attempt)
     const run = { ...inputs, seed: firstSeed + attempt, commands }
     yield
-    // Cut this trial off once the cluster has recovered: full runs of some labs are slow, and little happens then.
+    // Stop this run once the cluster has recovered. Little happens afterwards, and full runs of some labs are slow.
     if (!showsFinding(lab, { ...run, untilUs: settledUs(lab, commands) }, finding)) continue
     const found = yield* shortenIfReproduced(lab, run, finding)
     if (found !== null) return found

@@ -3,18 +3,18 @@ import type { StateSpace } from './state-space.ts'
 import { MONITOR_SLOT } from './state-vectors.ts'
 
 /**
- * The most transitions that are simulated while waiting to see whether a problem persists. Messages take no time in a
- * search, so nodes that reply to each other forever would otherwise never let the wait end.
+ * The most transitions to simulate during a finding's grace period. Messages take no time in a search, so nodes that
+ * reply to each other forever would otherwise never let the period end.
  */
 const MAX_GRACE_PERIOD_TRANSITIONS = 5000
 
 /**
- * Whether the state shows the finding that is searched for. Some findings, such as a lost write, count only if the
- * problem persists for a while, their grace period (`GRACE_PERIOD_BY_FINDING`).
+ * Whether the state shows the finding that is searched for. Some findings, such as a lost write, count only if they
+ * outlast a grace period (`GRACE_PERIOD_BY_FINDING`).
  *
- * `isDelayBounded` says that the state comes from `StateSpace.expandDelayBounded`, which may withhold messages. A
- * withheld message might repair the problem during the grace period, and a state does not record whether any was
- * withheld. So if withholding is allowed, only a finding that is reported at once counts.
+ * `isDelayBounded` says that the state comes from `StateSpace.expandDelayBounded`, which may withhold messages without
+ * recording it. A withheld message might repair the anomaly later. So if withholding is allowed, only a finding that
+ * the detector has already reported counts.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBounded = false): boolean => {
   const { monitor } = space
@@ -25,9 +25,9 @@ export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayB
 }
 
 /**
- * Whether the detector would report the finding if the run ended in this state. The result is false while the cluster
- * may still recover. That is the case while servers exchange messages other than heartbeats or, if `requiresNoFaults`
- * is set, while a fault is active.
+ * Whether the detector would report the finding if the run ended in this state. Always false while servers exchange
+ * messages other than heartbeats, because the cluster may still recover. With `requiresNoFaults`, it is also false
+ * during a fault.
  */
 const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }: FindingGracePeriod): boolean => {
   if ((requiresNoFaults && space.inspector.hasActiveFault(state)) || !space.inspector.isQuiet(state)) return false
@@ -35,9 +35,9 @@ const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }
 }
 
 /**
- * Whether the problem persists while the cluster gets its time to recover, with prompt delivery and no new faults.
+ * Whether the anomaly in the state `start` persists for the grace period, with prompt delivery and no new faults.
  *
- * A quiet network does not prove that the problem will last, because recovery waits for timers. For example, a
+ * A quiet network does not prove that the anomaly will last, because recovery waits for timers. For example, a
  * restarted Raft server has an empty state machine until a leader tells it what is committed.
  *
  * This function follows only one order of events. Other orders are left to the search, which goes on to check each

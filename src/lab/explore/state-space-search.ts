@@ -19,9 +19,9 @@ export interface SearchLimits {
 }
 
 /**
- * The cost of an encoded transition in the delay-bounded search. Deliveries are free. Withholding costs 1, whether it
- * affects one message or all messages of a server. In the latter case, the `isolation-step` transitions that remove the
- * individual messages are free.
+ * The cost of a transition (in its integer form) in the delay-bounded search. Deliveries are free. Withholding, which
+ * delays one message or all of a server's messages indefinitely, costs 1. The steps that then remove that server's
+ * messages one by one are free.
  *
  * The other weights are a heuristic. A request or a fault costs 1 and a timer costs 2, so that paths with few timeouts
  * come first.
@@ -34,9 +34,9 @@ const transitionCost = (transition: number): number => {
 /**
  * Visits the states of a state space, cheapest path first.
  *
- * The order `exhaustive` is breadth-first, so its first counterexample is a shortest one. The order `delay-bounded`
- * charges for withholding a message, for faults and for timeouts, but not for deliveries. It therefore gets deep even
- * if there are too many interleavings to cover.
+ * An `exhaustive` search is breadth-first, so its first counterexample is a shortest one. In a `delay-bounded` search,
+ * deliveries cost nothing, unlike withheld messages, faults and timeouts. It therefore reaches long paths even if there
+ * are too many interleavings to cover.
  */
 export class StateSpaceSearch {
   /** Every state reached so far, expanded or not. */
@@ -100,8 +100,7 @@ export class StateSpaceSearch {
     this.isDone = true
   }
 
-  // Adds a state to the frontier, unless it has already been reached at the same or a lower cost. In the exhaustive
-  // search, cost equals depth.
+  // Adds a state to the frontier, unless it has already been reached by a path of the same or a lower total cost.
   #enqueue(parent: number, transition: number, state: Int32Array, size: number, cost: number, depth: number): void {
     const { table } = this
     const oldSize = table.size

@@ -149,8 +149,7 @@ export class StateSpace {
     for (let index = 0; index < this.#clients.length; index++) {
       const { node, inputIds } = this.#clients[index]!
       const progress = state[FIRST_CLIENT_SLOT + index] as number
-      // `progress` is `2 * requestsMade`, plus 1 while the client waits. For example, it starts at 0, becomes 3 when
-      // the first request is sent, and drops to 2 on the response. Only an idle client sends.
+      // The client's slot holds `2 * requestsMade`, plus 1 while the client waits. Only an idle client sends.
       const inputId = progress % 2 === 0 ? inputIds[progress / 2] : undefined
       if (inputId !== undefined)
         this.#applyInput(state, node, inputId, KIND_REQUEST + TRANSITION_KIND_COUNT * index, visit, {
@@ -195,8 +194,8 @@ export class StateSpace {
         localTransitions.messages.at(state[index] as number).to === to
       )
         this.#expandMessage(state, firstMessage, index, visit)
-    // There are two ways to withhold the first message in `state`. One withholds just that message. The other isolates
-    // its sender, and so withholds all of that server's messages. Later messages get their turn once they come first.
+    // Withhold either the first message in `state` alone, or all of its sender's messages by isolating that server. The
+    // other messages can be withheld in later states.
     if (this.mayWithholdMessages) {
       this.#visitSuccessor(state, KIND_WITHHOLD, visit, { removedMessageSlot: firstMessage })
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
@@ -378,16 +377,16 @@ export class StateSpace {
   }
 
   /**
-   * Whether the delay-bounded search may withhold messages. It may not if the finding can be reported only after a
-   * grace period. When `replayPath` confirms a counterexample, it releases the withheld messages at the end, and they
-   * might repair the problem during that period.
+   * Whether the delay-bounded search may withhold messages. It may not if the finding always has a grace period.
+   * `replayPath` releases withheld messages at the end, and they might repair the anomaly during that period, so that
+   * the replay shows nothing.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor
     return gracePeriod === undefined || gracePeriod.canBeReportedAtOnce === true
   }
 
-  /** The state after the message that sorts first in the state vector has arrived. Undefined if none is in flight. */
+  /** The state after the first message in the state vector has arrived. Undefined if none is in flight. */
   deliverFirst(state: Int32Array): Int32Array | undefined {
     const firstMessage = this.#codec.firstMessageSlot(state)
     if (firstMessage === state.length) return undefined

@@ -32,7 +32,7 @@ export interface StateDelta {
   /** The index of the node that handled a message, timer, request, crash or restart, if any. */
   node?: number
   localTransition?: LocalTransition
-  /** The time that passes before the transition. */
+  /** The time from the current state to its successor (default 0). */
   readonly elapsedUs?: number
   /** The index in the state vector of a message to remove. */
   readonly removedMessageSlot?: number
@@ -40,7 +40,7 @@ export interface StateDelta {
   readonly blockedLinksId?: number
   /** How many faults the transition injects. They count against the search's `maxFaults`. */
   readonly injectedFaults?: number
-  /** The client that makes a request, as an offset from `FIRST_CLIENT_SLOT`. */
+  /** The index of the client that sends a request in this transition, if any. */
   readonly requestingClient?: number
 }
 

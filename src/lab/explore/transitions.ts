@@ -41,13 +41,13 @@ export type SearchTransition =
   | { readonly type: 'cut'; readonly cut: PartitionChoice }
   | { readonly type: 'heal' }
   /**
-   * The transitions by which the delay-bounded search delays messages beyond the end of the path. A delayed message is
-   * simply removed from the state. They name no message, because a replay holds back every message that the path does
-   * not deliver.
-   * - `withhold` delays one message. Alternatively, it starts to isolate a server, which delays all of that server's
-   *   messages.
-   * - `isolation-step` removes one message to or from the isolated server. If no message is in flight, it ends the
-   *   isolation instead.
+   * The transitions by which the delay-bounded search delays messages indefinitely, by removing them from the state.
+   * Both act on the state's first message in flight.
+   * - `withhold` removes that message or isolates its sender. The search tries both.
+   * - `isolation-step` removes that message because its sender or receiver is isolated. If no message is in flight, it
+   *   ends the isolation.
+   *
+   * Neither records the message, because a replay holds back whatever the path does not deliver.
    */
   | { readonly type: 'withhold' | 'isolation-step' }
 

@@ -9,7 +9,6 @@ import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.t
 interface CommandSyntax {
   /** The first example shows the usual form, and error messages quote it. */
   readonly examples: SyntaxExamples
-  /** Parses the arguments between the parentheses. */
   readonly read: (scanner: Scanner) => Command
 }
 

@@ -110,7 +110,7 @@ export type CommandTiming =
   | ({ readonly type: 'at' } & RunPosition)
   /** Right after the event with this index in the run's trace. */
   | { readonly type: 'index'; readonly index: number }
-  /** `delayUs` after the condition first holds. The condition is watched from the position `from` onwards. */
+  /** `delayUs` after the condition first holds. The condition is ignored until the run reaches `from`. */
   | { readonly type: 'when'; readonly condition: Condition; readonly from: RunPosition; readonly delayUs: number }
 
 /** A command with its timing, as in `crash(n1)@500`. */

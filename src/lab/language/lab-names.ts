@@ -11,6 +11,6 @@ export interface LabNames extends NodeNames {
   /** The keyboard keys that the lab binds to commands or to a knob. */
   readonly keys: readonly string[]
   readonly knobs: { readonly [knob: string]: readonly string[] }
-  /** The ids in the lab file's price list for traffic and machines, for use in `cost of ID`. */
+  /** The ids of the lab file's `prices` entries, such as `traffic` in `cost of traffic`. */
   readonly prices: readonly string[]
 }

@@ -43,7 +43,7 @@ const isDistribution = (value: Json | undefined): value is Distribution => {
 }
 
 /**
- * Declares a setting that is a duration in ms, such as a link's latency: a constant, or a distribution that is sampled
+ * Declares a property that is a duration in ms, such as a link's latency: a constant, or a distribution that is sampled
  * on each use. It has the form of a protocol's option, so that it is validated and documented like one.
  */
 export const durationOption = (declaration: {
@@ -91,5 +91,4 @@ export const linkProperties = {
   },
 } satisfies { readonly [name in keyof LinkSpec]-?: ProtocolOption<Exclude<LinkSpec[name], undefined>> }
 
-/** The properties of any link that the lab does not configure. */
 export const defaultLinkSpec: LinkSpec = defineOptions(linkProperties).defaults

@@ -82,10 +82,11 @@ export interface NodeSetContext extends NodeNames {
 }
 
 /**
- * Resolves a node set's entry, such as `n1` or `servers`, without a run. Returns null for a role or an unknown name.
+ * Resolves a node set's entry, such as `n1` or `servers`, without a run. Returns null for a changing role such as
+ * `leader`, or an unknown name.
  *
- * `namedNodes` are the nodes that the rest of the command names, such as n1 in `cut(n1|others)`. The entry `others`
- * selects all the remaining servers, and resolves to null if `namedNodes` is omitted.
+ * The entry `others` selects all servers except `namedNodes` (n1 in `cut(n1|others)`), and resolves to null if
+ * `namedNodes` is omitted.
  */
 const resolveStaticEntry = (
   entry: string,
@@ -126,10 +127,9 @@ const resolveEntry = (entry: string, context: NodeSetContext, namedNodes: readon
 
 /**
  * Resolves a set to the distinct nodes that it selects now. If an entry selects no node, such as `leader` during an
- * election, that entry is returned as `missing` instead.
+ * election, only the first such entry is returned, as `missing`.
  *
- * `namedNodes` are the nodes that the rest of the command names. The entry `others` selects all the remaining servers,
- * and is never reported as missing.
+ * The entry `others` selects all servers except `namedNodes` (n1 in `cut(n1|others)`), and is never missing.
  */
 export const resolveNodeSet = (
   set: NodeSet,

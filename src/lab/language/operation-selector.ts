@@ -40,14 +40,13 @@ export const printOperationSelector = ({ clients, kind, nth }: OperationSelector
   `${printNodeSet(clients)}${kind === undefined ? '' : `.${kind}`}${nth === undefined ? '' : `#${nth}`}`
 
 /**
- * Looks up an operation by its id, such as `alice#3`. For Alice's first write, it returns the kind `write` and an
+ * Looks up an operation by its id. If `alice#3` is Alice's first write, the result is the kind `write` and an
  * `nthOfKind` of 1. A selector such as `alice.write#1` needs both, and neither can be read from the id.
  */
 export type OperationKindLookup = (
   id: string,
 ) => { readonly kind: OperationKind; readonly nthOfKind: number } | undefined
 
-/** Whether the operation with this id, such as `alice#3`, matches the selector. */
 export const matchesOperation = (
   selector: OperationSelector,
   id: string,

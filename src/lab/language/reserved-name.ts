@@ -1,10 +1,7 @@
 /** Assigning to this property replaces an object's prototype, so no plain object can have an entry of that name. */
 const PROTO = '__proto__'
 
-/**
- * The error message for a name that plain JavaScript objects already use, such as `constructor`. Callers that look only
- * for `__proto__` (see `pathToProto`) omit `name`.
- */
+/** The error message for a name that plain JavaScript objects already use, such as `constructor` or `__proto__`. */
 export const reservedNameMessage = (name: string = PROTO): string =>
   `"${name}" is a reserved name in JavaScript; choose another one.`
 

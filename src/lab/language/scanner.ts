@@ -90,7 +90,6 @@ export class Scanner {
     return this.#match(WORD)
   }
 
-  /** Consumes the next word if it equals `word`, and returns whether it did. */
   eatWord(word: string): boolean {
     if (this.peekWord() !== word) return false
     this.at += word.length

@@ -15,25 +15,25 @@ import type { RunView } from '../run/run-view.ts'
 export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
 /**
- * Returns the amount that an event adds to a running total, such as the size of the message that the event delivered.
+ * A function that returns how much an event adds to a gauge's running total, such as the size of the message delivered.
  */
 export type EventIncrement = (event: TraceEvent, run: RunView) => number
 
 /**
- * What `compileGaugeAmount` needs to turn a gauge's expressions in the lab file into functions. It also collects the
- * running totals that those expressions use.
+ * What `compileGaugeAmount` needs to compile a gauge's expressions, such as `calls of n1`. Compiling also appends to
+ * `increments`.
  */
 export interface GaugeCompileContext {
   readonly names: LabNames
   /**
-   * The text that replaces `*` in an expression such as `calls of *`. If the gauge is repeated for several nodes, this
-   * is one node's name. Otherwise it is `*`.
+   * The node name that replaces `*` in an expression such as `calls of *`. If the gauge is not repeated for several
+   * nodes, pass `*` to replace nothing.
    */
   readonly wildcardValue: string
   /**
-   * One function for each running total, which `compileGaugeAmount` appends to this array. For example, `{ bytes:
-   * CONDITION }` totals the bytes delivered by the events at which the condition holds. The panel must sum
-   * `increments[i]` over all events, and pass that sum to the `AmountEvaluator` as `totals[i]`.
+   * `compileGaugeAmount` appends a function here for each expression that sums over events, such as `{ bytes: CONDITION
+   * }`. The panel must add up the results of `increments[i]` for all events, and pass that sum to the `AmountEvaluator`
+   * as `totals[i]`.
    */
   readonly increments: EventIncrement[]
 }

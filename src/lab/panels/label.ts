@@ -8,7 +8,6 @@ export type CategoricalColour = (typeof CATEGORICAL_COLOURS)[number]
  */
 export type LabelColour = CategoricalColour | 'plain' | 'strong' | 'dim' | 'ok' | 'bad' | 'highlight'
 
-/** A piece of text in a panel's picture, with its colour. */
 export interface Label {
   readonly text: string
   readonly tint?: LabelColour | undefined

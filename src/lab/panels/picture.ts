@@ -6,7 +6,10 @@ import type { StatesShape } from './shapes/states.ts'
 import type { TextShape } from './shapes/text.ts'
 import type { BranchesShape, TreeShape } from './shapes/tree.ts'
 
-/** A whole diagram, such as a grid or a tree, as plain data. Each kind has a renderer in `tui/stage/shapes/`. */
+/**
+ * One part of a panel's `Picture`, such as a grid or a tree, as plain data. Each kind has a renderer in
+ * `tui/stage/shapes/`.
+ */
 export type Shape =
   | SpansShape
   | TreeShape
@@ -17,7 +20,7 @@ export type Shape =
   | PoolShape
   | TextShape
 
-/** The content of a panel at one moment, as plain data: a title, and diagrams one below the other. */
+/** The content of a panel at one moment, as plain data: a title, and shapes one below the other. */
 export interface Picture {
   readonly title: string
   /** A text to the right of the title, such as `TTL 3 s`. */

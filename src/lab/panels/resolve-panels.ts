@@ -63,7 +63,9 @@ export const panelDefinitionsOf = (definition: Lab['definition']): { readonly [n
 /** The cache is keyed by `Lab.panels` rather than by the lab, because copies of a lab share that map. */
 const dataSourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDataSource>>()
 
-/** The data source of each of a lab's panels, by name. Throws LabError if a panel does not fit the lab. */
+/**
+ * The data source of each of a lab's panels, by name. Throws LabError if a panel's definition is invalid for this lab.
+ */
 export const panelSourcesOf = (lab: Lab): ReadonlyMap<string, PanelDataSource> => {
   const cached = dataSourcesCache.get(lab.panels)
   if (cached !== undefined) return cached

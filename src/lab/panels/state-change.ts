@@ -1,8 +1,8 @@
 import type { StateArrow } from './shapes/states.ts'
 
 /**
- * The latest transition of a state machine that a panel draws. Undefined means that no state applies, as before the
- * first event. Entering the initial state is thus a transition from undefined.
+ * The latest transition of a state machine that a panel draws. `from` or `to` is undefined if no state applies, so
+ * entering the initial state is a transition from undefined.
  */
 export interface StateChange {
   readonly from: string | undefined

@@ -94,9 +94,8 @@ const matchingOperationsOfClient = (
   const fromUs = c.after === undefined ? 0 : (context.lastExecutedUs[c.after] ?? Number.POSITIVE_INFINITY)
   const found: Operation[] = []
   let count = 0
-  // `count` is the operation's position among the client's operations of the selected kind, and is compared with `nth`.
-  // Looking it up for each operation would be too slow: conditions are checked after every event, and the history can
-  // be long.
+  // `count` is the operation's position among the client's operations of the selected kind. Counting in this loop is
+  // faster than a lookup for each operation: conditions are checked after every event, and the history can be long.
   for (const operation of context.history) {
     if (operation.client !== client || (kind !== undefined && operation.kind !== kind)) continue
     count++

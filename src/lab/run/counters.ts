@@ -1,7 +1,7 @@
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 
-/** Counts keyed by node name. Some fields of `RunCounters` document a different key. */
+/** Counts keyed by node name, unless the field that holds them says otherwise. */
 export type CountsByName = { [node: string]: number }
 
 /**

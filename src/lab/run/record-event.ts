@@ -35,9 +35,8 @@ export const recordReachedGoals = (run: RunState, view: RunView): void => {
 }
 
 /**
- * Passes an event to the detectors, which look for findings. `canSkip` is true for the many events that only send
- * messages and set timers. To save time, such an event is withheld from a detector until its wake time, which is the
- * time from which the detector has asked to see every event (`needsAllEventsFromUs`).
+ * Passes an event to the detectors. `canSkip` is true for the many events that only send messages and set timers. To
+ * save time, a detector gets such events only from the time that it asks for (`needsAllEventsFromUs`).
  */
 const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: boolean): void => {
   const { setup, detectorStates, detectorWakeTimesUs } = run
@@ -45,9 +44,8 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: 
     if (canSkip && event.atUs < (detectorWakeTimesUs[i] as number)) continue
     const detector = setup.detectors[i] as DetectorWithSkipHint
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // Wake times stay at 0 until an event happens after time 0. Nodes are down until they start, so being down counts
-    // as a fault only after time 0. A fault can thus begin merely because the clock leaves 0, and a detector that
-    // skipped the next event could miss it.
+    // Do not let a detector start skipping events at time 0. A node that is down counts as a fault only after time 0,
+    // so the detector must see the first later event to notice such a fault.
     if (event.atUs > 0) detectorWakeTimesUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
   }
 }

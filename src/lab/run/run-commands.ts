@@ -62,7 +62,7 @@ const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   })
 }
 
-/** Marks a command as skipped. A command with several actions stays `done` if an earlier action succeeded. */
+/** Marks a command as skipped, unless part of it has already succeeded, such as one crash of `crash(n1,n2)`. */
 const logSkipped = (run: RunState, id: string, reason: string): void => {
   const { nowUs } = run.world
   run.commandLog = run.commandLog.map(entry =>
@@ -99,8 +99,8 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   }
   if (command.when.type === 'when' && !waiting.isAwaitingCondition) {
     replace([{ ...waiting, isAwaitingCondition: true }])
-    // The condition may already hold, so it is checked now. Conditions such as `sent` and `delivered` test the latest
-    // event. That event is hidden during this check, because it happened before the command began to wait.
+    // The condition may already hold, so check it now. Clear `run.event` meanwhile, so that `sent` and `delivered`
+    // cannot match an event from before the command began to wait.
     const { event } = run
     run.event = null
     markDueCommands(run)
@@ -121,8 +121,8 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
 }
 
 /**
- * Whether a command need not wait for its target to appear, as `crash(leader)` must during an election. An invalid
- * command does not wait.
+ * False while a command must wait for its target to appear, as `crash(leader)` does during an election. True for an
+ * invalid command, because waiting cannot help.
  *
  * For a key press, only the commands that the key runs immediately are considered. The press can start as soon as one
  * of them can, or if there are none.
@@ -140,8 +140,8 @@ export const markDueCommands = (run: RunState): void => {
   if (!run.waitingCommands.some(({ dueUs, command }) => dueUs === null && command.when.type !== 'at')) return
   const view = new RunView(run)
   const { nowUs, nextIndex } = run.world
-  // A `soon` command must wait until all nodes have started. The first events of a run start the nodes, one event for
-  // each.
+  // A command without a timing must wait until all nodes have started. The first events of a run start the nodes, one
+  // event for each.
   const hasStarted = nextIndex >= run.setup.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
     const { command, isAwaitingCondition, dueUs } = waiting

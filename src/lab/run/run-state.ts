@@ -46,7 +46,6 @@ export interface AnalysisOptions {
 export interface RunSetup {
   readonly lab: Lab
   readonly spec: SimSpec
-  /** The knob settings at the start. */
   readonly settings: KnobSettings
   /** The commands that the caller scheduled before the start. The lab's own script is not included. */
   readonly commands: readonly ScheduledCommand[]
@@ -54,10 +53,7 @@ export interface RunSetup {
   readonly untilUs: number | null
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
-  /**
-   * One detector for each kind of finding that the run looks for. A detector may tell the run which events it does not
-   * need to see.
-   */
+  /** One detector for each kind of finding that the run looks for. */
   readonly detectors: readonly DetectorWithSkipHint[]
   readonly incrementalChecks: boolean
   readonly collectsDisplayData: boolean
@@ -72,7 +68,7 @@ export interface CommandLogEntry {
   readonly id: string
   /**
    * Whether a key press scheduled this command for later, with a delay or a condition. The commands that a key runs
-   * immediately have no entries of their own.
+   * immediately share the key press's entry.
    */
   readonly isScheduledByKeyPress: boolean
   readonly command: ScheduledCommand
@@ -86,7 +82,7 @@ export interface CommandLogEntry {
   readonly events: readonly number[]
 }
 
-/** A command that is waiting for its time, its condition or its target. */
+/** A command that is waiting for its time, its condition or a target such as `leader`. */
 export interface WaitingCommand {
   /** The id of the command's entry in `RunState.commandLog`. */
   readonly id: string
@@ -148,21 +144,20 @@ export interface RunState {
   // How far each client has got with the requests that the lab's workloads make it send.
   workloadStates: readonly WorkloadState[]
   /**
-   * The time of the latest event, and how many events have happened at exactly that time. A timing such as `@500+2`,
-   * meaning after two events at 500 ms, refers to this count. Events caused by commands are not counted, so that adding
-   * a command does not change when other commands run.
+   * The time of the latest event, and how many events have happened at exactly that time. The timing `@500+2` waits for
+   * this count to reach 2 at 500 ms. Events caused by commands are not counted, so that adding a command does not shift
+   * such timings.
    */
   latestInstant: { readonly us: number; readonly events: number }
   /** How many values have been generated for writes that did not specify one. */
   generatedValueCount: number
-  /** A cache of what each node's protocol reports about it, invalidated by the node's next event. */
+  /** Caches each node's `NodeView` until that node's next event. */
   readonly views: Map<NodeId, NodeView | undefined>
   /** One state for each of `setup.detectors`. */
   readonly detectorStates: unknown[]
   /**
-   * For each detector, the time from which it needs to see every event, such as the end of a grace period. The detector
-   * reports this time through `needsAllEventsFromUs`. Until then, `recordEvent` does not pass it events that only send
-   * messages and set timers.
+   * For each detector, its latest `needsAllEventsFromUs`. Before that time, `recordEvent` passes the detector all
+   * events except those that only send messages and set timers.
    */
   readonly detectorWakeTimesUs: number[]
   /**
@@ -175,13 +170,13 @@ export interface RunState {
   /** Caches the verdicts on the current history, each with the limit on search steps that its checker was given. */
   verdicts: Map<ConsistencyModel, { readonly budget: number; readonly verdict: Verdict }>
   /**
-   * Caches two kinds of number that goals read after every event. A `MeasureSelector` maps to the value of that metric,
-   * such as the median latency. A `Condition` maps to the number of operations that match it. The cache is valid until
-   * the history, `lastExecutedUs` or `ended` changes.
+   * Caches two kinds of number that goals read after every event: the value of a measure, such as the median latency,
+   * and the number of operations that match a condition such as `alice ok`. The cache is valid until the history,
+   * `lastExecutedUs` or `ended` changes.
    */
   measureCache: WeakMap<MeasureSelector | Condition, number | null>
   goals: { readonly [goal: string]: GoalCompletion }
-  /** When a command with each verb last took effect, for conditions such as `did crash`. */
+  /** When each kind of command, such as `crash`, last took effect, keyed by its verb. */
   lastExecutedUs: { readonly [verb: string]: number }
   readonly counters: RunCounters
   /** Empty unless `setup.collectsDisplayData` is on. */

@@ -140,7 +140,7 @@ export class RunView implements ConditionContext {
     const state = this.world.nodes[node]?.state
     return (state && compileSpec(this.spec).nodes.get(node)?.protocol.details?.(state)) ?? {}
   }
-  /** The panel data that a crashed node would have after recovering from its disk. The run is not changed. */
+  /** The `details` that a crashed node would have after recovering from its disk. The run is not changed. */
   detailsAfterRestart(node: NodeId): NodeDetails {
     const compiledNode = compileSpec(this.spec).nodes.get(node)
     if (compiledNode?.protocol.details === undefined) return {}
@@ -216,7 +216,7 @@ export class RunView implements ConditionContext {
       .sort((a, b) => a.atUs - b.atUs || a.atIndex - b.atIndex)
     return this.#cache.findings
   }
-  /** Counts the operations by outcome, such as the acknowledged writes that were kept and those that were lost. */
+  /** Counts the operations by what became of them, such as acknowledged writes that were kept or lost. */
   get operationTally(): OperationTally {
     return tallyOperations(this.history, this.findings)
   }

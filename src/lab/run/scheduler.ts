@@ -11,9 +11,8 @@ import { nextWorkloadRequest, workloadAfterRequest } from './workloads.ts'
 /**
  * The order of things that are due in the same microsecond, lowest number first.
  *
- * A command normally goes last. It is urgent, and goes first, if it was scheduled for a time that has already passed,
- * or if it must not let another event pass. For example, `@500+2` means after two events at 500 ms, so it is urgent
- * once those two have happened. `@when(…)` is urgent as soon as its condition holds.
+ * A command normally goes last. It is urgent, and goes first, if it is overdue or must directly follow the latest
+ * event. For example, a `@when(…)` command directly follows the event that makes its condition true.
  */
 const TIE_ORDER = { urgentCommand: 0, request: 1, event: 2, command: 3 } as const
 

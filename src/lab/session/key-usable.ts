@@ -26,9 +26,9 @@ const namedNodes = (command: Command): readonly NodeSet[] => {
 }
 
 /**
- * Whether a keyboard key of the lab can have an effect, given that the knob settings may leave some nodes out of the
- * run. At least one of the key's commands must name only `present` nodes. A group is present if any member is. A role
- * such as `leader` is always present, because a node may take that role later.
+ * Whether a keyboard key of the lab can have an effect, given that the knob settings may leave only the nodes in
+ * `present`. At least one of the key's commands must name no absent node. A group is absent only if all its members
+ * are. A role such as `leader` is never absent.
  */
 export const isLabKeyUsable = ({ commands }: LabKey, lab: Lab, present: readonly NodeId[]): boolean => {
   const isPresent = (name: string): boolean => {

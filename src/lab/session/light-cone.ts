@@ -32,18 +32,18 @@ class MissingMessageTracker {
   /** For each node that is down or paused, the index of the event that stopped it. */
   readonly #stopEventByNode = new Map<NodeId, number>()
   /**
-   * For each node, the indexes of the events in which a message to that node was lost. The node's next timer to fire
-   * may be a timeout caused by those losses, so it is linked to them, and the list is cleared.
+   * For each node, the indexes of the events in which a message to that node was lost. They become causes of the node's
+   * next timer event, which may be a timeout, and are then forgotten.
    */
   readonly #lossEventsByRecipient = new Map<NodeId, number[]>()
 
   /**
-   * Records an event, and returns the indexes of the earlier events that may have caused it by keeping a message away.
+   * Records an event, and returns the indexes of the earlier faults and message losses that may have caused it.
    *
    * The trace does not say what a timer was waiting for. So the firing of any timer may be due to a message that was
    * lost on the way to its node. It may also be due to the crash or pause of any node that is still stopped.
    *
-   * The causes of a loss are the sending of the message and the fault that stopped it.
+   * The causes of a lost message are its sending and the fault that stopped it.
    */
   causesOf({ index, cause, effects }: TraceEvent): readonly number[] {
     const causes: number[] = []
@@ -67,9 +67,8 @@ class MissingMessageTracker {
 }
 
 /**
- * The direct causes of each event, by index. These are the previous event of the same process, and the sending of a
- * delivered message. A timeout or a loss may also be caused by a missing message or a fault (see
- * `MissingMessageTracker`).
+ * The direct causes of each event, by index. These are the previous event of the same process, the sending of a
+ * delivered message, and the faults and message losses that `MissingMessageTracker` finds.
  */
 const predecessors = (events: readonly TraceEvent[]): ReadonlyMap<number, readonly number[]> => {
   const lastEventOf = new Map<NodeId, number>()

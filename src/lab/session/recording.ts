@@ -4,20 +4,20 @@ import { copyRun, type RunState } from '../run/run-state.ts'
 import { advanceRun, advanceRunClock, isAnythingDue } from '../run/scheduler.ts'
 import type { IssuedCommand } from './undo-stack.ts'
 
-/** A run's state at one moment. `lastIssued` tells a replay which of the learner's commands are already included. */
+/** A run's state at one moment. It includes the learner's commands up to and including `lastIssued`. */
 interface Snapshot {
   readonly run: RunState
   readonly lastIssued: IssuedCommand | null
 }
 
 /**
- * A run that can be rewound. The inherited `run` and `lastIssued` are its state at the playback position. A recording
- * is immutable, so `seekRecording` returns a new one. The run state is copied once per seek rather than once per event.
+ * A run that can be rewound. `run` is its state at the playback position. A recording is immutable, so `seekRecording`
+ * returns a new one.
  */
 export interface RunRecording extends Snapshot {
   /** The events just before the playback position, oldest first; at most `MAX_EVENTS` of them. */
   readonly events: readonly TraceEvent[]
-  /** Saved states to replay from, at regular event counts both before and after the playback position. */
+  /** Saved states to replay from, both before and after the playback position, and closest together near it. */
   readonly snapshots: readonly Snapshot[]
 }
 
@@ -83,7 +83,7 @@ const moveToReplayStart = (
 ): RunRecording => {
   const snapshots = recording.snapshots.filter(snapshot => isSnapshotValid(commands, snapshot))
   const candidates = isSnapshotValid(commands, recording) ? [...snapshots, recording] : snapshots
-  // The first snapshot is the start of the run. It always qualifies, so that there is always a state to replay from.
+  // The first snapshot is the start of the run. Always keep it, so that there is a state to replay from.
   const start = latest(candidates.filter((snapshot, i) => i === 0 || isBeforeTarget(snapshot)))
   if (start === recording) return { ...recording, snapshots }
   const index = eventCountOf(start)
@@ -142,8 +142,8 @@ export const seekRecording = (
     if (event === null) continue
     events.push(event)
     const eventCount = run.world.nextIndex
-    // Snapshots are sparse, because copying a large run takes longer than replaying its events. They are dense just
-    // before a target `index`, to make stepping back from there cheap. Without an `index`, they are all sparse.
+    // Take few snapshots, because copying a large run takes longer than replaying its events. Take more only when
+    // nearing the event `index` that is sought, to make stepping back from there cheap.
     const spacing =
       index - eventCount < DENSE_SNAPSHOT_RANGE ? DENSE_SNAPSHOT_SPACING : sparseSnapshotSpacing(eventCount)
     if (eventCount % spacing === 0 && !snapshots.some(snapshot => eventCountOf(snapshot) === eventCount))

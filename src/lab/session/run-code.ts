@@ -31,7 +31,6 @@ export interface RunCode {
    * screen.
    */
   readonly atUs: number | null
-  /** The hash of the lab when the run code was created. */
   readonly hash: string
 }
 

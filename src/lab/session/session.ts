@@ -164,8 +164,8 @@ export class Session extends RunView {
   }
 
   /**
-   * The run code that reproduces this run and its playback position. The reproduced run ends at the lab's end time or
-   * at the playback position, whichever is later.
+   * The run code that reproduces this run and its playback position. If that position is past the lab's end time, the
+   * reproduced run is extended to reach it.
    */
   runCode(): string {
     const { lab, seed, initialSettings: settings, commands, nowUs } = this

@@ -9,8 +9,8 @@ import type { RunInputs } from '../run/run-state.ts'
  * Whether a finding can be trusted once its run has ended. A finding that is not `final` is only tentative: a write
  * that looks lost might turn up if the run went on.
  *
- * `unacked-but-kept` is accepted even if it is not `final`. It means that replicas hold an unacknowledged write at the
- * end of the run, so its detector never marks it final while the run goes on.
+ * `unacked-but-kept` is always accepted. It stays tentative only until the run ends, but the detector gets no event at
+ * the end that would let it set `final`.
  */
 export const isConfirmedAtEndOfRun = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
@@ -63,8 +63,8 @@ export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName
   runToCompletion(shrinkCommandsStepwise(lab, inputs, finding))
 
 /**
- * The gaps to try when moving a command closer to the previous one. The first gap that still produces the finding is
- * kept, so the list is ordered by how well a gap suits playback, not by size.
+ * The gaps after the previous command to which a longer gap may be shortened. The first that still produces the finding
+ * is kept, so the gaps that are easiest to watch come first.
  */
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 

@@ -42,7 +42,6 @@ export const pushIssuedCommand = (issued: Omit<IssuedCommand, 'number'>): UndoSt
 export const undoCommand = (stack: UndoStack): UndoStack =>
   stack.last === null ? stack : { last: stack.last.previous, undone: [...stack.undone, stack.last] }
 
-/** Restores the most recently undone command. */
 export const redoCommand = (stack: UndoStack): UndoStack => {
   const last = stack.undone.at(-1)
   return last === undefined ? stack : { last, undone: stack.undone.slice(0, -1) }

@@ -5,15 +5,15 @@ import type { Distribution } from '../../sim/spec.ts'
 const INTERVAL_BITS = 10
 const INTERVAL_COUNT = 1 << INTERVAL_BITS
 /**
- * How many low bits of a random 32-bit word give the offset within a probability interval. The high bits pick the
- * interval.
+ * How many low bits of a random 32-bit word give the offset within an interval of a `QuantileTable`. The high bits pick
+ * the interval.
  */
 const OFFSET_BITS = 32 - INTERVAL_BITS
 const INTERVAL_WIDTH = 1 << OFFSET_BITS
 
 /**
- * The largest relative error allowed for an interpolated quantile. If it is exceeded at 1/4, 1/2 or 3/4 of a
- * probability interval, the quantiles in that interval are computed exactly instead.
+ * The largest relative error allowed for an interpolated quantile. Each interval of the table is tested at three
+ * points, and is computed exactly if any exceeds this error.
  */
 const MAX_INTERPOLATION_ERROR = 1e-4
 
@@ -60,7 +60,7 @@ export const createQuantileTable = (distribution: Distribution): QuantileTable =
 }
 
 /** Draws a sample of the distribution, given a random 32-bit word. The result is in ms and never negative. */
-export const sampleQuantileMs = ({ distribution, startValues, deltas }: QuantileTable, word: number): number => {
+export const sampleFromTableMs = ({ distribution, startValues, deltas }: QuantileTable, word: number): number => {
   const interval = word >>> OFFSET_BITS
   const from = startValues[interval] as number
   const value = Number.isNaN(from)

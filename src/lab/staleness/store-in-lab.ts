@@ -10,8 +10,8 @@ export interface QuorumCoordinators {
 }
 
 /**
- * Models these replicas of a lab as a quorum store, for estimating the staleness of its reads. The latencies are those
- * of the lab's links between the coordinators and the replicas, and 0 from a node to itself.
+ * Builds the WARS model (see wars.ts) of these replicas of a lab, for estimating the staleness of reads. The latencies
+ * are those of the lab's links between the coordinators and the replicas, and 0 from a node to itself.
  */
 export const warsModelOfLab = (
   spec: SimSpec,

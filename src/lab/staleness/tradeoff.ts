@@ -17,7 +17,7 @@ export interface TradeoffPoint {
   /** The value of the knob that the chart varies, as it is written in the knob settings. */
   readonly knobValue: string
   readonly label: string
-  /** The median latency of a write plus that of a read. */
+  /** The sum of the median write latency and the median read latency. */
   readonly writePlusReadMs: number
   /** The fraction of reads that return the old value, if they start `lab.tradeoff.afterMs` after the write returns. */
   readonly staleFraction: number

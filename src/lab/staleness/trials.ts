@@ -42,7 +42,7 @@ export interface StalenessReport {
     readonly lo: number
     readonly hi: number
   }[]
-  /** How long after a write returns 99.9 % of reads see it. */
+  /** The time from a write's return until 99.9 % of reads see the write. */
   readonly t999Ms: number
   /** The 99.9th percentile of read latency. */
   readonly read999Ms: number

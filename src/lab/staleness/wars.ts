@@ -14,7 +14,7 @@
 import { RANDOM_STREAMS, sampleRandomBits } from '../../sim/random.ts'
 import type { Distribution } from '../../sim/spec.ts'
 import { createLatencyHistogram, recordDurationMs } from './histogram.ts'
-import { createQuantileTable, type QuantileTable, sampleQuantileMs } from './quantile-table.ts'
+import { createQuantileTable, type QuantileTable, sampleFromTableMs } from './quantile-table.ts'
 import { READ_DELAYS_MS, type StalenessTrials } from './trials.ts'
 
 /** The one-way latencies between a coordinator and a replica, in ms: Write, Acknowledgement, Read and reSponse. */
@@ -29,9 +29,8 @@ export interface WarsLatencies {
 export interface WarsModel {
   /** The message latencies to and from each of the N replicas. */
   readonly replicas: readonly WarsLatencies[]
-  /** How many responses a read waits for. */
+  /** The quorum sizes: a read waits for `r` responses, and a write for `w` acknowledgements. */
   readonly r: number
-  /** How many acknowledgements a write waits for. */
   readonly w: number
   /**
    * The extra one-way latency between data centres, in ms. Each replica has its own data centre, and each coordinator
@@ -103,8 +102,8 @@ export const runStalenessTrials = (
     let replicaLocalToWriter = -1
     let replicaLocalToReader = -1
     if (remoteMs > 0) {
-      // Each coordinator shares a data centre with one random replica. The choice uses position n of the trial's random
-      // sequence, because the loop below uses positions 0 to n - 1 for the latencies.
+      // Each coordinator shares a data centre with one random replica. This is draw number `n` of the trial's
+      // substream, because the loop below uses draws 0 to `n - 1`, one for each replica.
       sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, n, words)
       replicaLocalToWriter = chooseReplica(words[0] as number, n)
       replicaLocalToReader = chooseReplica(words[1] as number, n)
@@ -114,12 +113,14 @@ export const runStalenessTrials = (
       const toWriterMs = i === replicaLocalToWriter ? 0 : remoteMs
       const toReaderMs = i === replicaLocalToReader ? 0 : remoteMs
       sampleRandomBits(seed, RANDOM_STREAMS.staleness, substream, i, words)
-      writeArrivalMs[i] = sampleQuantileMs(replicaTables.write, words[0] as number) + toWriterMs
+      writeArrivalMs[i] = sampleFromTableMs(replicaTables.write, words[0] as number) + toWriterMs
       ackArrivalMs[i] =
-        (writeArrivalMs[i] as number) + sampleQuantileMs(replicaTables.acknowledgement, words[1] as number) + toWriterMs
-      readArrivalMs[i] = sampleQuantileMs(replicaTables.read, words[2] as number) + toReaderMs
+        (writeArrivalMs[i] as number) +
+        sampleFromTableMs(replicaTables.acknowledgement, words[1] as number) +
+        toWriterMs
+      readArrivalMs[i] = sampleFromTableMs(replicaTables.read, words[2] as number) + toReaderMs
       responseArrivalMs[i] =
-        (readArrivalMs[i] as number) + sampleQuantileMs(replicaTables.response, words[3] as number) + toReaderMs
+        (readArrivalMs[i] as number) + sampleFromTableMs(replicaTables.response, words[3] as number) + toReaderMs
     }
     let writeReturnedMs = 0
     for (let i = 0; i < n; i++) if (rankOf(ackArrivalMs, i) === w - 1) writeReturnedMs = ackArrivalMs[i] as number

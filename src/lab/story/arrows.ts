@@ -44,14 +44,14 @@ export interface RelayedReply {
 }
 
 /**
- * How many relayed replies a story remembers, which bounds its size. Once a reply is forgotten, its story line lacks
- * the arrow for the earlier hop.
+ * How many `RelayedReply` entries a story remembers, which bounds its size. Once one is forgotten, its story line lacks
+ * the `incoming` arrow.
  */
 const MAX_RELAYED_REPLIES = 24
 
 /**
- * Appends to `relayed` the replies that a server passes on in this event, so that `withPreviousHops` can draw both hops
- * later. Returns the same array if the event relays no reply.
+ * Appends to `relayed` the replies that a server passes on in this event, so that `withPreviousHops` can later draw
+ * their way into that server too. Returns the same array if the event relays no reply.
  */
 export const trackRelayedReplies = (
   relayed: readonly RelayedReply[],

@@ -91,8 +91,8 @@ export const describeCommand = (command: Command): string => {
 }
 
 /**
- * Like `describeCommand`, but describes a key press by the first command that the key runs. A key that starts with a
- * client's request, or that cycles a knob, is described by its label in the lab file.
+ * Like `describeCommand`, but describes a key press by the first command that the key runs. If that command is a
+ * client's request, or the key cycles a knob, the label from the lab file is used instead.
  */
 export const describeCommandInLab = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)

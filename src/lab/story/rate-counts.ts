@@ -2,16 +2,19 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { LabChart, RateSeries } from '../definition/lab.ts'
 
-/** How often an event occurred at each node in one time bucket. `interval` is the bucket's index, from 0. */
+/** The per-node counts of one chart series in one time interval. `interval` is the interval's index, from 0. */
 interface IntervalCounts {
   readonly interval: number
   readonly counts: ReadonlyMap<NodeId, number>
 }
 
-/** The latest time buckets of each series in a lab's rate charts, oldest first. Empty buckets are omitted. */
+/**
+ * For each series in a lab's rate charts, such as lost messages, its counts in the latest non-empty intervals, oldest
+ * first.
+ */
 export type RateCounts = ReadonlyMap<RateSeries, readonly IntervalCounts[]>
 
-/** A rate chart has one column per time bucket, and shows at most this many. */
+/** A rate chart has one column per time interval, and shows at most this many. */
 export const MAX_CHART_INTERVALS = 200
 
 const completedWith =

@@ -6,7 +6,9 @@ export type TemplateValues = { readonly [name: string]: readonly string[] }
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
-/** Separates a template's two forms, for one occurrence and for several: `An order fails // {times} orders fail`. */
+/**
+ * Separates a sentence template's wordings for a single and a repeated event: `An order fails // {times} orders fail`.
+ */
 const REPEATED_FORM_SEPARATOR = / \/\/ (?=.*\{#?times\})/
 
 /** Capitalises a sentence, unless it starts with a node id such as `n1`, which must match its label on the screen. */

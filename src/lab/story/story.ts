@@ -73,7 +73,6 @@ export interface Story {
   readonly rateCounts: RateCounts
 }
 
-/** The `Story` of a run before its first event. */
 export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], rateCounts: new Map() }
 
 export interface StoryContext {
@@ -93,8 +92,8 @@ export interface StoryContext {
 /** A story drops its oldest entries beyond this number, which bounds its size in a long run. */
 export const MAX_STORY_ENTRIES = 600
 /**
- * How many recent story entries are searched to see whether a loss has already been narrated, or whether a message
- * already has an arrow beside some line. The number is a heuristic.
+ * How many recent story entries are searched to see whether a lost message has already been narrated, or whether a
+ * message's arrow has already been drawn. The number is a heuristic.
  */
 const LOOKBACK_ENTRIES = 24
 
@@ -175,7 +174,7 @@ const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: St
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = context.templateFor(key, null)
   if (!template) return []
-  // Omit `value` unless the sentence shows it, so that `isRepeatedLoss` recognises losses with identical sentences.
+  // Omit `value` unless the sentence shows it, because `isRepeatedLoss` compares all values, even unused ones.
   const valueField = placeholdersIn(template).includes('value') ? { value: formatStoryValue(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
   return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]

@@ -129,7 +129,7 @@ export interface RunProportion {
   readonly p: number
   readonly lo: number
   readonly hi: number
-  /** The lowest seed whose run had the outcome; null if no run had it. */
+  /** The lowest seed among the runs counted in `runs`; null if there are none. */
   readonly seed: number | null
 }
 

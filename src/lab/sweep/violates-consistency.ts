@@ -16,7 +16,7 @@ export const VIOLATES_CONSISTENCY: { readonly [name in FindingName]: boolean } =
   'lost-update': false,
   // A server may reorder a client's requests if they overlap.
   'out-of-order': false,
-  // Replicas may differ, and a deposed leader may not know it yet, as long as no client can tell.
+  // The rest are invisible to clients, or concern availability rather than consistency.
   diverged: false,
   converged: false,
   'two-leaders': false,

@@ -14,7 +14,7 @@ export type GoalAdvice =
    * the learner should let the run play for a moment, because no sentence marks the right time.
    */
   | { readonly do: 'press'; readonly key: string; readonly when: 'now' | 'later' | { readonly afterLine: string } }
-  /** No key presses remain; the run only has to play on. */
+  /** The learner has made all the necessary key presses; the run only has to play on. */
   | { readonly do: 'wait' }
   /** Start the run again: the goal has become unreachable, or the solution's key presses do not reach it from here. */
   | { readonly do: 'restart' }
@@ -26,8 +26,8 @@ interface SolutionPress {
 }
 
 /**
- * The key presses of the goal's solution, in order. Null if the learner could not reproduce the solution by pressing
- * keys at fixed times. The solution may contain other commands only if they are already in `session.commands`.
+ * The key presses of the goal's solution, in order. Null if the solution needs anything but key presses at fixed times,
+ * apart from commands that `session` already has.
  */
 const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []
@@ -78,9 +78,8 @@ const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPre
     atUs += Math.max(1, index === 0 ? waitUs : solutionWaitUs)
     return { do: { verb: 'key', key }, when: { type: 'at', atUs } }
   })
-  // Keep only the commands that the run has got to, which are those in its command log. After a rewind,
-  // `session.commands` also has commands from beyond the playback position, but the session drops these as soon as the
-  // learner presses a key.
+  // After a rewind, `session.commands` includes commands from beyond the playback position, which a key press would
+  // discard. Keep only those in the command log.
   const issued = session.commands.filter(command => commandLog.some(entry => entry.command === command))
   const commands = [...issued, ...next]
   const { solution } = goal
@@ -126,8 +125,8 @@ export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonl
 
 /**
  * Advises when to make the next key press. `presses` are the solution's presses that the learner still has to make; if
- * there are none, the advice is to wait. Returns null if simulating the advice does not reach the goal. `lastUs` is the
- * time of the learner's latest key press.
+ * there are none, the advice is to wait. Returns null if simulating all of `presses` does not reach the goal. `lastUs`
+ * is the time of the learner's latest key press.
  */
 const adviceForNextPress = (
   presses: readonly SolutionPress[],

@@ -45,8 +45,8 @@ const runOfAttempt = (
 })
 
 /**
- * Why this attempt fails; null if it solves the puzzle. In a puzzle of the kind `hold`, the learner only sets knobs,
- * and the goal must be reached in every scenario. Messages to authors call a scenario a day.
+ * Why this attempt fails; null if it solves the puzzle. In a `hold` puzzle, the learner sets knobs so that the system
+ * holds up in every scenario. Error messages call a scenario a day.
  */
 const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt): string | null => {
   if (puzzle.kind === 'hold') {
@@ -107,8 +107,8 @@ const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
 }
 
 /**
- * Checks the puzzle's explanation, `why`. It may name a decisive moment, a condition at which playback pauses to show
- * the explanation. That condition must hold at some point in the run of the author's solution.
+ * Checks the puzzle's decisive moment, if it has one: the condition at which playback pauses to show the explanation
+ * (`why`). That condition must hold at some point in the run of the author's solution.
  */
 const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): readonly LabError[] => {
   if (!why?.decisiveMoment) return []
@@ -133,7 +133,7 @@ const naiveAttempts = (
 ): { readonly [name: string]: readonly PuzzleAttempt[] } => {
   const { settings, presses } = attemptOf(puzzle.solution)
   const openingUs = lab.openAtMs * 1000
-  // A single key is tried at these times, and at the times when the solution presses it.
+  // An attempt with only one key press is tried at these times, and at the times when the solution presses that key.
   const moments = [0, 0.25, 0.5].map(fraction => openingUs + Math.round(fraction * (lab.untilUs - openingUs)))
   const common = {
     'doing nothing': [DO_NOTHING],
@@ -150,8 +150,8 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // Pressing each knob's key once must not solve the puzzle. Older lab files are exempt from this check, so that they
-    // remain valid. They are recognised by having no explanation (`why`).
+    // Puzzles without an explanation (`why`) may predate the check of this attempt, so they are exempt and remain
+    // valid.
     const once = puzzle.why === null ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
       ...common,

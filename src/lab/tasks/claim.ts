@@ -56,8 +56,8 @@ interface SeedResults {
   /** The first run that did not meet the expected condition, and why. */
   firstMismatch: { readonly seed: number; readonly why: string } | null
   /**
-   * The measured values. For a sum or a count, there is one total per run. For other statistics, these are all samples
-   * of all runs.
+   * The values of the claim's measure. For a sum or a count, there is one total per run. For a statistic such as the
+   * median, these are all samples of all runs.
    */
   readonly values: number[]
 }
@@ -74,7 +74,7 @@ const runSeeds = (lab: Lab, claim: Claim, run: RunRecipe): SeedResults => {
     } else if (expect !== null) results.firstMismatch ??= { seed, why: explainUnmetCondition(expect, result) }
     if (measure === null) continue
     const values = measuredValues(measure, result.history, result.counters, result)
-    // Per-run totals are averaged over the runs, whereas samples such as latencies are pooled.
+    // Keep one total per run, for `measuredValue` to average. Samples such as latencies are pooled instead.
     if (statisticOf(measure) === 'sum' || statisticOf(measure) === 'count') {
       results.values.push(computeStatistic(values, statisticOf(measure)) ?? 0)
     } else for (const value of values) results.values.push(value)
@@ -189,7 +189,7 @@ export const checkClaim = (lab: Lab, claim: Claim): ClaimResult => {
  * The numbers that a lesson's text can quote from the runs that checked a claim:
  *
  * - `value`: the value of the claim's measure, such as a median latency.
- * - `seeds`: the number of runs, normally one per seed.
+ * - `seeds`: the number of runs, one per seed or per order of the requests.
  * - `hits` and `percent`: the number and the percentage of runs in which the claim's `expect` condition held.
  * - `low` and `high`: the 95 % confidence interval of `percent`.
  */

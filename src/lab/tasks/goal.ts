@@ -15,8 +15,8 @@ export const explainUnreachedGoal = (lab: Lab, goal: Goal, run: RunRecipe): stri
 }
 
 /**
- * Runs the author's solution, and returns an error text if the attempt is stopped as hopeless before it reaches the
- * goal. Otherwise returns null. `goal.deadEnds` lists the conditions that stop an attempt.
+ * Runs the author's solution, and returns an error text if that run hits a dead end (`goal.deadEnds`) before it reaches
+ * the goal. Otherwise returns null.
  */
 const explainDeadEndOfSolution = (lab: Lab, goal: Goal): string | null => {
   if (goal.deadEnds.length === 0) return null

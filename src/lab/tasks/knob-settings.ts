@@ -5,8 +5,8 @@ export const settingsAtLastValues = (knobs: readonly Knob[]): KnobSettings =>
   Object.fromEntries(knobs.map(({ name, values, initial }) => [name, values.at(-1)?.name ?? initial]))
 
 /**
- * The settings after the learner has pressed each knob's key once. A press selects the knob's next value, and goes from
- * the last value to the first. A knob starts at its value in `from`, or else at its initial value.
+ * The settings after the learner has pressed every knob's key once. A press selects the knob's next value, wrapping
+ * round after the last. A knob starts at its value in `from`, or else at its initial value.
  */
 export const settingsAfterPressingEachKnob = (knobs: readonly Knob[], from: KnobSettings = {}): KnobSettings =>
   Object.fromEntries(

@@ -11,7 +11,7 @@ import { advanceRun, advanceRunClock } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import { goalStepStates } from './goal-steps.ts'
 
-/** Findings about the fate of a write, which later events can overturn. */
+/** Findings that depend on whether a write survives, so later events can overturn them. */
 const PROVISIONAL_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
 /** Measures that count events, so their `sum` can only grow during a run. */
 const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
@@ -27,7 +27,7 @@ const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
   'elections',
   'stale-reads',
 ]
-/** Measures that collect one sample after another, so their `max` can only grow during a run. */
+/** Measures that record one value after another, so their `max` can only grow during a run. */
 const SAMPLED_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attempts', 'staleness']
 
 /** Whether the measure's value can only grow as the run goes on. */
@@ -88,8 +88,8 @@ export const canNeverHoldAgain = (condition: Condition, context: ConditionContex
 
 /**
  * Explains to the learner why this run can no longer reach the goal, or returns null if it still might. A goal is
- * unreachable if one of the author's failure conditions (`deadEnds`) holds, or if the goal's own condition can never
- * hold again.
+ * unreachable if one of the author's failure conditions (`deadEnds`) holds, or if the goal's own condition is certain
+ * to stay false.
  */
 export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): string | null => {
   const deadEnd = goal.deadEnds.find(({ when }) => conditionHolds(when, context))

@@ -88,8 +88,8 @@ type PendingOperation = {
   readonly key: string
   readonly input: Json
   /**
-   * How many data items (the records that make up one web page) to request from the API. It is 0 for a read that is
-   * served locally. A write counts as one item, so that it makes exactly one call.
+   * How many data items (the records that make up one web page) to request from the API. It is 0 for a read of cached
+   * or local data, and 1 for a write.
    */
   readonly itemsToFetch: number
   phase: 'connecting' | 'fetching' | 'processing'
@@ -100,8 +100,8 @@ type PendingOperation = {
   value: Json
   version: number
   /**
-   * The oldest version of the resource that this operation may put into the cache. It starts at 0. If this client
-   * writes the resource while the operation is in progress, it rises to the version that was written.
+   * The oldest version that this operation may put into the cache, so that a stale reply cannot hide this client's own
+   * write. It is 0 unless the client writes the resource while the operation is in progress.
    */
   minVersion: number
   servedBy: NodeId | null
@@ -119,7 +119,7 @@ type ApiClientMemory = {
   /** When the CPU will have finished its queued work, in nanoseconds of the node's clock. */
   cpuBusyUntilNs: number
 }
-/** Fires when the client's CPU has read (parsed) the last reply of the operation whose id follows the colon. */
+/** Fires when the client has finished parsing the last reply of the operation whose id follows the colon. */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>
@@ -134,8 +134,8 @@ const spendCpu = (memory: ApiClientMemory, ns: number, now: number): void => {
 }
 
 /**
- * Queues `ns` nanoseconds of CPU work to parse an operation's last reply or process its local data. The operation
- * completes when the CPU has read all that data, which the `read:` timer signals.
+ * Queues an operation's final `ns` nanoseconds of CPU work, and sets the timer that completes the operation when that
+ * work is done.
  */
 const scheduleFinish = (memory: ApiClientMemory, op: string, ns: number, now: number, out: Out): void => {
   spendCpu(memory, ns, now)
@@ -143,7 +143,7 @@ const scheduleFinish = (memory: ApiClientMemory, op: string, ns: number, now: nu
 }
 
 /**
- * Drops the cached page after this client has written it, and stops operations in progress from caching an older
+ * Drops the cached web page after this client has written it, and stops operations in progress from caching an older
  * version (RFC 9111, section 4.4).
  */
 const invalidate = ({ cache, open }: ApiClientMemory, key: string, version: number): void => {
@@ -159,8 +159,8 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
   const { kind, key, value, version, servedBy } = pending
   const usesCache = memory.config.cacheMs > 0 || memory.config.conditional || memory.config.delta
   if (kind === 'write') invalidate(memory, key, version)
-  // A cache hit, which makes no calls, must not renew the entry. A version older than this client's own write must not
-  // be cached either.
+  // A cache hit (`calls` is 0) must not renew the entry. Nor may a version older than this client's own write
+  // (`minVersion`) be cached.
   else if (usesCache && pending.calls > 0 && version >= pending.minVersion)
     memory.cache[key] = { value, version, atUs: now }
   const output = kind === 'read' ? value : null
@@ -170,9 +170,8 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
 /**
  * Starts the CPU work that remains once all replies are in. Parsing the last reply takes `parseNs`.
  *
- * Items that are not fetched count as local, and cost `IN_MEMORY_ITEM_NS` each. There are such items here only if the
- * options changed during the fetch. If `items` was raised, the extra items were never requested. If `atHand` was turned
- * on, all items count as local.
+ * If the options changed during the fetch, some items may now count as local data, and cost `IN_MEMORY_ITEM_NS` each.
+ * These are the extra items if `items` was raised, or all items if `atHand` was turned on.
  */
 const startFinalProcessing = (
   memory: ApiClientMemory,
@@ -213,7 +212,7 @@ const createRequest = (memory: ApiClientMemory, op: string, pending: PendingOper
   }
 }
 
-/** Requests the next data items of a web page in batches, in as many calls as may be in flight at once. */
+/** Requests further batches of data items until all are requested or the limit on calls in flight is reached. */
 const sendCalls = (memory: ApiClientMemory, op: string, pending: PendingOperation, out: Out): void => {
   const { chained, coarse, itemsPerCall, callsInFlight, servers } = memory.config
   const to = servers[0]

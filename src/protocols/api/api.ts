@@ -1,7 +1,7 @@
 /**
- * An API server whose replies have a size and cost CPU time: the server's side of HTTP, as far as transport is
- * concerned. Each key names a resource, which is the list of data items for one web page. All items have the same
- * fields. A resource has a value that clients write, and a version that increases with each write.
+ * An HTTP API server whose replies have a size and cost CPU time. Each key names a resource, which is the list of data
+ * items for one web page. All items have the same fields, and serve only to give a reply its size. A resource also has
+ * a value that clients write, and a version that increases with each write.
  *
  * - A read names the items that it wants, one or many (a batch), and the fields (a sparse fieldset, or projection).
  *   Encoding the body (`payload.ts`) occupies a CPU core for `encodeNs`, and requests queue while all `cores` are busy.
@@ -127,7 +127,7 @@ const bodyOf = (
   return { body, isCached: false }
 }
 
-/** Evicts the cached replies for `key`, which a write has made out of date. */
+/** Evicts the encoded replies that are cached for `key`, after a write has made them out of date. */
 const evictEncoded = (memory: ApiMemory, key: string): void => {
   for (const cacheKey of Object.keys(memory.encoded))
     if (JSON.parse(cacheKey)[0] === key) delete memory.encoded[cacheKey]

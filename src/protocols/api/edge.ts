@@ -67,8 +67,8 @@ const sendReply = (reply: ApiReply, { from, request }: Waiter, { config }: EdgeM
 }
 
 /**
- * Forwards a request to the origin, unless it can share a fetch that is already pending. `cacheKey` is empty for a
- * write, which is never shared or cached.
+ * Forwards a request to the origin, unless it can share a pending fetch that no write has overtaken. `cacheKey` is
+ * empty for a write, which is never shared or cached.
  */
 const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, out: Out): void => {
   const { config, fetching, cache } = memory
@@ -111,7 +111,7 @@ const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiRequest, now: n
   fetchFromOrigin(memory, cacheKey, { from, request }, out)
 }
 
-/** Invalidates every range and format of the resource `key`, whether it is cached or still being fetched. */
+/** Invalidates every reply for the resource `key`, whether it is cached or still being fetched. */
 const invalidate = ({ cache, fetching }: EdgeMemory, key: string): void => {
   for (const entry of Object.values(cache)) if (entry.reply.key === key) entry.isInvalid = true
   for (const pending of Object.values(fetching)) if (pending.waiting[0]?.request.key === key) pending.isOvertaken = true

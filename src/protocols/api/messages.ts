@@ -7,13 +7,13 @@ import type { Fact } from '../../kernel/view.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import type { PayloadFormat } from './payload.ts'
 
-/** The client's half of handshake round trip `n`: 1 for TCP (RFC 9293), then 2 for TLS 1.3 (RFC 8446). */
+/** A client's handshake message. `n` is 1 for the TCP handshake (RFC 9293), then 2 for TLS 1.3 (RFC 8446). */
 export interface HandshakeHello {
   readonly t: 'hello'
   readonly op: RequestId
   readonly n: number
 }
-/** The server's half of a handshake round trip. `n` is the number of the round trip, as in the `HandshakeHello`. */
+/** The server's reply to the `HandshakeHello` with the same `n`. */
 export interface HandshakeWelcome {
   readonly t: 'welcome'
   readonly op: RequestId
@@ -31,7 +31,7 @@ export interface ApiRequest {
   readonly kind: 'read' | 'write'
   readonly key: string
   readonly input: Json
-  /** The index of the first data item to read. */
+  /** The offset of the first data item to read in the resource's list. */
   readonly from: number
   /** How many of the resource's data items to read. */
   readonly count: number
@@ -55,8 +55,8 @@ export interface ApiRequest {
 export type HttpStatus = 200 | 204 | 226 | 304
 
 /**
- * The reply to an `ApiRequest`. It carries the resource's whole `value` even in a 304 or a delta, because only `bytes`
- * models what is transferred.
+ * The reply to an `ApiRequest`. It carries the resource's whole `value` even with status 304 or 226, because only
+ * `bytes` models what is transferred.
  */
 export interface ApiReply {
   readonly t: 'reply'
@@ -66,7 +66,7 @@ export interface ApiReply {
   readonly key: string
   readonly value: Json
   readonly version: number
-  /** How many of the resource's items the reply covers; 0 for a write. */
+  /** The number of data items that the request asked for; 0 for a write. */
   readonly count: number
   /** The size on the wire: the headers plus the body, after any compression. */
   readonly bytes: number
@@ -90,7 +90,6 @@ export interface ReplyChunkAck {
   readonly op: RequestId
 }
 
-/** Any message between an API's clients, edge caches and server. */
 export type ApiMessage = HandshakeHello | HandshakeWelcome | ApiRequest | ApiReply | ReplyChunk | ReplyChunkAck
 
 const formatRange = ({ from, count }: ApiRequest): string =>

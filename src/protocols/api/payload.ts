@@ -101,12 +101,10 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
  * The gzipped size of content that takes `formattedBytes` in the chosen format and `jsonBytes` as JSON.
  *
  * The binary format is assumed to save only repetition that gzip removes anyway, so the result is normally computed
- * from `jsonBytes`. It is capped at the worst case, in which gzip cannot shrink the `formattedBytes` at all. An image
- * in the binary format is always that worst case.
+ * from `jsonBytes`. It is capped at the size for `formattedBytes` of incompressible (`sealed`) content.
  */
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number =>
-  // Only the binary format makes base64 content smaller than it is as JSON, by storing the image as raw bytes. Those
-  // bytes are incompressible, so use the sizes measured for ciphertext (`sealed`).
+  // The binary format stores `base64` content as raw bytes, which are as incompressible as `sealed` content.
   content === 'base64' && formattedBytes < jsonBytes
     ? interpolateGzipSize('sealed', formattedBytes)
     : Math.min(interpolateGzipSize(content, jsonBytes), interpolateGzipSize('sealed', formattedBytes))
@@ -115,9 +113,8 @@ const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: nu
 export interface EncodedPayload {
   readonly wireBytes: number
   readonly uncompressedBytes: number
-  /** The server's CPU time to serialise and compress the body. */
   readonly encodeNs: number
-  /** The client's CPU time to decompress and parse it. */
+  /** The client's CPU time to decompress and parse the body. */
   readonly decodeNs: number
 }
 
@@ -146,7 +143,7 @@ export const encodePayload = (
   const encodeNs = sumBy(parts, ({ content, bytes }) => bytes * ENCODE_NS_PER_BYTE[content] * timeRatio)
   const decodeNs = sumBy(parts, ({ content, bytes }) => bytes * DECODE_NS_PER_BYTE[content] * timeRatio)
   if (!gzip || uncompressedBytes === 0) return { wireBytes: uncompressedBytes, uncompressedBytes, encodeNs, decodeNs }
-  // Each `gzippedSize` includes about 20 bytes of gzip framing, which the body as a whole needs only once.
+  // Each part's `gzippedSize` includes about 20 bytes of framing, but the body is gzipped as a whole and needs it once.
   const extraFramingBytes = 20 * (parts.length - 1)
   const wireBytes = sumBy(parts, part => gzippedSize(part.content, part.bytes, part.jsonSize)) - extraFramingBytes
   return {

@@ -61,8 +61,8 @@ export type BlockchainMemory = {
   delivered: string[]
   attack: DoubleSpendAttack | null
   /**
-   * When the `draw` timer was set, by this node's clock. Protocols have no random number generator, so a miner draws a
-   * random number by measuring that timer's random delay.
+   * When the `draw` timer was set, by this node's clock. Protocols have no random number generator, so that timer's
+   * random delay supplies the randomness for the mining time.
    */
   drawTimerSetAtUs: number
 }

@@ -55,7 +55,7 @@ type BlockchainMessage =
   | Call
   | CallReply
   | { readonly t: 'payment'; readonly payment: Payment }
-  /** Consecutive blocks, oldest first. */
+  /** New or requested blocks, consecutive and oldest first. */
   | { readonly t: 'blocks'; readonly blocks: readonly ChainBlock[] }
   /** Requests a block and its ancestors. */
   | { readonly t: 'ask'; readonly id: string }
@@ -70,9 +70,8 @@ type Timer = 'draw' | 'mine' | 'publish'
 type Out = Outbox<BlockchainMessage, Timer>
 
 /**
- * The longest delay of the `draw` timer, for which the simulator picks a random delay between 1 µs and this limit.
- * Protocols have no random number generator, so a miner uses the elapsed time as a random number. The limit is
- * therefore also the number of possible values.
+ * The `draw` timer fires after a random delay between 1 µs and this limit. That delay is a miner's only source of
+ * random numbers, so the limit is also the number of possible values.
  */
 const MAX_RANDOM_DELAY_US = 10_000
 const MAX_MEMPOOL_PAYMENTS = 64
@@ -145,9 +144,8 @@ const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
 }
 
 /**
- * Sets the timer for finding the next block. Protocols have no random number generator, so the random number comes from
- * the `draw` timer, which has just fired after a uniformly random delay. Inverse transform sampling turns that delay
- * into an exponentially distributed mining time.
+ * Sets the timer for finding the next block. Inverse transform sampling turns the uniformly random delay of the `draw`
+ * timer, which has just fired, into an exponentially distributed mining time.
  */
 const scheduleNextBlock = ({ config, drawTimerSetAtUs }: BlockchainMemory, now: number, out: Out): void => {
   const uniform = Math.min(MAX_RANDOM_DELAY_US, Math.max(1, now - drawTimerSetAtUs)) / (MAX_RANDOM_DELAY_US + 1)
@@ -245,8 +243,8 @@ const considerPublishing = ({ disk, memory }: BlockchainNodeState, out: Out): vo
   const { attack, config } = memory
   if (attack?.phase !== 'race') return
   const isConfirmed = confirmationsOf(disk.chain, attack.payment.key) >= config.confirmations
-  // The merchant sees the last confirmation at about the same time as this node. Wait for the merchant to hand over the
-  // goods before publishing the secret fork.
+  // The merchant sees the public payment confirmed at about the same time as the attacker does. Wait briefly, so that
+  // the goods are handed over before the secret fork is published.
   if (isConfirmed && attackerLead(attack, disk.chain) > 0) out.setTimer('publish', afterMs(config.blockMs / 10))
 }
 

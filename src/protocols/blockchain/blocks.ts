@@ -10,11 +10,11 @@ import { digestOf } from '../shared/digest.ts'
 export type Payment = {
   readonly op: RequestId
   readonly key: string
-  /** The recipient, which the client writes as the coin's value. A payment has no amount. */
+  /** The recipient's name. A payment has no amount. */
   readonly value: Json
   /**
-   * Where the merchant sends its reply. `client` is the client that paid. `attempt` numbers that client's tries at
-   * sending the payment, and the reply must quote it. Null for an attacker's payment to itself, which needs no reply.
+   * The client that paid, to which the merchant replies. The reply must quote `attempt`, the number of the client's
+   * try. Null for an attacker's payment to itself, which needs no reply.
    */
   readonly payer: { readonly client: NodeId; readonly attempt: number } | null
 }
@@ -108,7 +108,7 @@ export const moveTip = (chain: Blockchain, tip: string): TipChange => {
   return { disconnected, connected }
 }
 
-/** The number of confirmations of a coin's payment: 1 if it is in the newest block, 0 if the coin is unspent. */
+/** The confirmations of the payment that spends `coin`: 1 if it is in the newest block, 0 if the coin is unspent. */
 export const confirmationsOf = ({ spent, height }: Blockchain, coin: string): number => {
   const spend = Object.hasOwn(spent, coin) ? spent[coin] : undefined
   return spend === undefined ? 0 : height - spend.height + 1

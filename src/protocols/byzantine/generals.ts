@@ -95,7 +95,7 @@ type Memory = {
   /** All generals, sorted by name. The first is the commander. */
   readonly generals: readonly NodeId[]
   config: Config
-  // The state of the current battle, which is one execution of the algorithm.
+  // The current execution of the algorithm, called a battle.
   instance: BattleState
   /** Messages for the next battle, which has not yet started by this general's clock. */
   earlyMessages: { readonly from: NodeId; readonly message: GeneralsMessage }[]
@@ -169,8 +169,8 @@ const endRound = (memory: Memory, out: Out): void => {
   instance.round += 1
   if (!isLast) out.setTimer('round', afterMs(config.roundMs))
   else if (config.algorithm === 'oral') decide(memory, majorityOrder(memory, [commanderOf(memory)]), out)
-  // With signed messages, obey the order if only one was received, and otherwise retreat. With at most m traitors and
-  // no late messages, all loyal lieutenants have received the same orders.
+  // With signed messages, retreat unless exactly one distinct order was received. With at most m traitors and no late
+  // messages, all loyal lieutenants have received the same orders.
   else decide(memory, instance.signedOrders.length === 1 ? (instance.signedOrders[0] as Order) : 'retreat', out)
 }
 
@@ -234,7 +234,7 @@ const receiveOral = (memory: Memory, from: NodeId, { said }: OralMessage, out: O
   for (const { path, order } of said) {
     if (!isValidPath(memory, path) || path.at(-1) !== from || path.length > config.m + 1 || !isOrder(order)) continue
     const key = path.join(' ')
-    // The commander's own order (a path of 1) is due by the end of round 0, and each relay adds a round.
+    // The commander's own order (path length 1) is due by the end of round 0, and each relay adds a round.
     if (path.length <= instance.round) out.note('too late', { path: key })
     else if (!Object.hasOwn(instance.received, key)) instance.received[key] = order
   }
@@ -338,9 +338,8 @@ const evidenceFacts = ({ instance, config }: Memory): readonly Fact[] => {
 }
 
 /**
- * One labelled value for each other general, showing the order that the general reported. For example, the first may
- * have the label `report 1` and the value `n1 attack`. This is only for OM(1), in which each general reports just one
- * order.
+ * One fact for each other general, including the commander, with the order received from that general: `report 1` might
+ * be `n1 attack`. This is only for OM(1), in which each general reports just one order.
  */
 const reportedOrderFacts = ({ instance, generals, self }: Memory): readonly Fact[] => {
   const orderBySender = new Map(

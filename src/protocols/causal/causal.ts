@@ -54,7 +54,7 @@ type VectorClock = { readonly [writer: string]: number }
 type Write = {
   /** The writer's incarnation id: its node's name, with a new suffix after each restart. */
   readonly by: string
-  /** The write's sequence number, counted from 1. A node starts counting again after each restart. */
+  /** The write's sequence number, counted from 1 for each incarnation id (`by`). */
   readonly n: number
   /**
    * The write's causal dependencies, which must be applied first. This is the writer's vector clock just before the
@@ -81,7 +81,10 @@ export type CausalMessage =
    * applied them. `op` is the write whose arrival prompted this message, and serves only to label it in the trace.
    */
   | { readonly t: 'have'; readonly by: string; readonly n: number; readonly op: RequestId }
-  /** A resync request: a node that has restarted, and may have lost writes, asks a peer to send them all anew. */
+  /**
+   * A resync request: a node that has restarted, and may have lost writes, asks a peer for every write that the peer
+   * has applied.
+   */
   | { readonly t: 'anew' }
   /** The reply to a restarted node's resync request: all the writes that the sender has applied. */
   | { readonly t: 'all'; readonly writes: readonly Write[] }
@@ -110,7 +113,7 @@ type Out = Outbox<CausalMessage, CausalTimer>
 const isKnown = ({ applied, heldBack }: CausalDisk, { by, n }: Write): boolean =>
   [...applied, ...heldBack].some(known => known.by === by && known.n === n)
 
-/** The largest n such that `writes` includes the writer's writes 1 to n. `writer` is an incarnation id. */
+/** The largest n such that `writes` includes the writer's writes 1 to n. `writer` is a `Write.by`. */
 const prefixLength = (writes: readonly Write[], writer: string): number => {
   const numbers = new Set(writes.filter(write => write.by === writer).map(write => write.n))
   let n = 0
@@ -121,7 +124,7 @@ const prefixLength = (writes: readonly Write[], writer: string): number => {
 const vectorClockOf = (writes: readonly Write[]): VectorClock =>
   Object.fromEntries([...new Set(writes.map(({ by }) => by))].sort().map(by => [by, prefixLength(writes, by)]))
 
-/** The write that determines a key's value: the largest Lamport timestamp wins, then the largest incarnation id. */
+/** The write that determines a key's value: the largest Lamport timestamp wins, then the largest writer id (`by`). */
 const winningWrite = (writes: readonly Write[], key: string): Write | undefined =>
   writes
     .filter(write => write.key === key)
@@ -160,7 +163,7 @@ const applyDeliverable = (state: CausalState, out: Out): void => {
   }
 }
 
-/** Whether this node made the write, in any of its incarnations, and `peer` has not acknowledged it. */
+/** Whether this node made the write, even before a restart, and `peer` has not acknowledged it. */
 const isUnacknowledged = ({ disk }: CausalState, peer: NodeId, write: Write): boolean =>
   disk.incarnationIds.includes(write.by) && write.n > (disk.acknowledged[`${peer} ${write.by}`] ?? 0)
 
@@ -305,8 +308,8 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // Each of these facts is labelled with the key of a held-back write. Where the node's card has no value to show for
-  // that key, it shows the fact instead, such as `held: 5`.
+  // For a key without a value, the node's card shows the fact that is labelled with that key. These facts make it show
+  // a held-back write there, such as `held: 5`.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',

@@ -79,7 +79,7 @@ type OpenOperation = {
   attempts: number
   /** The attempt in flight; null during the backoff before a retry. */
   currentAttempt: InFlightAttempt | null
-  /** Attempts made after a failure; redirects do not count. */
+  /** Attempts made after a timeout or another failure; following a redirect does not count. */
   retries: number
   /** Redirects followed since the last failed attempt. */
   redirects: number
@@ -179,8 +179,8 @@ const startOperation = ({ disk, memory }: ClientState, request: ClientRequest, n
 }
 
 /**
- * Retries a failed attempt at the next server, either at once or after a backoff. If no retry is allowed, it completes
- * the operation as `unknown`.
+ * Retries a failed attempt, at another server if there is one, either at once or after a backoff. If no retry is
+ * allowed, it completes the operation as `unknown`.
  */
 const retryOrGiveUp = (
   memory: ClientMemory,
@@ -218,8 +218,8 @@ const receiveRedirect = (
     return
   }
   out.cancelTimer(`timeout:${operation.request.id}`)
-  // A redirect that is not followed counts as a failed attempt, not as a definite failure of the operation. If the
-  // network duplicated the call, the server may yet become leader and accept the copy.
+  // The client cannot follow the redirect, but the operation has not definitely failed. If the network duplicated the
+  // call, the server may yet become leader and accept the duplicate.
   retryOrGiveUp(memory, operation, from, 'no server would take it', now, out)
 }
 

@@ -57,7 +57,7 @@ export const clockUncertaintyUs = ({ askedUs, roundTripUs }: ClockSample, now: n
 export const describeTimeMessage = (message: TimeMessage): MessageInfo => {
   const label = message.t === 'time?' ? 'time?' : formatUsAsSeconds(message.serverUs)
   const purpose = message.t === 'time?' ? 'request' : 'reply'
-  // Periodic queries (`again`) count as heartbeats, which diagrams can hide. An NTP packet has 48 bytes.
+  // Every query after the first (`again`) counts as a heartbeat, which diagrams can hide. An NTP packet has 48 bytes.
   return messageInfo(label, message.again ? 'heartbeat' : purpose, 48, null, label)
 }
 

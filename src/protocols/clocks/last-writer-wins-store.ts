@@ -57,8 +57,8 @@ type Message = Call | CallReply | TimeMessage | { readonly t: 'copy'; readonly w
 /** `ask` sends the next request to the time server. `commit` fires when the commit wait of a pending write ends. */
 type Timer = 'ask' | 'commit'
 /**
- * The winning write of each key, in the order in which they were applied. The node's card shows the timestamp of the
- * last one.
+ * The write with the highest timestamp for each key, in the order in which they were applied. The node's card shows the
+ * timestamp of the list's last entry.
  */
 type Disk = { writes: Write[] }
 type Memory = {
@@ -68,11 +68,11 @@ type Memory = {
   // The round trip and clock correction measured from the time server's latest reply. Null before the first reply.
   sample: ClockSample | null
   /**
-   * How far the clock may be off after the time server's correction, as of the latest event (TrueTime's epsilon).
-   * Always 0 without `commitWait`.
+   * How far the corrected clock may be off (TrueTime's epsilon), recomputed at each of the node's events. Always 0
+   * without `commitWait`.
    */
   uncertaintyUs: number
-  /** The lower bound on the true time (TrueTime's `earliest`), as of the last event. Only for display. */
+  /** The lower bound on the true time (TrueTime's `earliest`) at the node's last event. Only for display. */
   earliestUs: number
   /**
    * The last two distinct values written through this node, each with its timestamp, so that a panel can compare the
@@ -110,8 +110,7 @@ const requestTime = (memory: Memory, now: number, out: Out): void => {
 }
 
 /**
- * Adopts the clock correction from the time server's reply. Only the reply to the first query adds notes to the trace;
- * later replies are marked `again`.
+ * Adopts the clock correction from the time server's reply. Only the reply to the first query adds notes to the trace.
  */
 const updateClockCorrection = (memory: Memory, reply: TimeReply, now: number, out: Out): void => {
   // The local clock has been set back since the query was sent, so the round trip cannot be measured.

@@ -4,15 +4,15 @@
  * - The wall clock is the node's local time, here in whole seconds.
  * - A Lamport clock adds 1 for each event. A receiver first catches up with the message's timestamp. Lamport, "Time,
  *   clocks, and the ordering of events in a distributed system", CACM 21(7), 1978, rules IR1 and IR2.
- * - A vector clock counts the events of each node, ordered by node name. A receiver takes the element-wise maximum.
+ * - A vector clock has one event counter per node, in order of node name. A receiver takes the element-wise maximum.
  *   Fidge, "Timestamps in message-passing systems that preserve the partial ordering", 1988; Mattern, "Virtual time and
  *   global states of distributed systems", 1989.
  * - A hybrid logical clock is the highest wall time that the node has seen, plus a counter for events at that time.
  *   Kulkarni et al., "Logical physical clocks", OPODIS 2014, figure 5.
  *
- * A write creates a new version of the value at one node, and its key is ignored. The exception is the key `to`, with
- * which a lab scripts a send: `write(alice to bob)` sends Bob the versions that Alice holds. The `clock` option selects
- * the clock that decides which version is later. The clocks are in memory, so a restart ends their guarantees.
+ * A lab scripts a send as a write to the key `to`: `write(alice to bob)` sends Bob the versions that Alice holds. A
+ * write to any other key creates a new version of the value at one node. The `clock` option selects the clock that
+ * decides which version is later. The clocks are in memory, so a restart ends their guarantees.
  */
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
@@ -45,7 +45,7 @@ type Message = { readonly op: RequestId; readonly stamps: Stamps; readonly versi
 type Memory = {
   readonly self: NodeId
   readonly nodes: readonly NodeId[]
-  // The kind of clock that decides which versions are kept. `stamps` tracks every kind, whichever is selected here.
+  // The kind of clock that decides which versions are kept. `stamps` holds the latest reading of every kind.
   clock: ClockKind
   stamps: Stamps
   // The latest version of the shared value. With vector clocks there may be several concurrent versions (siblings).
@@ -150,8 +150,8 @@ export const logicalClocks: Protocol<null, Memory, Message, never, Config> = {
         value: formatStamp(memory.clock, memory.stamps),
         ...(memory.clock === 'wall' || memory.clock === 'lamport' ? { amount: memory.stamps[memory.clock] } : {}),
       },
-      // The vector timestamp of this node's latest write, as one fact per node. For example, `knew-bob` is Bob's entry
-      // in the vector.
+      // The vector timestamp of this node's latest write, as one fact per node. `knew-bob` is the number of Bob's
+      // events that the writer knew of.
       ...memory.nodes.map((node, index) => numberFact(`knew-${node}`, memory.lastWriteStamps?.vector[index] ?? 0)),
       ...(memory.clock === 'vector' && memory.versions.length > 0
         ? [textFact('versions', formatKeptVersions(memory).join(' '))]

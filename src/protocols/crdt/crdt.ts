@@ -42,7 +42,7 @@ import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption }
 import {
   type AntiEntropyExchange,
   armAntiEntropyTimer,
-  createExchange,
+  createReplyToDigests,
   type DigestsMessage,
   describeAntiEntropyMessage,
   digestsOf,
@@ -97,14 +97,13 @@ export type CrdtDisk = {
    */
   incarnationId: string
   /**
-   * The state of each key, which is the set of changes (CRDT operations) made to it. The set is stored as a
-   * Dynamo-style item with one sibling version per change, because merging such items yields the union of their
-   * changes.
+   * The changes made to each key. They are stored like the concurrent versions (siblings) of a Dynamo-style item, so
+   * that merging two items yields the union of their changes.
    */
   items: { [key: string]: VersionedItem }
   /**
-   * The id of the operation that was applied last to each key. The key's next `applied` note in the trace names it as
-   * the predecessor (`over`), so that checkers can see the order of the operations.
+   * The id of the operation that was applied last to each key. The next `applied` note for the key reports this id as
+   * `over` ("written over"), so that checkers can order the operations.
    */
   lastAppliedOps: { [key: string]: RequestId }
 }
@@ -127,10 +126,7 @@ type Out = Outbox<CrdtMessage, 'gossip'>
 const itemOf = ({ items }: CrdtDisk, key: string): VersionedItem | null =>
   Object.hasOwn(items, key) ? (items[key] ?? null) : null
 
-/**
- * Merges two replicas' states of one key. Each state is a set of changes, stored as sibling versions, and the result is
- * their union.
- */
+/** Merges two replicas' states of one key. Each state is a set of changes, and the result is their union. */
 export const mergeCrdtItems = (a: VersionedItem | null, b: VersionedItem | null): VersionedItem | null =>
   mergeVersionedItems('siblings', a, b)
 
@@ -189,11 +185,11 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
   const name = session === null ? null : `${session.client}#${session.seq}`
   const duplicate = name === null ? undefined : local?.versions.find(({ value }) => (value as CrdtChange).name === name)
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
-  // Overwriting a counter, set or text is stored as the difference from the value that the client has read. To compute
-  // that difference, this replica needs every change that the client has seen.
+  // To overwrite a counter, set or text, this replica computes a difference from the value that the client has read.
+  // For that, it needs every change that the client has seen.
   //
-  // If some are missing, it asks the client to retry, which is what a redirect to `null` means. It must not reply
-  // `fail`, because a network duplicate of the call could still succeed later.
+  // If some are missing, a redirect to `null` asks the client to retry. A `fail` would be unsafe, because a duplicate
+  // of the call could arrive after the missing changes and succeed.
   if (isWholeValueWrite(call) && type !== 'register' && !containsAllSeen(local, seen))
     return { outcome: 'redirect', to: null }
   const effect = crdtDataTypes[type].effectOf(
@@ -232,7 +228,7 @@ const receive = (state: CrdtState, from: NodeId, m: CrdtMessage, now: number, ou
       mergeIntoReplica(state, m.key, m.item, out)
       break
     case 'digests': {
-      const exchange = createExchange(items, digestsOf(items), m)
+      const exchange = createReplyToDigests(items, digestsOf(items), m)
       if (exchange !== null) out.send(from, exchange)
       if (exchange === null || exchange.want.length === 0) caughtUpUs[from] = now
       break

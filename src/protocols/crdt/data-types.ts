@@ -19,8 +19,8 @@ export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 export type CrdtChange = { readonly name: string; readonly type: CrdtTypeName; readonly does: Json }
 
 /**
- * Returns the changes of the given `type` that `item` holds, in timestamp order. A request that was retried appears
- * only once. An item holds changes of another type only if the store's `type` option was switched during the run.
+ * Returns the changes of the given `type`, in the order in which `item` holds them, which is by timestamp. A retried
+ * request appears only once. Changes of another type exist only if the `type` option was switched during the run.
  */
 export const crdtChangesOf = (item: VersionedItem | null, type: CrdtTypeName): readonly CrdtChange[] => {
   const byName = new Map<string, CrdtChange>()
@@ -56,8 +56,8 @@ interface DataType {
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
 /**
- * A last-writer-wins register (Shapiro et al., section 3.2.1). Each change holds a whole value in `does`. The changes
- * are in timestamp order, so the last one wins.
+ * A last-writer-wins register (Shapiro et al., section 3.2.1). A change's payload, `does`, is the whole new value. The
+ * changes are in timestamp order, so the last one wins.
  */
 const register: DataType = {
   valueOf: changes => changes.at(-1)?.does ?? null,
@@ -80,7 +80,7 @@ const counter: DataType = {
 }
 
 /**
- * Builds the unique id (tag) of a set element or a character, from the id of the change that added it and its position
+ * Builds the unique tag of a set element or a character, from the `name` of the change that added it and its position
  * in that change.
  */
 const uniqueTag = (change: CrdtChange, index: number): string => `${change.name}:${index}`

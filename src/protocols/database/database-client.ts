@@ -74,8 +74,8 @@ type Memory = {
   /** The total amount withdrawn so far, by key. A withdrawal is an `add` of a negative number. */
   withdrawn: { [key: string]: number }
   /**
-   * Whether the database has undone one of this client's withdrawals because it made a value negative. The client's
-   * next successful withdrawal clears the flag. Only for display.
+   * Whether the database has undone a withdrawal (a negative `add`) by this client because it made a value negative.
+   * The client's next successful withdrawal clears the flag. Only for display.
    */
   wasReverted: boolean
 }
@@ -104,16 +104,16 @@ const readSetOf = (steps: readonly Step[]): readonly string[] => [
 ]
 
 /**
- * Computes the transaction's writes and output from the values read. Returns null if there are not enough funds for a
- * withdrawal.
+ * Computes the transaction's writes and output from the values read. Returns null if a negative `add` exceeds the
+ * available balance.
  */
 const evaluateSteps = ({ steps, seen }: Pick<OpenTransaction, 'steps' | 'seen'>) => {
   const values = { ...seen }
   const writes: { [key: string]: number } = {}
   const output: Json[] = []
-  // A withdrawal must not make the combined balance negative. That balance covers the account withdrawn from and all
-  // accounts that the transaction reads in `r` steps. For example, savings of 100 cover an overdraft of 100 on a
-  // current account. This is the invariant that write skew can break.
+  // The values stand for account balances, and a withdrawal may overdraw its account by the total of the accounts that
+  // the transaction reads (`r`). For example, savings of 100 cover an overdraft of 100 on a current account. This is
+  // the invariant that write skew can break.
   const overdraftLimit = steps.reduce((sum, { f, key }) => sum + (f === 'r' ? (lookup(seen, key) ?? 0) : 0), 0)
   for (const step of steps) {
     const { f, key } = step

@@ -18,8 +18,9 @@
  *
  * These guarantees hold only within one replica. A commit is durable at that replica and reaches the others
  * asynchronously, so their reads may be stale. Any replica accepts commits. The replicas exchange deltas and add them
- * up, so withdrawals at two replicas both count and may together make a balance negative. With `apologise`, the latest
- * withdrawal is then reverted and its client notified: Helland and Campbell, "Building on Quicksand", CIDR 2009.
+ * up, so withdrawals at two replicas both count and may together make a balance negative. With the `apologise` option,
+ * the replica whose withdrawal has the latest timestamp then reverts it and notifies the client: Helland and Campbell,
+ * "Building on Quicksand", CIDR 2009.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -77,7 +78,7 @@ type Disk = {
   lastCommitNumber: number
   // The recent versions of each key that has been written, oldest first.
   versions: { [key: string]: readonly Version[] }
-  /** All known transactions, grouped by the database that committed them, in commit order. */
+  /** All known transactions, grouped by the replica that committed them, in commit order. */
   transactionsByOrigin: { [database: string]: readonly TransactionEntry[] }
   /**
    * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` must
@@ -94,7 +95,7 @@ type Memory = {
   isReplicationScheduled: boolean
   /** The requests that hold a lock or are waiting for one, in order of arrival. */
   locks: readonly LockRequest[]
-  /** Messages that are waiting for the disk to sync. */
+  /** Tracks the disk syncs and the messages that wait for them. */
   readonly diskSync: DiskSyncState<DatabaseMessage, null>
 }
 type Node = ProtocolState<Disk, Memory>
@@ -126,9 +127,8 @@ const latestVersion = (state: Node, key: string): Version => versionsOf(state, k
 /**
  * Makes a committed transaction visible, atomically, by adding its deltas to the current values.
  *
- * If the transaction was committed here, the result is exactly the value that its client wrote, so the trace reports an
- * overwrite. If it was replicated from a peer, the result builds on the current value, so its note in the trace says
- * that the old value survives (`keeps: true`).
+ * A local commit yields exactly the value that its client wrote, so the trace reports an overwrite. A peer's delta is
+ * added to a value that its client may never have seen, so the trace says that this value survives (`keeps: true`).
  */
 const applyTransaction = (
   state: Node,
@@ -264,10 +264,10 @@ const replicateToPeers = (state: Node, out: Out): void => {
 const entryId = ({ database, n }: TransactionEntry): string => `${database}/${n}`
 
 /**
- * Compensates for an overdraft of `key`. It reverts the transaction with the latest withdrawal and notifies that
- * transaction's client, and repeats this while the value is negative. It stops if the latest withdrawal was committed
- * at another replica, because only that replica may revert it. Replicas that know the same transactions agree on which
- * withdrawal is the latest.
+ * Compensates for a negative value of `key`. It reverts the transaction that subtracted from the key last, by commit
+ * timestamp, and notifies that transaction's client. It repeats this while the value is negative, but stops at a
+ * transaction from another replica, which only that replica may revert. Replicas that know the same transactions agree
+ * on their order.
  */
 const revertLatestWithdrawals = (state: Node, key: string, now: number, out: Out): void => {
   const entries = Object.values(state.disk.transactionsByOrigin).flat()
@@ -320,9 +320,9 @@ const receiveKnown = (state: Node, from: NodeId, { known }: MessageOf<'known'>, 
 const onStart = (state: Node, restarted: boolean, now: number, out: Out): void => {
   const { disk, memory } = state
   if (restarted && !disk.isInitialised) {
-    // The disk was lost. Running transactions identify their snapshots by commit number, so no number may be reused.
-    // Continue from the time in microseconds, which exceeds all earlier numbers provided that there was less than one
-    // commit per microsecond.
+    // The disk was lost. Clients may still hold old commit numbers that identify their snapshots, so no number may be
+    // reused. Continue from the time in microseconds, which exceeds all earlier numbers provided that there was less
+    // than one commit per microsecond.
     disk.originId = `${memory.self}~${now}`
     disk.lastCommitNumber = now
   }

@@ -6,7 +6,10 @@ import { messageInfo } from '../shared/call-message.ts'
 /** For each replica, how many of the transactions committed there are known to the vector's owner. */
 export type VersionVector = { readonly [database: string]: number }
 
-/** A committed transaction as sent between replicas. It carries deltas, which can be applied in any order. */
+/**
+ * The `n`th transaction that a replica has committed, as sent to the other replicas. It carries deltas, which can be
+ * applied in any order. If it is a compensation, `takesBack` identifies the transaction that it undoes.
+ */
 export type TransactionEntry = {
   /**
    * The id of the replica that committed the transaction. It is the node's name, with a suffix if the node has lost its
@@ -21,10 +24,7 @@ export type TransactionEntry = {
   readonly atUs: number
   /** The amount added to each key; negative for a withdrawal. */
   readonly changes: { readonly [key: string]: number }
-  /**
-   * The id (`<database>/<n>`) of the earlier transaction that this one undoes. Only a compensating transaction has this
-   * field.
-   */
+  /** The id of the transaction that this one undoes, as `<database>/<n>`. */
   readonly takesBack?: string
 }
 
@@ -56,7 +56,7 @@ export type DatabaseMessage =
   | { readonly t: 'sorry'; readonly op: RequestId }
   /** Replicates the transactions that the receiver lacks, as far as the sender knows. */
   | { readonly t: 'entries'; readonly entries: readonly TransactionEntry[] }
-  /** Announces the sender's version vector, in reply to `entries` and after a restart. */
+  /** Says how many of each replica's transactions the sender has. Sent in reply to `entries` and after a restart. */
   | { readonly t: 'known'; readonly known: VersionVector }
 
 export const formatKeyValuePairs = (values: { readonly [key: string]: number }): readonly string[] =>

@@ -114,7 +114,7 @@ const checkSilence = (memory: Memory, now: number, out: Out): void => {
 
 const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out): void => {
   const { latest } = memory
-  // Ignore a duplicate or overtaken heartbeat from the same incarnation (`starts`). A suspected node is the exception,
+  // Ignore a duplicate or overtaken heartbeat, unless the node has restarted. A suspected node is another exception,
   // because this detector trusts a node again as soon as it hears anything from it.
   if (latest?.starts === beat.starts && beat.number <= latest.number && !memory.suspects) return
   if (latest?.starts === beat.starts) {
@@ -123,8 +123,8 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
     recordRoundTrip(memory.smoothed, interArrivalUs)
   }
   if (memory.suspects) {
-    // The suspicion was false if the node has not restarted, so that `starts` is unchanged. If this is the first
-    // heartbeat to arrive, compare with 1, the first incarnation.
+    // The suspicion was false if the node has not restarted since its previous heartbeat. If there was none, compare
+    // with a node that has started once.
     if (beat.starts === (latest?.starts ?? 1)) memory.mistakes += 1
     out.note(NOTES.trust, { node: memory.config.watches })
   }

@@ -94,9 +94,9 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     disk.values[key] = { value, op, version }
     disk.recentWrites = [...disk.recentWrites, op].slice(-DEDUP_WINDOW_WRITES)
     out.sync()
-    // Each `applied` note in the trace names the write's predecessor. The predecessor of a read-modify-write is the
-    // write whose value the client read, which may not be the write that is being replaced. This lets the checkers
-    // detect a lost update.
+    // The `applied` note names the write's predecessor in `over`. For a read-modify-write, that is the write whose
+    // value the client read, which may not be the write that is being replaced. This lets the checkers detect a lost
+    // update.
     const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
     out.note(NOTES.applied, { key, op, over: predecessor, index: version, by: from })
   }

@@ -61,7 +61,7 @@ export const leaseHolderOptions = defineOptions({
 
 type LeaseHolderConfig = ConfigOf<typeof leaseHolderOptions>
 
-/** A call that a client has asked this node to carry out on the store. `from` is the node to reply to. */
+/** A call that this node has been asked to carry out on the store. `from` is the node to reply to. */
 type ClientJob = { readonly from: NodeId; readonly call: Call }
 /** The `add` or write that this node is carrying out under the lock, and how far it has got. */
 type ActiveJob = {
@@ -339,8 +339,8 @@ const receive = (state: LeaseHolderState, from: NodeId, m: LeaseMessage, now: nu
       receiveStoreReply(state, m, now, out)
       break
     default:
-      // A `held` message, which says that another node has the lock, needs no action. This node asks again when a
-      // `free` message arrives or the `again` timer fires.
+      // A `held` message, which says that another node has the lock, needs no action. This node asks again when it
+      // hears that the lock is free, or when its retry timer fires.
       break
   }
 }

@@ -13,7 +13,7 @@
  * Locks and tokens are on disk. After a crash the service gives each lease its full duration again, because the lease
  * may only just have been granted (Gray and Cheriton, section 2). This node stands for a replicated service. Its disk
  * must be instantaneous, because a grant does not wait for the sync. When a lock becomes free, the service notifies the
- * waiters and they request it again, so that a lease never starts before it was requested.
+ * waiters and they request it afresh, because a holder counts its lease from the time of its request.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -91,8 +91,8 @@ const acquire = (state: LockServiceState, from: NodeId, m: Acquire, now: number,
     if (isHolder && lock.token === token) grant(state, from, m, now, out)
     else out.send(from, { t: 'lost', key, n, token })
   } else if (isHolder || lock.holder === null) {
-    // Every new lease gets a new token. A current holder that asks without its token has forgotten its lease, so it
-    // gets a new token too. The store can then tell its new requests from those that it sent under the old lease.
+    // Every new lease gets a new token, even if the current holder asks afresh, for example after a restart. The store
+    // can then tell the holder's new requests from those that it sent under the old lease.
     lock.token += 1
     lock.holder = from
     memory.waiting[key] = (lookup(memory.waiting, key) ?? []).filter(waiter => waiter !== from)
@@ -180,7 +180,6 @@ const view = ({ disk, memory }: LockServiceState): NodeView => ({
   }),
 })
 
-/** A service that grants leases on keys, each with a fencing token. */
 export const lockService: Protocol<
   LockServiceDisk,
   LockServiceMemory,

@@ -57,11 +57,11 @@ export type FencedStoreMessage =
       readonly op: RequestId
       readonly n: number
       readonly value: Json
-      /** The id of the write that produced `value` (not the sender); null if the key has never been written. */
+      /** The id of the write that produced `value`; null if the key has never been written. */
       readonly from: RequestId | null
     }
   | { readonly t: 'stored'; readonly op: RequestId; readonly n: number }
-  /** Rejects request number `n`, because the store has already seen the higher fencing token `fence`. */
+  /** Rejects a `get` or `put`. `fence` is the higher fencing token that the store has already seen. */
   | { readonly t: 'refused'; readonly op: RequestId; readonly n: number; readonly fence: number }
 
 export type LeaseMessage = Call | CallReply | LockMessage | FencedStoreMessage

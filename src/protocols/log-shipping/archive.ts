@@ -123,7 +123,7 @@ export const receiveSentCount = (
   updateResendRequestTimer(state, from, out)
 }
 
-/** Replies to a query with the number of records in the log `key`. */
+/** Replies to a client's read with the number of records in the log `key`. */
 export const replyToQuery = (
   { logs }: LogShippingDisk,
   from: NodeId,
@@ -137,6 +137,7 @@ export const replyToQuery = (
 const countRecords = ({ logs }: LogShippingDisk): number =>
   Object.values(logs).reduce((sum, log) => sum + log.length, 0)
 
+/** Sends the archive's heartbeat to the monitor, if there is one, and schedules the next. */
 export const sendHeartbeat = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { reportTo } = memory.config
   if (reportTo === '') return
@@ -174,8 +175,7 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
 /** What the screen shows of an archive, the node that receives and stores the log records. */
 export const archiveNodeView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const anomalies = anomalyFacts(disk, config)
-  // The screen can show a version beside each value. Logs are not versioned, so that space shows the anomalies instead.
-  // For example, `missing 2 gap 5 7` means that two records are missing, numbers 5 and 7.
+  // Logs are not versioned, so the screen's space for a version shows the anomaly counts instead, such as `missing 2`.
   const version = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')
   const values: { [key: string]: KeyCopy } = {}
   for (const [key, log] of Object.entries(disk.logs))

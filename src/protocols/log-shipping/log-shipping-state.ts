@@ -44,7 +44,7 @@ export type LogShippingDisk = {
   unacknowledged: { [seq: string]: LogRecord }
   // For a sender: its latest records, in case the receiver asks for them again.
   recentRecords: LogRecord[]
-  /** For an archive (the receiver): the stored records, by the name of their log. */
+  /** For an archive: the stored records. The key is the name of their log. */
   logs: { [key: string]: Pick<LogRecord, 'op' | 'body'>[] }
   badChecksumCount: number
   duplicateCount: number
@@ -53,12 +53,12 @@ export type LogShippingDisk = {
 }
 export type LogShippingMemory = {
   config: LogShippingConfig
-  /** For an archive (the receiver): the senders that it is about to ask for missing records. */
+  /** For an archive: the senders that it is about to ask for missing records. */
   resendRequestScheduled: { [sender: string]: true }
-  /** For the monitoring node: whether each archive has sent a heartbeat recently. */
+  /** For a monitor: whether it has recently had a heartbeat from each archive. */
   liveness: { [node: string]: 'up' | 'silent' }
-  // For the monitoring node: `sent` is how many records the sender says it has sent, and `kept` is how many the archive
-  // says it has stored.
+  // For a monitor: `sent` is how many records the sender says it has sent, and `kept` is how many the archive says it
+  // has stored.
   reportedCounts: { sent: number; kept: number }
 }
 /**
@@ -74,8 +74,8 @@ export type LogShippingState = ProtocolState<LogShippingDisk, LogShippingMemory>
 export type LogShippingOutbox = Outbox<LogShippingMessage, LogShippingTimer>
 
 /**
- * Infers a node's role from which of its options are set. A node with the `to` option is a sender. A node with
- * `reportTo` but without `to` is an archive. A node with neither is the monitor.
+ * Infers a node's role from its options. A sender of records has `to`. An archive, which stores the records, has only
+ * `reportTo`. The monitor, which watches both, has neither.
  */
 export const roleOf = ({ to, reportTo }: LogShippingConfig): 'sender' | 'archive' | 'monitor' =>
   to !== '' ? 'sender' : reportTo !== '' ? 'archive' : 'monitor'

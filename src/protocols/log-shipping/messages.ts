@@ -16,7 +16,7 @@ export type LogShippingMessage =
   | { readonly t: 'ack'; readonly seq: number; readonly op: LogRecord['op'] }
   /** The receiver asks the sender for the records that have not arrived. */
   | { readonly t: 'resend'; readonly seqs: readonly number[] }
-  /** The sender's report to the archive and the monitor. `count` is how many log records it has sent in all. */
+  /** Tells the archive and the monitor how many log records have been sent in all. */
   | { readonly t: 'sent'; readonly count: number }
   /** The archive's heartbeat to the monitor. `kept` is how many log records the archive has stored. */
   | { readonly t: 'alive'; readonly kept: number }

@@ -43,7 +43,7 @@ export const createAndShipRecord = (
   if (confirm === 'acknowledged' || retransmitMs > 0) disk.unacknowledged[seq] = record
   out.sync()
   shipRecord(memory, record, false, out)
-  // The record has only been handed to the network. The sender does not know whether it has left or will arrive.
+  // Report success although the record has only been handed to the network and may never arrive.
   if (confirm === 'sent') out.complete(op, { outcome: 'ok', output: null })
 }
 

@@ -10,8 +10,8 @@ import type { Address, NamingMessage } from './messages.ts'
 
 export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
 /**
- * An unfinished call to the service. `id` is the operation's id. If this node is forwarding the call for another node,
- * `id` ends in `@` and the id of the connection over which the call arrived.
+ * An unfinished call to the service. `id` is the operation's id, or `<operation id>@<incoming connection id>` if this
+ * node is forwarding the call for another node.
  */
 export type PendingServiceCall = {
   readonly id: string
@@ -22,7 +22,7 @@ export type PendingServiceCall = {
   connectionResets: number
   phase: 'looking up' | 'opening' | 'calling'
   conn: string | null
-  /** Whether the call has ever been sent, and so may have been executed. A connection reset does not clear this. */
+  /** Whether any attempt of the call has been sent, so that the call may have been executed. */
   sent: boolean
 }
 type Connection = { readonly address: Address; readonly nonce: number; open: boolean }
@@ -43,7 +43,7 @@ export type DiscoveryClientMemory = {
      * ignored. The reply to a lookup carries no version, so it is stored as 0.
      */
     readonly version: number
-    /** Set once a call has found the addresses expired, so that the screen stops showing them. */
+    /** Hides the addresses on the screen. Set only when a call needs them after they have expired. */
     readonly expired?: true
   } | null
   /** The id of the latest query to the registry. `isQueryPending` says whether its reply is still outstanding. */

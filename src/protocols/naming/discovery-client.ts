@@ -177,8 +177,8 @@ const receiveResult = (
 }
 
 /**
- * Handles a server's reset of a connection by retrying the call that was using it. This is safe, because the server has
- * not executed the call.
+ * Retries the call whose connection a server has reset. This is safe, because a server sends a reset instead of
+ * executing a call.
  */
 const receiveReset = (
   state: DiscoveryClientState,

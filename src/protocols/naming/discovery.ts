@@ -20,9 +20,9 @@ export const currentAddresses = (
 }
 
 /**
- * Asks the name registry (the `directory` option) for the service's addresses. Does nothing if a query is already
- * outstanding, or if the `discovery` option is not `lookup`. The client stops waiting for the reply after half of
- * `timeoutMs`, so that a retried call can send a new query.
+ * Asks the registry, the node named in the `directory` option, for the service's addresses. Does nothing if a query is
+ * outstanding or `discovery` is not `lookup`. The client stops waiting for the reply after half of `timeoutMs`, so that
+ * a retried call can send a new query.
  */
 export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory, name, timeoutMs } = memory.config

@@ -33,8 +33,8 @@ export const namedServiceInstanceOptions = defineOptions({
 
 type Config = ConfigOf<typeof namedServiceInstanceOptions>
 /**
- * `connections` holds the ids of the accepted connections. `opened` counts the `open` messages, including duplicates,
- * that this node has received since it last started.
+ * `connections` holds the ids of the accepted connections. `opened` counts the `open` messages received since the node
+ * last started, for display.
  */
 type Memory = { readonly self: NodeId; config: Config; connections: string[]; opened: number }
 type Instance = ProtocolState<UnreplicatedStore, Memory>
@@ -60,10 +60,7 @@ export const acceptConnection = (
   out.send(from, { t: 'opened', conn, op, proof: out.sign({ name, nonce, session: conn }) })
 }
 
-/**
- * Returns whether a call arrived over one of the `accepted` connections. If it did not, sends the caller a reset. The
- * message that carries a call is named `use`, as in "use the connection".
- */
+/** Returns whether a call arrived over one of the `accepted` connections. If it did not, sends the caller a reset. */
 export const admitCallOrSendReset = (
   accepted: readonly string[],
   from: NodeId,

@@ -7,13 +7,12 @@ import type { Signed } from '../../kernel/signature.ts'
 import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import type { IdentityProof } from '../shared/service-identity.ts'
 
-/** An address that the network resolves to a node. It may be reassigned to another node later. */
+/** A node's name, used as a network address. The network may later route it to another node. */
 export type Address = NodeId
 
 /** An instance's heartbeat to a registry. `beat` is its clock reading, which tells a newer report from an older one. */
 export type InstanceReport = { readonly name: string; readonly address: Address; readonly beat: number }
 
-/** The messages to and from a name registry. */
 type RegistryMessage =
   /** A query and its reply, as in DNS (RFC 1034, section 3.7). */
   | { readonly t: 'query'; readonly id: number; readonly name: string }
@@ -49,7 +48,7 @@ type ConnectionMessage =
       readonly nonce: number
     }
   | { readonly t: 'opened'; readonly conn: string; readonly op: RequestId; readonly proof: Signed<IdentityProof> }
-  /** The client uses an open connection to make a call. The service returns the result in a `used` message. */
+  /** Makes a call over an open connection. The reply is `used`. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
   | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: ServiceResult }
   | { readonly t: 'reset'; readonly conn: string; readonly op: RequestId }

@@ -1,17 +1,17 @@
 /**
  * The node that knows which addresses serve a name: an authoritative name server (RFC 1034, section 4.2). The `keptBy`
- * option says how the list is maintained:
+ * option says how the list of addresses is maintained:
  *
  * - `hand`: somebody writes it into the config.
  * - `heartbeats`: instances register periodically. A registration expires unless it is renewed within `expireMs`.
  * - `health-checks`: instances register, and the registry also probes every address. After two unanswered probes, an
- *   address is left out until it replies again. Any reply counts, even one from an instance of a different service.
+ *   address is left out until it replies again. A probe does not check which service replies.
  *
  * With `gossipMs`, each registry periodically sends all its registrations to another, round-robin, so that an instance
  * has to register with only one (Demers et al., "Epidemic Algorithms for Replicated Database Maintenance", PODC 1987).
- * If any gossip about an instance renewed its registration (`signOfLife: mention`), the registries would keep a dead
- * instance alive for ever. So gossip carries the time of the instance's latest heartbeat, and only a later time renews
- * it (van Renesse, Minsky and Hayden, "A Gossip-Style Failure Detection Service", Middleware 1998).
+ * Gossip carries the time of the instance's latest heartbeat, and only a later time renews the registration (van
+ * Renesse, Minsky and Hayden, "A Gossip-Style Failure Detection Service", Middleware 1998). With `signOfLife: mention`,
+ * any gossip renews it, so the registries keep a dead instance alive for ever.
  *
  * Replies may be cached for `ttlMs`, and negative replies have their own time to live (RFC 2308, section 5).
  * Subscribers are notified of changes immediately. Even so, everything that the registry says is about the past: it
@@ -92,7 +92,7 @@ type Out = Outbox<NamingMessage, Timer>
  * How often the registry expires registrations and sends health checks. An expired registration therefore stays in use
  * for up to this long.
  */
-const SWEEP_INTERVAL_MS = 4000
+const CHECK_INTERVAL_MS = 4000
 /**
  * The number of unanswered health checks at which the registry stops giving an address to clients. A check that is
  * still in flight counts as unanswered.
@@ -209,9 +209,9 @@ const checkHealth = ({ disk, memory }: Registry, out: Out): void => {
   }
 }
 
-const sweep = (state: Registry, now: number, out: Out): void => {
+const checkRegistrations = (state: Registry, now: number, out: Out): void => {
   const { keptBy } = state.memory.config
-  out.setTimer('tick', afterMs(SWEEP_INTERVAL_MS))
+  out.setTimer('tick', afterMs(CHECK_INTERVAL_MS))
   if (keptBy === 'hand') return
   removeExpired(state, now, out)
   if (keptBy === 'health-checks') checkHealth(state, out)
@@ -250,10 +250,10 @@ const on = (state: Registry, event: NodeEvent<NamingMessage, Timer, Partial<Conf
       break
     case 'timer':
       if (event.timer === 'gossip') gossip(state, out)
-      else sweep(state, event.now, out)
+      else checkRegistrations(state, event.now, out)
       break
     case 'started':
-      out.setTimer('tick', afterMs(SWEEP_INTERVAL_MS))
+      out.setTimer('tick', afterMs(CHECK_INTERVAL_MS))
       armGossip(state.memory, out)
       break
     case 'configured':

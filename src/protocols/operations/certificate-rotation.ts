@@ -5,9 +5,9 @@ import type { CompanyServiceConfig } from './company-service-config.ts'
 import { hoursSinceStart, isLocalHourBetween, localHour, SIMULATED_US_PER_HOUR } from './local-time.ts'
 
 /**
- * The phases that a company's service goes through, in order, to replace the old root CA with the new one. `accepts`
- * lists the roots whose certificates the service trusts in that phase. `presents` is the root that issued the
- * certificate that it shows to its peers.
+ * The phases that a service goes through, in order, to replace the old root CA with the new one. `accepts` lists the
+ * roots whose certificates the service trusts in that phase. `presents` is the root that issued the certificate that it
+ * shows to its peers.
  */
 export const caRotationPhases = {
   old: { accepts: ['old'], presents: 'old' },
@@ -20,7 +20,7 @@ export type CaRotationPhase = keyof typeof caRotationPhases
 const phaseOrder = Object.keys(caRotationPhases) as readonly CaRotationPhase[]
 
 /**
- * How far a company has got with replacing the old root CA. `enteredUs` is when it entered `phase`, by its own clock,
+ * How far a service has got with replacing the old root CA. `enteredUs` is when it entered `phase`, by its own clock,
  * or null in the first phase. The progress is kept on disk, because a restart must not undo a phase change.
  */
 export type CaRotationProgress = { phase: CaRotationPhase; enteredUs: number | null }
@@ -65,8 +65,8 @@ export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: Company
   isLocalHourBetween(zoneH, now, windowFromH, windowToH)
 
 /**
- * Returns the phase that a service should be in under `plan: moment`. In that plan, all companies agree to jump to the
- * final phase of the CA rotation at the hour `momentH`. With the `onlyInWindow` option, a company also waits for its
+ * Returns the phase that a service should be in on a flag day (`plan: moment`). All services jump to the final phase at
+ * the hour `momentH`, which is in UTC unless `localTime` is set. With `onlyInWindow`, a service also waits for its
  * maintenance window.
  */
 const phaseInFlagDayCutover = (config: CompanyServiceConfig, phase: CaRotationPhase, now: number): CaRotationPhase => {
@@ -94,15 +94,15 @@ const isOldRootUnused = ({ quietH }: CompanyServiceConfig, peers: RootCasByPeer,
   )
 
 /**
- * The minimum time between two steps of a gradual root CA rotation. It limits a service to one step per daily
- * maintenance window, provided that the window is no longer than this.
+ * The minimum time between two phase changes in a gradual root CA rotation. A daily maintenance window of up to this
+ * length thus allows only one change.
  */
 const MIN_HOURS_BETWEEN_PHASES = 12
 
 /**
  * Returns the phase that a service should be in during a gradual rotation of the root CA. The service advances one
  * phase at a time, and only in its maintenance window. With `plan: dates`, each phase has an agreed date. With `plan:
- * evidence`, the service goes by what its TLS peers do. It:
+ * evidence`, the service:
  * - starts to accept both roots on an agreed date;
  * - presents its new certificate once all peers accept the new root;
  * - stops accepting the old root once no peer presents it any more.
@@ -127,8 +127,8 @@ const phaseInGradualRotation = (
 }
 
 /**
- * The phase of the root CA rotation that a company's service should be in now, which may be its current phase. The
- * `plan` option selects no rotation, a flag day (`moment`) or a gradual rotation.
+ * The phase of the root CA rotation that a service should be in now, which may be its current phase. The `plan` option
+ * selects no rotation, a switch at one agreed moment, or a gradual rotation.
  */
 export const targetCaRotationPhase = (
   config: CompanyServiceConfig,

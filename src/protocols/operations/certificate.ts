@@ -23,8 +23,8 @@ export type PresentedCertificate = {
 export type TlsAlert = 'bad_certificate' | 'certificate_expired' | 'unknown_ca'
 
 /**
- * Validates a certificate that `from` presents to `self` in handshake `n`. Returns the alert to send, or null if the
- * certificate is valid.
+ * Validates a certificate that `from` presents to `self` in the handshake numbered `n`. Returns the alert to send, or
+ * null if the certificate is valid.
  */
 export const validateCertificate = (
   { signer, payload }: Signed<PresentedCertificate>,

@@ -1,4 +1,4 @@
-/** How a company's service accepts, executes and forwards calls. Each forwarded call has its own TLS handshake. */
+/** How a service in a chain accepts, executes and forwards calls. Each forwarded call has its own TLS handshake. */
 
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -60,9 +60,8 @@ const executeCall = (
 }
 
 /**
- * Whether the service refuses a call because of a simulated breaking change. At the hour `newDefaultH`, the company
- * that runs the service makes one of its default settings stricter, with the effect that all writes are refused. This
- * lasts until a customer's support ticket gets the change reverted.
+ * Whether the service refuses a call because its owner has made a breaking change. The change makes it refuse all
+ * writes, from the hour set in the `newDefaultH` option until a customer's support ticket gets the change reverted.
  */
 const isRefusedByBreakingChange = (
   { memory }: CompanyServiceState,
@@ -77,8 +76,7 @@ const isRefusedByBreakingChange = (
 
 /**
  * Executes a call if this service is the last in the chain, and otherwise starts a TLS handshake to forward it to the
- * `next` service. While the simulated breaking change (the `newDefaultH` option) is in effect, it refuses writes
- * instead.
+ * `next` service. A lab can also make the service refuse writes, to simulate a breaking change by its owner.
  */
 export const executeOrForwardCall = (
   state: CompanyServiceState,
@@ -90,8 +88,7 @@ export const executeOrForwardCall = (
   const { next } = memory.config
   const { op } = pendingCall.call
   if (isRefusedByBreakingChange(state, pendingCall, now)) {
-    // The service's owner has made a default setting stricter, and the service now refuses writes. From the owner's
-    // point of view this is intended, so the refusal does not count towards the error rate.
+    // The service's owner intends it to refuse writes, so the refusal does not count towards the error rate.
     out.note('refused by default', { op })
     reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${memory.self}` }, out)
   } else if (next === '') executeCall(state, pendingCall, now, out)
@@ -135,7 +132,7 @@ const certificateFor = (
 
 /**
  * Returns the TLS alert with which to reject the peer's certificate, or null if the certificate is valid. Also records
- * which root CA the peer uses, unless the certificate may be forged or replayed (`bad_certificate`).
+ * which root CA the peer uses, unless the peer has failed to prove its identity (`bad_certificate`).
  */
 const checkPeerCertificate = (
   { disk, memory }: CompanyServiceState,
@@ -220,8 +217,8 @@ const receiveRequest = (
 }
 
 /**
- * Handles a message to a node that simulates one company's online service. The message is a client's call, a step of a
- * call that another service makes or answers over TLS, or a customer's support ticket.
+ * Handles a message to one of a chain of services that different companies run. The message is a client's call, TLS
+ * traffic from another service, or a customer's support ticket.
  */
 export const receiveInterCompanyMessage = (
   state: CompanyServiceState,
@@ -245,7 +242,7 @@ export const receiveInterCompanyMessage = (
       receiveRequest(state, from, m, now, out)
       break
     case 'alert': {
-      // The peer has rejected this node's certificate. There is a pending call to fail only if this node is the caller.
+      // The peer has rejected this node's certificate. If this node is the caller, its call fails.
       const pendingCall = removePendingCall(state, from, m.n, out)
       const reason = `${from} refuses ${memory.self}: ${m.alert}`
       if (pendingCall !== undefined) replyAndRecordOutcome(state, pendingCall, { outcome: 'fail', reason }, now, out)
@@ -268,8 +265,8 @@ export const receiveInterCompanyMessage = (
 }
 
 /**
- * Gives up on a forwarded call that the next service has not answered in time. That service may have executed the call,
- * so the outcome is unknown and the original caller gets no reply.
+ * Gives up on a forwarded call that has timed out. The number of its TLS handshake identifies the call. The next
+ * service may have executed it, so the outcome is unknown and the original caller gets no reply.
  */
 export const onDownstreamTimeout = (
   { memory }: CompanyServiceState,

@@ -9,8 +9,8 @@ import {
 } from '../options.ts'
 
 /**
- * The options of a node that simulates one company's online service (`domain` in lab files). Options whose names end in
- * H are in hours. Points in time are counted from the start of the run, unless the option says otherwise.
+ * The options of one service in a chain of services that different companies run. Options whose names end in H are in
+ * hours. Points in time are counted from the start of the run, unless the option says otherwise.
  */
 export const companyServiceOptions = defineOptions({
   next: nodeOption({

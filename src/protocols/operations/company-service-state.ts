@@ -13,8 +13,8 @@ import type { InterCompanyMessage } from './messages.ts'
 export type InboundServiceCall = {
   readonly from: NodeId
   /**
-   * The number that the calling service gave this call's TLS handshake. Null if the caller is a client, because clients
-   * use no TLS.
+   * The number of the TLS handshake that the calling service made for this call. Null if the caller is a client,
+   * because clients use no TLS.
    */
   readonly handshakeNumber: number | null
   readonly call: Call
@@ -53,8 +53,8 @@ export type CompanyServiceMemory = {
   // The open tickets in which customers ask the company's support to revert its breaking change.
   tickets: { readonly from: NodeId; readonly sinceUs: number; workingHoursSpent: number }[]
   /**
-   * Whether the company's support desk has reverted its simulated breaking change (the `newDefaultH` option), which
-   * makes the service refuse writes. The revert applies to all callers.
+   * Whether the service accepts writes again, from all callers, because a customer's ticket has got its owner to revert
+   * a breaking change.
    */
   isBreakingChangeReverted: boolean
 }
@@ -65,5 +65,6 @@ export type CompanyServiceMemory = {
  * - `wait:<n>` is the reply timeout of a forwarded call. `n` is the number of that call's TLS handshake.
  */
 export type CompanyServiceTimer = 'hour' | `wait:${string}`
+/** The state of one service in a chain of services that different companies run. */
 export type CompanyServiceState = ProtocolState<CompanyServiceDisk, CompanyServiceMemory>
 export type CompanyServiceOutbox = Outbox<InterCompanyMessage, CompanyServiceTimer>

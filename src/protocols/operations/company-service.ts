@@ -62,10 +62,10 @@ const enterRotationPhase = (
   out.note(`now ${phase}`, { trusts: accepts.join('+'), shows: presents })
 }
 
-/** Simulates an hour at the company's support desk, which resolves a ticket after `replyH` working hours. */
+/** Simulates an hour's work on customers' support tickets. Each is resolved after `replyH` working hours. */
 const workOnTickets = ({ memory }: CompanyServiceState, now: number, out: CompanyServiceOutbox): void => {
   const { zoneH, replyH } = memory.config
-  // The past hour counts as a working hour only if its midpoint was within the working day.
+  // Skip the past hour unless most of it fell within the local working day.
   if (!isLocalHourBetween(zoneH, now - SIMULATED_US_PER_HOUR / 2, WORKDAY_START_H, WORKDAY_END_H)) return
   for (const ticket of memory.tickets) if (now - ticket.sinceUs >= SIMULATED_US_PER_HOUR) ticket.workingHoursSpent += 1
   for (const { from, workingHoursSpent } of memory.tickets) {
@@ -153,9 +153,9 @@ const view = ({ disk, memory }: CompanyServiceState): NodeView => {
 }
 
 /**
- * A node that simulates a company and the online service that it runs. The service forwards calls over mutual TLS. The
- * company rotates its root CA on its own schedule, and resolves customers' support tickets. Lab files call this
- * protocol `domain`, short for administrative domain.
+ * A node that simulates one service in a chain of services that different companies run. It forwards calls over mutual
+ * TLS, rotates its root CA on its own schedule, and resolves support tickets. Lab files call this protocol `domain`,
+ * short for administrative domain.
  */
 export const companyService: Protocol<
   CompanyServiceDisk,

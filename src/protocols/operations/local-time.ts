@@ -1,9 +1,9 @@
 /**
- * How many milliseconds of simulator time stand for one hour, in labs whose plot spans days, such as those on
- * certificate rotation.
+ * How many milliseconds of a run stand for one hour, in labs whose events span days, such as those on certificate
+ * rotation.
  */
 export const SIMULATED_MS_PER_HOUR = 1000
-/** How many microseconds of simulator time stand for one hour, in labs whose plot spans days. */
+/** How many microseconds of a run stand for one hour, in labs whose events span days. */
 export const SIMULATED_US_PER_HOUR = SIMULATED_MS_PER_HOUR * 1000
 
 /**

@@ -38,7 +38,6 @@ type Memory = {
   readonly self: NodeId
   config: Config
   probesSent: number
-  /** Whether the latest probe is still waiting for its reply. */
   isProbePending: boolean
   consecutiveFailures: number
   /** When the first probe of the current outage failed; null if there is no outage. */
@@ -46,8 +45,8 @@ type Memory = {
   isAlarmOn: boolean
   ticket: 'none' | 'sent' | 'resolved'
   /**
-   * The total length of all finished outages, each rounded to whole hours. The service-level agreement pays
-   * `penaltyUsd` for each of these hours.
+   * The total length of all finished outages, each rounded to whole hours. The team is credited `penaltyUsd` for each
+   * of these hours.
    */
   outageH: number
 }
@@ -124,7 +123,7 @@ const on = (
 ): void => {
   switch (event.type) {
     case 'started':
-      // The monitored services change their certificates and settings on the hour, so probe between hours.
+      // Offset the hourly probes, because the monitored services change their certificates and settings on the hour.
       out.setTimer('probe', afterMs(0.6 * SIMULATED_MS_PER_HOUR))
       break
     case 'message':

@@ -128,7 +128,7 @@ const view = ({ memory: { current, waiting } }: Client): NodeView => ({
   ],
 })
 
-/** The client of a PBFT store. `pbftClientOptions` describes how it sends requests and accepts results. */
+/** The client of a PBFT store. It accepts a result once enough replicas have returned it. */
 export const pbftClient: Protocol<Disk, Memory, PbftMessage, 'retry', Partial<Config>> = {
   name: 'pbft-client',
   revision: 2,

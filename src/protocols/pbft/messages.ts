@@ -26,7 +26,7 @@ export type PbftRequest = {
  * signed too, so that a prepare, say, cannot pass for a commit.
  */
 type Vote<Phase> = { readonly is: Phase; readonly view: number; readonly n: number; readonly value: string }
-/** The primary's proposal to give a request a sequence number. */
+/** The primary's proposal to give a request a sequence number. It also counts as the primary's vote. */
 export type PrePrepare = Vote<'pre-prepare'>
 /** A backup's vote that it has accepted the pre-prepare with the same view, number and digest. */
 export type PbftPrepare = Vote<'prepare'>

@@ -94,8 +94,8 @@ const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: Pbft
   if (disk.changing || memory.isViewChangeTimerRunning) return
   // A backup relays the request to the primary, because the client may not have sent it there.
   //
-  // Every replica then starts its view-change timer, including the primary. If the backups all execute the request and
-  // the primary does not, their timers stop, and only the primary's own timer can detect that it is stuck.
+  // The primary starts its view-change timer too. It may miss the votes and fall behind while all backups execute the
+  // request and stop their timers.
   if (!isPrimary(state)) out.send(primaryOf(memory, disk.view), { t: 'request', signed })
   armViewChangeTimer(state, out)
 }
@@ -232,7 +232,7 @@ const executeCommitted = (state: PbftState, out: PbftOutbox): void => {
       value: slot.request === null ? 'null' : formatPbftRequest(slot.request.payload),
     })
     if (slot.request !== null) executeRequest(state, slot.request.payload, n, out)
-    recordProgress(state, out)
+    resetViewChangeTimer(state, out)
     takeCheckpointIfDue(state, n, out)
   }
 }
@@ -255,7 +255,7 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
  * Resets the view-change timeout to its initial length. The timer is restarted if requests are still pending, and
  * stopped otherwise. Call this after executing a request or after a state transfer.
  */
-const recordProgress = (state: PbftState, out: PbftOutbox): void => {
+const resetViewChangeTimer = (state: PbftState, out: PbftOutbox): void => {
   const { disk, memory } = state
   disk.viewChangesWithoutProgress = 0
   memory.isViewChangeTimerRunning = false
@@ -300,7 +300,7 @@ const receive = (state: PbftState, from: NodeId, m: PbftMessage, out: PbftOutbox
       break
     case 'state':
       if (receiveStateTransfer(state, m, out)) {
-        recordProgress(state, out)
+        resetViewChangeTimer(state, out)
         executeCommitted(state, out)
       }
       break
@@ -354,8 +354,9 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, Partial<P
 }
 
 /**
- * A fact for the replica's card that names the client whose request has sequence number 1 here. There is none once that
- * number has left the log. A lab uses the fact to show that replicas were told different things.
+ * Names the client whose request has sequence number 1 here, as a fact for the replica's card. The list is empty once a
+ * checkpoint or view change has discarded that entry. A lab uses the fact to show that replicas were told different
+ * things.
  */
 const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
   const client = slots[1]?.request?.payload.client

@@ -93,8 +93,8 @@ const isValidViewChange = (memory: PbftMemory, signed: Signed<ViewChange>, out: 
 }
 
 /**
- * Records a valid view-change message for a view that has not started here. This replica may then join that view change
- * or, as the new primary, complete it.
+ * Records a valid view-change message, unless this replica has already entered or passed that view. The replica may
+ * then join the view change or, as the new primary, start the view.
  */
 export const receiveViewChange = (state: PbftState, signed: Signed<ViewChange>, out: PbftOutbox): void => {
   const { disk, memory } = state

@@ -110,8 +110,8 @@ export const receivePrimarySnapshot = (
 }
 
 /**
- * Adds a `rolled back` note to the trace for every local write that the snapshot lacks. A write that has been trimmed
- * from the log gets a note only if it is still the latest write to its key, because the others are no longer known.
+ * Adds a `rolled back` note to the trace for every local write that the snapshot lacks. Of the writes that have been
+ * trimmed from the log, only each key's latest is still known and can get a note.
  */
 const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: PrimarySnapshot, out: PrimaryBackupOutbox): void => {
   const isShared = (index: number): boolean =>

@@ -36,10 +36,10 @@ export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOu
 export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   if (successionRank(state) === null) return
   const { disk, memory } = state
-  const { of } = disk.epoch
-  if (of !== memory.self && memory.suspected !== of) {
-    memory.suspected = of
-    out.note(NOTES.suspect, { node: of })
+  const { of: silentPrimary } = disk.epoch
+  if (silentPrimary !== memory.self && memory.suspected !== silentPrimary) {
+    memory.suspected = silentPrimary
+    out.note(NOTES.suspect, { node: silentPrimary })
   }
   promote(state, now, out)
 }

@@ -37,7 +37,7 @@ export type Replicate = {
   readonly committed: number
   readonly lastIndex: number
 }
-/** A backup's acknowledgement that it has all entries up to `index`. */
+/** A backup's acknowledgement that it has all entries up to `index`. With `awaitSync`, they are also durable. */
 export type ReplicateAck = { readonly t: 'replicated'; readonly epoch: Epoch; readonly index: number }
 /**
  * A backup's rejection of `replicate`, because the backup's log is too short or has diverged. `index` and `lastEpoch`
@@ -79,8 +79,8 @@ export type PrimaryBackupMessage =
 export const formatEpoch = ({ n, of }: Epoch): string => `e${n}@${of}`
 
 /**
- * Compares two epochs, and returns a negative number if `a` is earlier than `b`. Null stands for the epoch of an empty
- * log, and is earlier than any other.
+ * Compares two epochs by number and then by their primary's name. The result is negative if `a` is earlier. Null stands
+ * for the epoch of an empty log, and is earlier than any other.
  */
 export const compareEpochs = (a: Epoch | null, b: Epoch | null): number => {
   if (a === null || b === null) return (a === null ? 0 : 1) - (b === null ? 0 : 1)

@@ -188,7 +188,7 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
     for (const { from, call } of takeUnsentCalls(memory)) receivePrimaryBackupCall(state, from, call, event.now, out)
 }
 
-/** What a server's card shows. The line `log 12/14` means 14 entries, of which 12 are committed. */
+/** What a server's card shows. */
 const view = (state: PrimaryBackupState): NodeView => {
   const { disk, memory } = state
   const values: { [key: string]: KeyCopy } = {}

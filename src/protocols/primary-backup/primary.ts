@@ -118,8 +118,8 @@ export const sendHeartbeatsToBackups = (state: PrimaryBackupState, now: number, 
 }
 
 /**
- * Stops serving clients if this primary has heard from no backup for `selfDemoteMs` (0 for never), because another node
- * may have taken over. The primary keeps its epoch, and serves again when a backup replies.
+ * Pauses serving clients if this primary has heard from no backup for `selfDemoteMs` (0 for never), because another
+ * node may have taken over. The node stays primary, and resumes when a backup replies.
  */
 export const stopServingIfIsolated = (
   { disk, memory }: PrimaryBackupState,

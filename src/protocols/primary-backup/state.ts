@@ -14,13 +14,13 @@ export type PrimaryBackupDisk = {
    * The epoch of the primary that this node follows. With the `fencing` option, it is the latest epoch that the node
    * knows. Without that option, it is the epoch of the primary that the node heard from last.
    *
-   * A node that restarts with a blank disk sets a placeholder, with `n` 0 and its own name as `of`, until it hears from
-   * a primary.
+   * A node that restarts with a blank disk uses a placeholder, epoch 0 under its own name, until it hears from a
+   * primary.
    */
   epoch: Epoch
   /**
-   * Whether this node is the primary of `epoch`. This cannot be derived from `epoch.of`, because a node that has lost
-   * its disk puts its own name there as a placeholder.
+   * Whether this node is the primary of `epoch`. The epoch alone does not tell, because the placeholder epoch after a
+   * disk loss also names this node as its primary.
    */
   isPrimary: boolean
   /** The highest epoch number that this node has seen, so that it never reuses one. */
@@ -80,7 +80,10 @@ export type PrimaryBackupMemory = {
   hasFallenBackToAsync: boolean
   isAsyncFallbackTimerSet: boolean
   pendingWrites: PendingWrite[]
-  /** The last index in the log when this node started leading. Reads treat the entries up to here as committed. */
+  /**
+   * The last log index at takeover. Reads treat entries up to here as committed, because the previous primary may have
+   * acknowledged them.
+   */
   inheritedIndex: number
   progress: { [node: string]: BackupProgress }
   /** On a primary, when it last heard from any backup. On a backup, when it last heard from the primary. */
@@ -164,8 +167,8 @@ export const bootPrimaryBackup = (
 }
 
 /**
- * Whether this node serves clients as primary. With the `awaitSync` option, a promoted node first waits until its new
- * epoch is durable. A primary that is isolated from all backups stops serving.
+ * Whether this node serves clients as primary. That excludes a primary that has not started leading yet, and one that
+ * is isolated from all backups.
  */
 export const isServingPrimary = ({ disk, memory }: PrimaryBackupState): boolean =>
   disk.isPrimary && memory.hasStartedLeading && !memory.isIsolated

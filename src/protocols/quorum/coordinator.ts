@@ -58,8 +58,8 @@ export const receiveQuorumCall = (
   const fail = (reason: string): void => replyToCall(memory.self, out, from, call, { outcome: 'fail', reason })
   if (!isWrite && !isRead(call)) fail(`a quorum store knows no ${call.kind}`)
   else if (shouldFailFast(memory, call) || (isWrite && wasAttemptRefused(disk.admissions, call))) {
-    // If this node has already accepted the write, the original may still take effect and be answered. So the duplicate
-    // is dropped without a reply, instead of being refused.
+    // If this node has already agreed to coordinate this attempt, the write may still take effect. So a network
+    // duplicate of the attempt is dropped without a reply, instead of being refused.
     if (wasAttemptAccepted(disk.admissions, call)) return
     if (isWrite) saveAcceptedAndRefusedWrites(state, withRefusedAttempt(disk.admissions, call), out)
     fail('too few replicas in reach')
@@ -75,8 +75,8 @@ export const requiredReplies = ({ config }: QuorumMemory, call: Call): number =>
   call.copies ?? (isRead(call) ? config.r : config.w)
 
 /**
- * Whether to refuse the call at once because too few replicas seem reachable. This happens only in a strict quorum, and
- * only if the `minorityAnswer` option says to report errors instead of staying silent.
+ * Whether to refuse the call at once because too few replicas seem reachable. This happens only in a strict quorum with
+ * the option `minorityAnswer: error`.
  */
 const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
   const { minorityAnswer, sloppy } = memory.config
@@ -107,7 +107,7 @@ const startWrite = (state: QuorumState, from: NodeId, call: Call, now: number, o
   const item = itemForWrite(memory.config.conflict, version, clientContextOf(call))
   const pending = startRequest(state, 'write', `write ${op}/${call.attempt} ${formatDot(dot)}`, from, call, item, out)
   for (const progress of pending.replicas) sendStore(state, pending, progress, out)
-  advance(state, pending, out)
+  advanceRequest(state, pending, out)
 }
 
 const clientContextOf = (call: Call): CausalContext =>
@@ -127,7 +127,7 @@ const startRead = (state: QuorumState, from: NodeId, call: Call, out: QuorumOutb
   )
   for (const progress of pending.replicas)
     if (progress.contactedNode === memory.self) sendFetch(state, pending, progress, out)
-  advance(state, pending, out)
+  advanceRequest(state, pending, out)
   // If the local copy was enough for the reply and read repair is off, there is no need to contact other replicas.
   if (pending.phase === 'answered' && memory.config.readRepair === 'off') {
     removeRequest(state, pending, out)
@@ -226,7 +226,7 @@ export const receiveReplicaReply = (state: QuorumState, m: StoreReply | FetchRep
     progress.replied = true
     progress.item = m.item
   }
-  advance(state, pending, out)
+  advanceRequest(state, pending, out)
 }
 
 /**
@@ -240,10 +240,10 @@ const countReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest, fi
 }
 
 /**
- * Runs whenever a request may have made progress. Replies to the client once there is a quorum, and finishes the
- * request once all replicas have replied. A read that writes its result back needs W acknowledgements, like a write.
+ * Moves a request on after a reply or timeout. Replies to the client once there is a quorum, and cleans up once all
+ * replicas have replied. A read that writes its result back needs W acknowledgements, like a write.
  */
-const advance = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox): void => {
+const advanceRequest = (state: QuorumState, pending: PendingRequest, out: QuorumOutbox): void => {
   const { memory } = state
   if (pending.phase === 'collecting' && pending.kind === 'read') resolveRead(state, pending, out)
   if (pending.phase !== 'answered' && pending.item !== null) {
@@ -323,7 +323,7 @@ export const handleReplicaTimeout = (state: QuorumState, id: string, out: Quorum
     replaceReplica(state, pending, progress, out)
   }
   if (pending.phase === 'answered') finishRequest(state, pending, out)
-  else advance(state, pending, out)
+  else advanceRequest(state, pending, out)
 }
 
 const replaceReplica = (
@@ -345,7 +345,7 @@ const replaceReplica = (
 
 /**
  * Gives up request `id` after `requestTimeoutMs`. A write gets no reply, because it is not rolled back and may still
- * take effect. A read can safely fail, so its client gets an error if the store is configured to report errors.
+ * take effect. A read can safely fail, so its client gets an error if the `minorityAnswer` option is `error`.
  */
 export const handleRequestTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state

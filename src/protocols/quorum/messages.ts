@@ -14,8 +14,8 @@ import { describeCallOrReply, formatScalar, messageInfo } from '../shared/call-m
 import { type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
 /**
- * Asks a node to store versions of a key. The receiver is one of the key's replicas, or a fallback node that stands in
- * for a replica.
+ * Asks a node to store versions of a key. The receiver is the replica named in `slot`, or a fallback node that stands
+ * in for it.
  */
 export type StoreRequest = {
   readonly t: 'store'
@@ -38,8 +38,8 @@ export type StoreRequest = {
 export type StoreReply = Omit<StoreRequest, 't' | 'item'> & { readonly t: 'stored' }
 
 /**
- * Asks a node for its versions of a key. The receiver is one of the key's replicas, or a fallback node that stands in
- * for a replica.
+ * Asks a node for its versions of a key. The receiver is the replica named in `slot`, or a fallback node that stands in
+ * for it.
  */
 export type FetchRequest = {
   readonly t: 'fetch'

@@ -56,11 +56,11 @@ import {
 } from './rejoin.ts'
 import {
   handOffHints,
+  receiveAntiEntropyExchange,
   receiveDigests,
-  receiveExchange,
-  receiveFetch,
+  receiveFetchRequest,
   receiveHandoffAck,
-  receiveStore,
+  receiveStoreRequest,
   startAntiEntropyRound,
 } from './replica.ts'
 import {
@@ -81,14 +81,14 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
       receiveQuorumCall(state, from, m, now, out)
       break
     case 'store':
-      receiveStore(state, from, m, out)
+      receiveStoreRequest(state, from, m, out)
       break
     case 'stored':
       if (m.id.startsWith('hint ')) receiveHandoffAck(state, m, out)
       else receiveReplicaReply(state, m, out)
       break
     case 'fetch':
-      if (!isRecoveringFromDiskLoss(state)) receiveFetch(state, from, m, out)
+      if (!isRecoveringFromDiskLoss(state)) receiveFetchRequest(state, from, m, out)
       break
     case 'fetched':
       receiveReplicaReply(state, m, out)
@@ -97,7 +97,7 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
       receiveDigests(state, from, m, out)
       break
     case 'exchange':
-      receiveExchange(state, from, m, out)
+      receiveAntiEntropyExchange(state, from, m, out)
       break
     case 'copy':
       receiveStateTransferRequest(state, from, out)

@@ -23,8 +23,8 @@ const STATE_TRANSFER_RETRY_MS = 200
 export const isRecoveringFromDiskLoss = ({ disk }: QuorumState): boolean => disk.recoveredFromNodes !== undefined
 
 /**
- * Starts recovering from a lost disk, if the option `rejoin` is `copy-first`. The list of nodes copied from so far is
- * kept on the new disk, like the copied data, so recovery resumes after another crash.
+ * Marks this node as recovering from a lost disk, if the option `rejoin` is `copy-first`. The recovery's progress is
+ * kept on the new disk, like the copied data, so that it survives another crash.
  */
 export const startDiskLossRecovery = ({ disk, memory }: QuorumState): void => {
   if (memory.config.rejoin === 'copy-first') disk.recoveredFromNodes = []
@@ -50,7 +50,7 @@ export const requestStateTransfers = (state: QuorumState, out: QuorumOutbox): vo
 
 /**
  * Sends all of this node's data to `from`, which has lost its disk. The data includes the writes held as hints for
- * `from`. If this node is itself recovering, it does not reply.
+ * `from`. A node that is itself recovering has incomplete data, and does not reply.
  */
 export const receiveStateTransferRequest = (state: QuorumState, from: NodeId, out: QuorumOutbox): void => {
   if (isRecoveringFromDiskLoss(state)) return

@@ -3,7 +3,7 @@ import { NOTES } from '../../kernel/trace-texts.ts'
 import {
   type AntiEntropyExchange,
   armAntiEntropyTimer,
-  createExchange,
+  createReplyToDigests,
   type DigestsMessage,
   digestsOf,
   versionsOfKeys,
@@ -36,7 +36,6 @@ export const storeLocally = (
   const replaced = oldVersions.filter(old => !after.versions.some(({ dot }) => isSameDot(dot, old.dot)))
   for (const { op, dot } of after.versions) {
     if (op === null || oldVersions.some(old => isSameDot(old.dot, dot))) continue
-    // A version that only adds a sibling overwrites nothing.
     const index = formatDot(dot)
     if (replaced.length === 0) out.note(NOTES.applied, { key, op, over: null, index })
     for (const old of replaced) out.note(NOTES.applied, { key, op, over: old.op, index })
@@ -75,8 +74,11 @@ export const storeForReplica = (
   else storeHint(state, replica, key, item, out)
 }
 
-/** Stores a write and acknowledges it without waiting for the disk, as Cassandra does. A crash can still lose it. */
-export const receiveStore = (state: QuorumState, from: NodeId, m: StoreRequest, out: QuorumOutbox): void => {
+/**
+ * Handles a request to store a write. Acknowledges it without waiting for the disk, as Cassandra does, so a crash can
+ * still lose it.
+ */
+export const receiveStoreRequest = (state: QuorumState, from: NodeId, m: StoreRequest, out: QuorumOutbox): void => {
   storeForReplica(state, m.slot, m.key, m.item, out)
   if (m.id.startsWith('hint ')) out.note('handed over', { from, key: m.key })
   out.send(from, { t: 'stored', id: m.id, slot: m.slot, key: m.key, op: m.op })
@@ -98,7 +100,7 @@ export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, k
  * Replies to a coordinator's read with this node's versions of the key. `m.slot` names the intended replica, which is
  * another node if this one is standing in for it in a sloppy quorum.
  */
-export const receiveFetch = (state: QuorumState, from: NodeId, m: FetchRequest, out: QuorumOutbox): void =>
+export const receiveFetchRequest = (state: QuorumState, from: NodeId, m: FetchRequest, out: QuorumOutbox): void =>
   out.send(from, {
     t: 'fetched',
     id: m.id,
@@ -170,7 +172,7 @@ export const startAntiEntropyRound = (state: QuorumState, out: QuorumOutbox): vo
  * keys that differ. If no key differs, nothing is sent.
  */
 export const receiveDigests = (state: QuorumState, from: NodeId, m: DigestsMessage, out: QuorumOutbox): void => {
-  const exchange = createExchange(state.disk.items, sharedDigests(state, from), m)
+  const exchange = createReplyToDigests(state.disk.items, sharedDigests(state, from), m)
   if (exchange !== null) out.send(from, exchange)
 }
 
@@ -178,7 +180,12 @@ export const receiveDigests = (state: QuorumState, from: NodeId, m: DigestsMessa
  * Merges the versions that a peer has sent during anti-entropy. If the peer asks for keys in return (`m.want`), replies
  * with this node's versions of those keys.
  */
-export const receiveExchange = (state: QuorumState, from: NodeId, m: AntiEntropyExchange, out: QuorumOutbox): void => {
+export const receiveAntiEntropyExchange = (
+  state: QuorumState,
+  from: NodeId,
+  m: AntiEntropyExchange,
+  out: QuorumOutbox,
+): void => {
   for (const { key, item } of m.items) storeLocally(state, key, item, out)
   if (m.want.length > 0) out.send(from, { t: 'exchange', items: versionsOfKeys(state.disk.items, m.want), want: [] })
 }

@@ -12,13 +12,13 @@ import type { QuorumMessage } from './messages.ts'
 export type Hint = { readonly replica: NodeId; readonly key: string; readonly item: VersionedItem }
 
 /**
- * The state of a quorum node that survives a crash: its data, its hints, the means to give each write a unique id
- * (`actor` and `writeCounters`), and its decisions to accept or refuse recent writes (`admissions`).
+ * The state of a quorum node that survives a crash: its data, its hints, the counters that give each write a unique id,
+ * and its decisions to accept or refuse recent writes.
  */
 export type QuorumDisk = {
   /**
-   * The name under which this node numbers its writes. This name and a counter make up a dot, the unique id of a write.
-   * The name changes when the counters may have been lost, so that no dot is issued twice.
+   * This node's incarnation id. Together with a counter it makes up a dot, the unique id of a write. The incarnation id
+   * changes when the counters may have been lost, so that no dot is issued twice.
    */
   actor: string
   /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
@@ -141,8 +141,8 @@ export const preferenceList = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, k
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 
 /**
- * Allocates the unique id of this node's next write to `key`. `disk.actor` names the node, and changes after a crash
- * that may have lost the counters.
+ * Allocates the unique id of this node's next write to `key`, from the node's incarnation id (`disk.actor`) and a
+ * counter.
  */
 export const nextDot = (disk: QuorumDisk, key: string): Dot => {
   const n = (Object.hasOwn(disk.writeCounters, key) ? (disk.writeCounters[key] ?? 0) : 0) + 1

@@ -41,8 +41,8 @@ const applyEntry = ({ memory }: RaftState, out: RaftOutbox, index: number, { ter
 }
 
 /**
- * Takes a snapshot of the applied state if one is due, and discards the entries that it covers, except the last
- * `compactKeep`. Each server does so independently (Raft paper, section 7).
+ * Takes a snapshot of the applied state if one is due, and discards the entries that it covers. The last `compactKeep`
+ * stay, for lagging followers. Each server does so independently (Raft paper, section 7).
  */
 const compact = ({ disk, memory }: RaftState, out: RaftOutbox): void => {
   const { compactAfter, compactKeep, breakRule } = memory.config

@@ -63,14 +63,14 @@ export const receiveAppendEntries = (
     round,
     sentUs,
   }
-  // 1. Reply false if term < currentTerm (5.1). The sender may have been re-elected since, and would take an echo of
-  //    `round` and `sentUs` as proof that it still leads. So both fields are set to zero.
+  // Figure 2, step 1: reply false if term < currentTerm (5.1). The reply carries this server's term. If the sender
+  // leads that term by now, it must not count the reply as an acknowledgement, so the reply echoes nothing.
   if (m.term < disk.currentTerm) {
     out.send(from, { ...baseReply, ...zeroRoundAndSendTime })
     return
   }
   followLeader(state, m.leaderId, now, out)
-  // 2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm (5.3).
+  // Figure 2, step 2: reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm (5.3).
   if (prevLogIndex > lastLogIndex(disk)) {
     sendAfterSync(state, out, from, { ...baseReply, conflictIndex: lastLogIndex(disk) + 1 })
     return
@@ -85,7 +85,7 @@ export const receiveAppendEntries = (
     return
   }
   storeEntries(state, m, out)
-  // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
+  // Figure 2, step 5: if leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
   const lastNew = prevLogIndex + m.entries.length
   const commit = Math.min(m.leaderCommit, lastNew)
   if (commit > memory.commitIndex) {
@@ -108,7 +108,7 @@ const storeEntries = (state: RaftState, { entries, prevLogIndex }: AppendEntries
       out.note('erases', { entries: formatEntries(disk, index, lastLogIndex(disk)) })
       truncateFrom(state, index)
     }
-    // Step 4: append any new entries not already in the log.
+    // Figure 2, step 4: append any new entries not already in the log.
     if (index > lastLogIndex(disk)) appendEntry(state, entry)
   }
 }
@@ -133,7 +133,7 @@ export const receiveSnapshot = (
     round,
     sentUs,
   }
-  // 1. Reply immediately if term < currentTerm.
+  // Figure 13, step 1: reply immediately if term < currentTerm.
   if (m.term < disk.currentTerm) {
     out.send(from, { ...reply, ...zeroRoundAndSendTime })
     return
@@ -155,8 +155,8 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   // entries following it and reply.
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
-    // Figure 13, step 7: discard the entire log. `truncateFrom` is called only to forget the clients' writes that wait
-    // for uncommitted entries, and to lower the durable index.
+    // Figure 13, step 7: discard the entire log. `truncateFrom` is called only to drop the pending replies to clients,
+    // and to lower the durable index.
     truncateFrom(state, memory.commitIndex + 1)
     disk.log = []
     disk.lastDiscardedIndex = lastIncludedIndex

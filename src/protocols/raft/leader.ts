@@ -153,8 +153,7 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
   if (n <= memory.commitIndex) return
   if (termAt(disk, n) !== disk.currentTerm && breakRule !== 'commit-old-term') return
   const { commitIndex, noOpIndex } = memory
-  // Record in the trace when entries of earlier terms are committed along with an entry of the leader's own term, so
-  // that the story can say so.
+  // If entries of earlier terms are committed along with an entry of the leader's own term, add a note for the story.
   if (n >= noOpIndex && commitIndex + 1 < noOpIndex) {
     const entries = formatEntries(disk, commitIndex + 1, noOpIndex - 1)
     const followersWithEntry = memory.peers.filter(id => (memory.progress[id] as FollowerProgress).matchIndex >= n)
@@ -171,7 +170,7 @@ export const advanceCommit = (state: RaftState, out: RaftOutbox): void => {
 export const hasLostQuorum = ({ memory }: RaftState, now: number): boolean =>
   now - highestReachedByMajority(memory, now, 'heardUs') >= minElectionTimeoutUs(memory.config)
 
-/** Records in the trace that a follower has acknowledged an uncommitted entry, and how many more must do so. */
+/** Records in the trace that a follower has acknowledged an entry, and how many more must do so to commit it. */
 const traceAcknowledgement = (state: RaftState, peer: NodeId, index: number, out: RaftOutbox): void => {
   const { disk, memory } = state
   const op = entryAt(disk, index)?.command?.op

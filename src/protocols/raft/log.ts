@@ -5,7 +5,6 @@ import type { RaftEntry, RaftMessage } from './messages.ts'
 import type { RaftDisk, RaftOutbox, RaftState } from './state.ts'
 
 // Log indices start at 1 and are not renumbered by compaction: `disk.log[0]` has index `disk.lastDiscardedIndex + 1`.
-// Entries are accessed by offset, so nothing here copies the log.
 
 export const lastLogIndex = (disk: RaftDisk): number => disk.lastDiscardedIndex + disk.log.length
 
@@ -93,9 +92,9 @@ export const firstIndexOfTerm = (disk: RaftDisk, startIndex: number): number => 
 }
 
 /**
- * Searches the leader's log backwards from `startIndex` for the last entry whose term is at most `term`. The search
- * stops at the last discarded entry. If a follower's entry at `startIndex` has that term, the two logs cannot match
- * beyond the returned index.
+ * Searches the leader's log backwards from `startIndex` for the last entry whose term is at most `term`, stopping at
+ * `lastDiscardedIndex`. If a follower's entry at `startIndex` is from `term`, the two logs cannot match beyond the
+ * returned index.
  */
 export const lastIndexOfTermAtMost = (disk: RaftDisk, startIndex: number, term: number): number => {
   let index = startIndex

@@ -13,7 +13,7 @@ export type RaftEntry = { readonly term: number; readonly command: KvCommand | n
  *
  * `round` is the number of the current heartbeat round, counted from 1. The leader uses these rounds to confirm that it
  * still leads before it serves reads. `sentUs` is the send time on the leader's clock, and a lease counts from that
- * time. A reply to a message of an earlier term has round 0 and confirms nothing.
+ * time. A follower answers a message of an earlier term with round 0, which confirms nothing.
  */
 type EchoedHeartbeatFields = { readonly round: number; readonly sentUs: number }
 

@@ -212,8 +212,8 @@ const view = ({ disk, memory }: RaftState): NodeView => {
 }
 
 /**
- * An exhaustive search of a lab's states (`lab/explore`) is assumed to apply fewer log entries than this. If
- * `compactAfter` is at least this high, no server takes a snapshot during the search.
+ * The most log entries that an exhaustive search of a lab's states (`lab/explore`) is assumed to reach. `ignoresClock`
+ * uses this bound to rule out snapshots during the search.
  */
 const EXHAUSTIVE_SEARCH_LOG_BOUND = 1000
 

@@ -69,9 +69,11 @@ export type RaftMemory = {
   machine: KvMachineState
   /** The servers that voted (or pre-voted) for this candidate, including itself. */
   votes: NodeId[]
-  /** What the leader knows of each follower. */
   progress: { [peer: string]: FollowerProgress }
-  /** The index of the no-op that opened the leader's term. Once it is committed, commitIndex is current. */
+  /**
+   * The index of the no-op that opened the leader's term. Once it is committed, the leader knows of all earlier
+   * commits.
+   */
   noOpIndex: number
   /**
    * The number of the current heartbeat round, by which a leader confirms that it still leads before it serves reads

@@ -1,20 +1,20 @@
 /**
- * The options of a simulated attacker on the wire. All traffic between a client and a service passes through this node,
- * because the service's address points here. It is the attacker of Dolev and Yao ("On the Security of Public Key
- * Protocols", IEEE Transactions on Information Theory, 1983): it can read, store, modify, replay and forge messages,
- * but it can neither sign as another node nor decrypt a message meant for another node. What it achieves therefore
- * depends on the protocols at both ends.
+ * A simulated attacker on the wire. All traffic between a client and a service passes through this node, because the
+ * service's address points here. It is the attacker of Dolev and Yao ("On the Security of Public Key Protocols", IEEE
+ * Transactions on Information Theory, 1983): it can read, store, modify, replay and forge messages, but it can neither
+ * sign as another node nor decrypt a message meant for another node. What it achieves therefore depends on the
+ * protocols at both ends.
  *
  * By default it forwards everything and records the latest request. With `impersonates` it is a man in the middle: it
  * replies to a hello in the service's name but with its own key, and opens its own connection to the service. A client
  * that does not verify the certificate then encrypts for the attacker.
  *
- * The learner controls the attacker with ordinary operations, in which the name of an attack takes the place of the
- * data key. The kind of operation (`add` below) is ignored.
- * - `add change N` sets the input of the next request, such as a sum of money, to N. If the attacker cannot decrypt
- *   that request, it corrupts the request instead.
- * - `add replay N` resends the latest request N times.
- * - `add forge N` forges a request, in the name of `victim`, that adds N to `account`.
+ * The learner controls the attacker with ordinary operations of any kind. The operation's key names the attack, and its
+ * input is a number N:
+ * - `change` sets the input of the next request, such as a sum of money, to N. If the attacker cannot decrypt that
+ *   request, it corrupts the request instead.
+ * - `replay` resends the latest request N times.
+ * - `forge` forges a request, in the name of `victim`, that adds N to `account`.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -84,7 +84,7 @@ type Memory = {
   nextAmount: number | null
   lastNonce: number
   // How often the attacker has carried out each attack, keyed by the label shown on the map. `garbled` counts the
-  // requests that it was told to change but could not decrypt, and so corrupted instead.
+  // requests that it corrupted because it could not decrypt and change them.
   counts: { changed: number; garbled: number; 'sent again': number; 'made up': number }
 }
 type Out = Outbox<SecureMessage, never>
@@ -137,7 +137,7 @@ const receiveHello = (memory: Memory, client: NodeId, hello: HelloMessage, out: 
  * Returns the request with a different input, such as another sum of money. A signed request keeps its original
  * signature, because only the signer could make a new one.
  */
-const withAmount = (
+const withInput = (
   request: SecureRequest | Signed<SecureRequest>,
   input: number,
 ): SecureRequest | Signed<SecureRequest> =>
@@ -153,13 +153,13 @@ const receiveRequest = (memory: Memory, client: NodeId, message: SecureRequestMe
   if (nextAmount !== null) counts[contents === null ? 'garbled' : 'changed'] += 1
   if (contents === null) {
     out.note('cannot read', null)
-    // The attacker cannot set the amount in a request that it cannot decrypt. If the learner has asked for a change, it
-    // corrupts the ciphertext with an extra byte instead, and the service then fails to decrypt it.
+    // The attacker cannot change a request that it cannot decrypt. If the learner has asked for a change, append a byte
+    // to the ciphertext instead, so that the service fails to decrypt the request.
     const forwardedBody = isEncrypted(body) && nextAmount !== null ? { ...body, box: `${body.box}00` } : body
     sendToService(memory, { ...message, body: forwardedBody }, out)
     return
   }
-  const request = nextAmount === null ? contents.request : withAmount(contents.request, nextAmount)
+  const request = nextAmount === null ? contents.request : withInput(contents.request, nextAmount)
   const { as, input } = unwrapRequest(contents.request)
   out.note(nextAmount === null ? 'reads' : 'changes', { from: as, input, to: nextAmount })
   if (isEncrypted(body)) {
@@ -220,10 +220,10 @@ const forge = (memory: Memory, op: RequestId, amount: number, now: number, out: 
   sendAsClient(memory, op, signs ? out.sign(request) : request, out)
 }
 
-/** Starts the attack that the learner's operation names in place of a data key: `change`, `forge` or `replay`. */
+/** Starts an attack on the learner's command. The operation's key names the attack: `change`, `forge` or `replay`. */
 const handleCommand = (memory: Memory, { id, key: attack, input }: ClientRequest, now: number, out: Out): void => {
-  // The input to put in a request, or the number of replays. The learner may give it as text. A missing, zero or
-  // invalid number counts as 1.
+  // The input of the changed or forged request, or the number of replays. The learner may give it as text. A missing,
+  // zero or invalid number counts as 1.
   const amount = Number(input ?? 1) || 1
   let error: string | null = null
   if (attack === 'change') memory.nextAmount = amount

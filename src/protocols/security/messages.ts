@@ -13,9 +13,10 @@ import type { IdentityProof } from '../shared/service-identity.ts'
  * Every node has one key pair, identified by the node's name. No node can sign as another, or decrypt a `Sealed` body
  * that is meant for another. A request is either encrypted on its own (as in JWE, RFC 7516), or sent over a connection
  * as in TLS 1.3 (RFC 8446, sections 2 and 5.3): a hello, a certificate with a proof, then encrypted and numbered
- * records. Only the numbering stops replays, so a request on its own can be replayed, like TLS early data (section 8).
+ * records. Only the numbering stops replays, so a request without a connection can be replayed, like TLS early data
+ * (section 8).
  *
- * `conn` ties a request to its handshake and reply. It is the operation's id, and as public as a port number.
+ * `conn` ties a request to its handshake and reply. It is the operation's id, and is not secret.
  */
 export type SecureMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
@@ -62,18 +63,17 @@ export type SecureRequest = {
 /** The plaintext of a request message, before any encryption. */
 export type RequestBody = {
   readonly request: SecureRequest | Signed<SecureRequest>
-  /** The sender's own id. The reply to an encrypted request is encrypted with the public key of `replyTo`. */
+  /** The node for which the reply to an encrypted request is encrypted. A sender names itself here. */
   readonly replyTo: NodeId
   /** The connection's id, which the server assigned in the handshake. Null if the request uses no connection. */
   readonly session: string | null
   /**
-   * The TLS record sequence number, which the server checks to reject a replay on the same connection. Senders always
-   * use 1, because each request gets a connection of its own.
+   * The TLS record sequence number. The server accepts each number only once per connection, which stops replays.
+   * Senders always use 1, because each request gets a connection of its own.
    */
   readonly record: number
 }
 
-/** A secure server's result for a request: its output, or the reason for refusing it. */
 export type SecureResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail'; readonly reason: string }

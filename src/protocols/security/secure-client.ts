@@ -70,7 +70,7 @@ type Pending = {
   readonly request: ClientRequest
   /** The node to which the request is sent. It may be an attacker instead of the service. */
   readonly address: NodeId
-  /** The service that the client expects to find at `address`. */
+  /** The service that the client wants to reach through `address`. */
   readonly service: NodeId
   readonly nonce: number
   readonly stampUs: number
@@ -105,7 +105,7 @@ const completeOperation = (memory: Memory, op: RequestId, result: Completion, ou
 
 /**
  * Sends the request, in plaintext if `encryptedFor` is null. `connectionId` is the id that the server assigned in the
- * handshake, or null if the `encryption` option calls for no connection.
+ * handshake, or null if there is no connection.
  */
 const sendRequest = (
   memory: Memory,

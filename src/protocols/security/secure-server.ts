@@ -96,8 +96,8 @@ type Memory = {
   readonly self: NodeId
   config: Config
   /**
-   * The sequence number (TLS record number) expected next on each open connection. The keys are connection ids, which
-   * messages carry in `session`. A crash closes all connections.
+   * The sequence number (TLS record number) expected next on each open connection, keyed by the id that this server
+   * gave the connection. A crash closes all connections.
    */
   nextRecordBySession: { [session: string]: number }
   refusals: { [kind in Refusal['kind']]?: number }
@@ -171,7 +171,7 @@ const signatureError = (memory: Memory, request: SecureRequest | Signed<SecureRe
   return members.length === 0 || members.includes(signer) ? null : `${signer} is not known here`
 }
 
-/** Whether a rule `who:kind` of the policy covers the request. */
+/** Whether a rule `who:kind` of the policy covers the request's claimed sender (`as`) and its kind. */
 const ruleAllows = (rule: string, { as, kind }: SecureRequest): boolean => {
   const [who, allowedKind] = rule.split(':')
   return (who === '*' || who === as) && (allowedKind === '*' || allowedKind === kind)
@@ -222,8 +222,8 @@ const expireNonces = ({ disk, memory }: Server, now: number): void => {
 }
 
 /**
- * Executes a request on the store. A login server instead issues the caller an access token for the service that its
- * `issuesFor` option names.
+ * Executes a request on the store. If the `issuesFor` option names a service, issues the caller an access token for
+ * that service instead.
  */
 const executeRequest = ({ disk, memory }: Server, request: SecureRequest, now: number, out: Out): Json => {
   const { issuesFor } = memory.config

@@ -35,7 +35,6 @@ type BackendPoolConfig = ConfigOf<typeof backendPoolOptions>
 /** How many health checks in a row a backend must fail to become unhealthy, or pass to become healthy again. */
 const HEALTH_CHECK_THRESHOLD = 2
 
-/** What the load balancer knows about one backend. */
 type BackendStatus = {
   /** The status according to the health checks. */
   healthy: boolean

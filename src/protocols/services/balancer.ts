@@ -140,9 +140,9 @@ const sendToBackend = ({ config, pool }: BalancerMemory, pending: PendingCall, t
 }
 
 /**
- * Ends a call. If enough backends have succeeded, the client gets the output of the first successful backend. Otherwise
- * the client gets a failure, provided that the call is a read or every backend refused it. In the remaining case a
- * write may have taken effect, so the client gets no reply.
+ * Ends a call. If `successesNeeded` backends have succeeded, the client gets the output of the first. If not, a read
+ * fails, and so does a write that every backend refused. Any other write may have taken effect, so the client gets no
+ * reply.
  */
 const finishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { memory } = state
@@ -170,8 +170,9 @@ const finishCall = (state: BalancerState, id: string, pending: PendingCall, out:
 }
 
 /**
- * Decides what follows a backend's reply or timeout. The call ends once it has enough successes or can no longer get
- * them. Until then it waits for its pending requests. If no request is pending, the call is retried on another backend.
+ * Decides what follows a backend's reply or timeout. The call ends once `successesNeeded` backends have succeeded, or
+ * once that is impossible. Until then it waits for the backends that it has asked. If all of those have failed, it is
+ * retried on another.
  */
 const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { config, pool } = state.memory
@@ -195,8 +196,8 @@ const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCal
 const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): void => {
   const { disk, memory } = state
   const { config, pool, pendingCalls } = memory
-  // Ignore a duplicate made by the network. The duplicate must not be refused if the original may succeed, and must not
-  // be forwarded if the original was refused.
+  // Ignore a duplicate made by the network. Refusing it would be wrong if the original succeeds, and forwarding it
+  // would be wrong if the original was refused.
   if (wasAttemptAccepted(disk.admissions, call) || wasAttemptRefused(disk.admissions, call)) {
     out.note('copy ignored', { op: call.op })
     return

@@ -60,7 +60,7 @@ export const recordDependencyOutcome = (
   if (retry.circuit.is !== previousState) out.note(`circuit ${retry.circuit.is}`, { extra: dependency })
 }
 
-/** The lines on a service's card that show the circuit breaker of each dependency (the `extras` option lists them). */
+/** The lines on a service's card that show the state of each dependency's circuit breaker. */
 export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service): readonly Fact[] =>
   config.breakerFailures === 0
     ? []

@@ -10,7 +10,7 @@
  *
  * Reordered calls are executed in order of arrival. With `inOrder`, the server follows their sequence numbers: early
  * calls are buffered and duplicates are dropped. A number that never arrives, because its client gave up, blocks that
- * client's later operations until `gapMs` has passed, as a lost segment blocks a TCP connection (RFC 9293).
+ * client's later operations, as a lost segment blocks a TCP connection (RFC 9293). `gapMs` limits the wait.
  *
  * Work takes time if `processingMs` is set (`work-queue.ts`). The reply is sent as soon as the work is done, without
  * waiting for a write to reach the disk.
@@ -176,7 +176,7 @@ const executeInOrder = (state: ServerState, job: Job, session: { client: NodeId;
     out.setTimer(`gap:${session.client}`, afterMs(config.gapMs))
 }
 
-/** Executes the held-back calls that are now next in sequence. */
+/** Executes the client's calls that arrived early and are now next in sequence. */
 const executeHeldBack = (state: ServerState, client: NodeId, out: Out): void => {
   const { heldBack, config } = state.memory
   const seqOf = ({ call }: Job): number => call.session?.seq ?? 0

@@ -14,18 +14,15 @@ import type { ServiceConfig } from './service-options.ts'
 
 /**
  * A worker's progress with one call. The worker passes the call on to a backend, which produces the result. For a read,
- * the worker also calls the dependencies, each of which supplies one part of the reply, like the recommendations on a
- * web page.
- *
- * The `downstream` option lists the backends, and the `extras` option lists the dependencies. A backend does not count
- * as a dependency.
+ * it also calls the dependencies: other services that each add a part to the reply, like the recommendations on a web
+ * page.
  */
 export type JobInProgress = {
   readonly job: Job
   /**
-   * The attempt number of this job's first request to a backend. Each of the caller's attempts has its own range of
-   * numbers, so that a reply matches only one job. With `retries: 2`, the caller's first attempt uses 1 to 3, and its
-   * second attempt uses 4 to 6.
+   * The number of this job's first request to a backend. The numbers of different jobs for one operation do not
+   * overlap, so that a reply matches only one job. With `retries: 2`, a call's job uses 1 to 3, and the job for the
+   * caller's retry uses 4 to 6.
    */
   readonly firstAttemptNumber: number
   downstreamAttemptCount: number
@@ -36,8 +33,8 @@ export type JobInProgress = {
   /** The dependencies that were skipped or timed out. The reply is sent without their contribution. */
   omittedDependencies: readonly NodeId[]
   /**
-   * The backend's successful result, or null if there is none yet. It is kept here until every dependency has replied
-   * or been given up on.
+   * The backend's successful result, or null if there is none yet. It is kept here until `pendingDependencies` is
+   * empty.
    */
   downstreamResult: CallReply['result'] | null
 }

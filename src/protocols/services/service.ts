@@ -150,8 +150,8 @@ const receiveDependencyReply = (
 }
 
 /**
- * Finishes the job if the backend's result has arrived and no dependency is still pending. If the result has arrived
- * but dependencies are pending, cancels the timers that would retry the backend.
+ * Finishes the job if the backend's result has arrived and no other service's reply is pending. If only those other
+ * replies are missing, cancels the timers that would retry the backend.
  */
 const finishIfComplete = (
   memory: ServiceMemory,
@@ -216,8 +216,8 @@ const backendForNextAttempt = (
 
 /**
  * Sends the job's next attempt to a backend. The job ends at once if there is no backend, or if the bulkhead or the
- * circuit breaker blocks the attempt. In that case the call is refused, unless an earlier attempt was sent, which
- * leaves the outcome unknown.
+ * circuit breaker blocks the attempt. If that happens on the first attempt, the caller gets a refusal. On a retry, the
+ * outcome is unknown.
  */
 const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgress, now: number, out: Out): void => {
   const target = backendForNextAttempt(memory, progress)
@@ -252,7 +252,7 @@ const finishProcessing = (
 ): void => {
   refillRetryBudget(memory)
   callDependencies(memory, worker, progress, now, out)
-  // If a dependency could not be called, the job may have failed already and freed its worker.
+  // If a breaker or the bulkhead blocked a dependency, the job may have failed already and freed its worker.
   if (memory.queue.working[worker] === progress) callBackend(memory, worker, progress, now, out)
 }
 

@@ -12,7 +12,10 @@ export type AdmissionRecord = { readonly accepted: readonly string[]; readonly r
 
 export const emptyAdmissionRecord: AdmissionRecord = { accepted: [], refused: [] }
 
-/** How many attempts a record keeps in each of its two lists. A duplicate of an older attempt is not recognised. */
+/**
+ * How many accepted attempts a record keeps, and how many refused ones. A duplicate of an older attempt is not
+ * recognised.
+ */
 const MAX_ATTEMPT_IDS = 64
 
 export const attemptIdOf = ({ op, attempt }: Call): string => `${op}/${attempt}`
@@ -31,8 +34,8 @@ export const wasAttemptRefused = ({ refused }: AdmissionRecord, call: Call): boo
   refused.includes(attemptIdOf(call))
 
 /**
- * Returns a copy of the record that lists this attempt as accepted for processing, so that the server can recognise a
- * later duplicate and avoid refusing it.
+ * Returns a copy of the record that lists this attempt as accepted for processing. The server must not then refuse a
+ * duplicate, because the original may still take effect.
  */
 export const withAcceptedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted: withId(accepted, attemptIdOf(call)),
@@ -41,8 +44,7 @@ export const withAcceptedAttempt = ({ accepted, refused }: AdmissionRecord, call
 
 /**
  * Returns a copy of the record that lists this attempt as refused, so that the server does not execute a later
- * duplicate. The `accepted` list is left as it is, so an attempt that is refused after being accepted appears in both
- * lists.
+ * duplicate. An attempt that was accepted and then failed stays in `accepted` too.
  */
 export const withRefusedAttempt = ({ accepted, refused }: AdmissionRecord, call: Call): AdmissionRecord => ({
   accepted,

@@ -42,7 +42,7 @@ export const versionsOfKeys = (items: ItemsByKey, keys: readonly string[]): Keys
  * keys that differ, and asks for the peer's versions in return. `localDigests` has this node's digests of the keys to
  * be compared, which may be only some of the keys in `items`.
  */
-export const createExchange = (
+export const createReplyToDigests = (
   items: ItemsByKey,
   localDigests: DigestsByKey,
   { digests }: DigestsMessage,

@@ -56,14 +56,14 @@ const describeReply = ({ op, result }: CallReply): MessageInfo => {
   }
 }
 
-/** Gives a call or its reply a label on the screen, a category of traffic and a size in bytes. */
+/** Returns the label, purpose and size in bytes of a call or its reply. */
 export const describeCallOrReply = (message: Call | CallReply): MessageInfo =>
   message.t === 'call' ? describeCall(message) : describeReply(message)
 
 /**
  * Builds a message's description for the simulated network and the screen. `label` is the full text, such as
- * `RequestVote t3`, and the map shows `shortLabel`, such as `vote?`. `op` is the client operation to which the message
- * belongs, if any.
+ * `RequestVote t3`, and `word` is the short text on the map, such as `vote?`. `op` is the client operation to which the
+ * message belongs, if any.
  *
  * Nearly every message passes through here. Absent fields are set to `undefined` so that all results have the same
  * hidden class in V8, which makes runs a third faster.

@@ -25,8 +25,7 @@ export interface Call {
    */
   readonly context?: Json
   /**
-   * How many replicas must reply to this call, as with Cassandra's consistency levels. Undefined if the store's own R
-   * or W applies.
+   * The quorum size for this call, as with Cassandra's consistency levels. Undefined if the store's own R or W applies.
    */
   readonly copies?: number
 }

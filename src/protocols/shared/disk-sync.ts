@@ -3,8 +3,8 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import { booleanOption } from '../options.ts'
 
 /**
- * The option `awaitSync`. If it is off, a node neither requests a sync nor waits for one, which suits a disk without
- * latency. A lab turns the option on for every node with a slow disk, unless the lab's author has set it.
+ * The option `awaitSync`. If it is off, a node neither requests a sync nor waits for one, which is safe only if its
+ * disk has no latency. A lab turns the option on for every node with a slow disk, unless the lab's author has set it.
  */
 export const awaitSyncOption = booleanOption({
   default: false,
@@ -15,9 +15,8 @@ export const awaitSyncOption = booleanOption({
  * Tracks how much of a node's log is durable, and holds back outgoing messages until the disk is synced (fsync). A vote
  * or an acknowledgement must survive a crash, so it may not be sent before the state behind it is durable.
  *
- * A disk without latency is durable by the time that messages are sent, so nothing has to wait. With a slow disk, the
- * option `awaitSync` holds such messages until the sync that covers them has finished. One sync runs at a time, and
- * everything that arrives meanwhile is batched into the next one (group commit).
+ * Messages are held only with the option `awaitSync`, which a simulated disk without latency does not need. One sync
+ * runs at a time, and everything that arrives meanwhile is batched into the next one (group commit).
  *
  * `LogPosition` is the protocol's way of saying how far its log reaches, such as the last index.
  */

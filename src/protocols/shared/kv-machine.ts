@@ -36,12 +36,12 @@ export type ClientSession = { through: number; responses: Response[] }
 type Response = { readonly seq: number; readonly output: Json }
 
 /**
- * How many responses a session keeps, unless the protocol sets another limit. If a client has more operations in
- * flight, a response may be evicted before a retry asks for it.
+ * How many responses are cached for each client, unless the protocol sets another limit. If a client has more
+ * operations in flight, a response may be evicted before a retry asks for it.
  */
 export const DEFAULT_RESPONSES_PER_SESSION = 16
 
-/** A client's operation as stored in a log. `session` is null if the client uses no idempotency keys. */
+/** A client's operation as stored in a log. `session` is its idempotency key, or null if it has none. */
 export type KvCommand = Pick<Call, 'op' | 'kind' | 'key' | 'input' | 'session'>
 
 /** The part of a call that is stored in a log. It has no attempt number, so every retry gives the same command. */
@@ -61,7 +61,7 @@ export type WriteListener = (key: string, op: RequestId, overwrittenOp: RequestI
 
 /**
  * The result of applying a command. `repeated`: the output came from the session table, and nothing was executed.
- * `expired`: the command is older than the responses that its session keeps.
+ * `expired`: nothing was executed, because the command is too old to tell whether it has run before.
  */
 export type ApplyResult = { readonly is: 'executed' | 'repeated'; readonly output: Json } | { readonly is: 'expired' }
 
@@ -72,7 +72,6 @@ const storedAt = (machine: KvMachineState, key: string): StoredValue | undefined
 const sessionOf = (machine: KvMachineState, client: NodeId): ClientSession | undefined =>
   Object.hasOwn(machine.sessions, client) ? machine.sessions[client] : undefined
 
-/** The key's current value, or null if it has never been written. */
 export const readValue = (machine: KvMachineState, key: string): Json => storedAt(machine, key)?.value ?? null
 
 /**

@@ -78,7 +78,7 @@ export const createRetryState = ({ timeoutMs }: RetryPolicy): RetryState => ({
 export const retryPolicyIgnoresClock = ({ timeout, breakerFailures = 0 }: Partial<RetryPolicy>): boolean =>
   timeout !== 'adaptive' && breakerFailures === 0
 
-/** The story's sentence for the trace event `asks again`. `{asks|ask}` is the verb for one subject or for several. */
+/** The story's sentence for the note `asks again`. `{asks|ask}` is the verb for one subject or for several. */
 export const retryNoteSentences = { [NOTES.asksAgain]: 'No answer, so {node} {asks|ask} again' }
 
 /** A client, or a service that calls other services. */
@@ -152,7 +152,6 @@ export const countBreakerFailure = ({ config, retry }: Caller, now: number): voi
       : { is: 'closed', failures }
 }
 
-/** Records that an attempt timed out, in the circuit breaker and the adaptive timeout. */
 export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAttempt, now: number): void => {
   countBreakerFailure(caller, now)
   if (caller.config.timeout === 'adaptive') doubleTimeout(caller.retry.rtt, timeoutUs)
@@ -166,9 +165,9 @@ export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAtte
 export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, repliedTo: number, now: number): void => {
   const { config, retry } = caller
   if (repliedTo !== attempt.number) {
-    // This is a late reply to an earlier attempt. If the circuit is half-open, the attempt in flight is its probe. The
-    // late reply may end the operation, so that the probe's outcome is never recorded. Reopen the circuit, because it
-    // could otherwise stay half-open for ever.
+    // This is a late reply to an earlier attempt, and it may end the operation. If the attempt in flight is a half-open
+    // circuit's probe, its outcome would then never be recorded. So count the probe as failed, or the circuit could
+    // stay half-open for ever.
     if (retry.circuit.is === 'half-open') countBreakerFailure(caller, now)
     return
   }
@@ -177,7 +176,7 @@ export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, rep
 }
 
 /**
- * Decides whether and when to retry a failed attempt, given the number of `retries` so far, and charges the retry to
+ * Decides whether and when to retry the request `name`, given the number of `retries` so far, and charges the retry to
  * the budget. If the retry must wait for a backoff, this sets the timer `pause:<name>` and returns `after a pause`.
  */
 export const scheduleRetry = (

@@ -3,13 +3,13 @@ import { msToUs } from '../../kernel/time.ts'
 /**
  * A timeout that adapts to measured round-trip times: Jacobson and Karels, "Congestion Avoidance and Control", SIGCOMM
  * 1988, as specified in RFC 6298. The timeout (`rtoUs`) is the smoothed round-trip time plus four times the smoothed
- * deviation. Each expiry doubles the timeout, until the next measurement. All times are integer microseconds.
+ * deviation. All times are integer microseconds.
  *
  * Replies carry their attempt number, so every timely reply is a valid sample, even for a retry. Karn's rule, which
  * excludes retransmissions, is only needed for ambiguous replies.
  *
- * Many calls may be in flight at once, so an expiry doubles the timeout that the call was sent with. Ten calls that all
- * time out after 200 ms raise the timeout to 400 ms, and no further.
+ * When a call times out, the timeout rises to twice what that call waited, until the next measurement. So ten
+ * concurrent calls that all time out after 200 ms raise the timeout to 400 ms, and no further.
  */
 export type RttEstimator = {
   /** The smoothed round-trip time and its smoothed deviation, or null before the first measurement. */

@@ -70,7 +70,7 @@ export type WorkQueue<JobState> = {
   admissions: AdmissionRecord
 }
 
-/** Creates a queue without jobs. After a crash, pass the `admissions` from the disk. */
+/** Creates a queue without jobs. After a crash, pass the saved record of accepted and refused calls. */
 export const createWorkQueue = <JobState>(admissions: AdmissionRecord = emptyAdmissionRecord): WorkQueue<JobState> => ({
   waiting: [],
   working: {},
@@ -83,8 +83,8 @@ export const markRefused = (queue: WorkQueue<unknown>, call: Call): void => {
 }
 
 /**
- * Queues a job and returns `queued`, unless the queue is full and no worker is idle. The result is then `lost`, meaning
- * that the client should get no reply, or `refused` if `loadShedding` is on. This function sends no reply itself.
+ * Queues a job, unless the queue is full and no worker is idle. A job that does not fit is `refused` if `loadShedding`
+ * is on. Otherwise it is `lost`, and should get no reply. This function sends no reply itself.
  *
  * A refusal tells the client that the attempt will never take effect. So a duplicate of a refused attempt is refused
  * again, even if the queue now has room.

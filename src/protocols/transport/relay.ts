@@ -4,11 +4,10 @@
  * Partial Network Partitioning", OSDI 2020): nodes exchange hellos, report which nodes they reach, and route around
  * broken links, unnoticed by the system above.
  *
- * A node cannot tell whether its messages arrive. So every node periodically announces which nodes it has heard from
- * recently, and passes on the other nodes' announcements (link-state routing as in OSPF, RFC 2328, which is also the
- * model for how a restarted node learns its last sequence number). The link from a to b is up if b announces that it
- * hears a, and is assumed to be up until b has announced anything. This also handles one-way link failures, because b's
- * announcement reaches a through the other nodes.
+ * A node cannot tell whether its messages arrive. So each hello announces which nodes its sender has heard from
+ * recently, and passes on the other nodes' announcements (link-state routing as in OSPF, RFC 2328). The link from a to
+ * b is up if b announces that it hears a, and is assumed to be up until b has announced anything. This also handles
+ * one-way link failures, because b's announcement reaches a through the other nodes.
  *
  * One intermediate node is enough for a partial partition, so no route has more than one. If no node reaches both
  * sides, the partition is complete and no overlay can help. Messages are still lost until a failure is known, which
@@ -27,8 +26,8 @@ import { afterMs } from '../shared/timer.ts'
  */
 const HELLO_INTERVAL_MS = 40
 /**
- * The link from a peer counts as down after this long without a message from it. One lost hello leaves a gap of 80 ms
- * and is tolerated. Two in a row leave 120 ms, which is too long.
+ * The link from a peer counts as down after this long without a message from it. This tolerates one lost hello, but not
+ * two in a row.
  */
 const DEAD_INTERVAL_US = 110_000
 
@@ -107,8 +106,9 @@ const mergeAnnouncements = (routing: RoutingState, from: NodeId, received: Annou
   let changed = false
   for (const [node, { number, hears: heard }] of Object.entries(received)) {
     const known = announcements[node]
-    // A restarted node numbers its announcements from 1 again, which has two consequences:
-    // - If the received announcement is this node's own and has a higher number, this node continues from that number.
+    // A restarted node numbers its link-state announcements from 1 again, which has two consequences:
+    // - If the received announcement is this node's own and has a higher number, this node continues from that number,
+    //   as in OSPF.
     // - An announcement that comes directly from its author (`node === from`) is accepted even if its number has
     //   dropped.
     if (node === self) {

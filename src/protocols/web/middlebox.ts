@@ -79,7 +79,6 @@ const nextHop = (
 const isExpired = ({ idleTimeoutMs }: MiddleboxConfig, { lastUs }: Flow, now: number): boolean =>
   idleTimeoutMs > 0 && now - lastUs >= idleTimeoutMs * 1000
 
-/** Expires idle flows, and sets the timer for the next expiry. */
 const expireFlows = (memory: MiddleboxMemory, now: number, out: Out): void => {
   const { config, flows } = memory
   out.cancelTimer('sweep')
@@ -117,7 +116,7 @@ const forward = (memory: MiddleboxMemory, packet: Packet, out: Out): void => {
 }
 
 /**
- * Looks up the packet's server in the flow table, adding an entry for a new connection. Returns the packet with
+ * Looks up the packet's server in the flow table, adding an entry if the packet is a SYN. Returns the packet with
  * `server` filled in. Returns null if the packet is not to be forwarded, for example because its flow is unknown. A
  * ping belongs to no connection, so it bypasses the table and simply goes to the first server.
  */

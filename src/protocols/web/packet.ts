@@ -63,7 +63,7 @@ export type PacketSegment =
       readonly total: number
       readonly message: WebMessage
     }
-  /** A cumulative acknowledgement: all bytes of message `m` before offset `next` have arrived. */
+  /** A cumulative acknowledgement: all bytes of HTTP message number `m` before offset `next` have arrived. */
   | { readonly k: 'ack'; readonly m: number; readonly next: number }
   | { readonly k: 'rst' | 'fin' }
   | { readonly k: 'echo' | 'echo-reply'; readonly op: RequestId }

@@ -112,7 +112,7 @@ export const sendSyn = (endpoint: Endpoint, { mtu }: TcpConfig, out: Out): void 
 const armRetransmitTimer = ({ flow, sending }: TcpConnection, out: Out): void =>
   out.setTimer(`rto:${flow}`, afterMs(INITIAL_RTO_MS * (1 << (sending?.timeouts ?? 0))))
 
-/** Sends the unacknowledged part of the current message: all of it, or only the first segment. */
+/** Sends the unacknowledged part of the current HTTP message: all of it, or only the first segment. */
 const sendUnacked = (connection: TcpConnection, segments: 'all' | 'first', out: Out): void => {
   const { sending } = connection
   if (sending === null) return
@@ -145,7 +145,7 @@ export const sendWebMessage = (connection: TcpConnection, message: WebMessage, t
 }
 
 /**
- * Handles a cumulative acknowledgement. If it is the first since a timeout, the rest of the message is resent
+ * Handles a cumulative acknowledgement. If it is the first since a timeout, the rest of the HTTP message is resent
  * (go-back-N).
  */
 const receiveAck = (connection: TcpConnection, messageNumber: number, nextOffset: number, out: Out): void => {
@@ -172,7 +172,7 @@ const receiveData = (
   out: Out,
 ): WebMessage | null => {
   const { m, from, length, total, message } = segment
-  // `m` numbers the peer's HTTP messages. The peer starts a new message only once the previous one has fully arrived.
+  // `m` numbers the peer's HTTP messages. The peer starts a new message only once the previous one is acknowledged.
   if (m === connection.receiving.m + 1) connection.receiving = { m, next: 0 }
   const { receiving } = connection
   if (m > receiving.m) return null

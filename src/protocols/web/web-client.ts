@@ -1,7 +1,7 @@
 /**
  * A web client, such as an app, a browser or an HTTP library in a service. It opens a connection, sends a request, and
- * keeps the connection alive for the next request (RFC 9112, section 9.3). A middlebox does not know how long the
- * client will keep an idle connection, and may forget the connection sooner.
+ * keeps the connection alive for the next request (RFC 9112, section 9.3). Meanwhile a middlebox may forget the idle
+ * connection.
  *
  * A request that gets no response ends with an unknown outcome, because the server may have executed it. A reset on a
  * reused connection is different: most clients then retry once if the method is idempotent (RFC 9110, section 9.2.2).
@@ -9,8 +9,9 @@
  *
  * The client sends text as bytes. Options control whether it declares the charset (`declares`), whether it switches to
  * an encoding that the server names in a 415 response (`negotiates`; content negotiation, RFC 9110, section 12), and
- * whether it sends a new field that old servers do not know (`newField`). A read of the key `ping` is a ping: one small
- * packet there and back.
+ * whether it sends a new field that old servers do not know (`newField`).
+ *
+ * Reading the key `ping` sends an ICMP echo instead of an HTTP request.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'

@@ -91,7 +91,7 @@ export type AppMessage =
   | { readonly type: 'gallery-run-opened'; readonly entry: GalleryEntry; readonly lab: Lab; readonly run: RunInputs }
   /**
    * An exercise is ready to be shown. `hasExplicitPath` is true if the learner named the solution file on the command
-   * line. That file then counts as work on this exercise, even if the exercise continues an earlier one.
+   * line. The file is then not assumed to be left over from the previous exercise of a series.
    */
   | {
       readonly type: 'exercise-opened'

@@ -9,8 +9,8 @@ import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrent
  * an inner view to close first: an incident, for example, returns from a list of choices to the evidence.
  */
 export const handlesEscape = (screen: AppScreen): boolean => {
-  // While the learner's file is still the unedited starter code, escape on the instructions (the `task` view) leaves
-  // the exercise. Otherwise, escape closes a text view and returns to the run.
+  // Escape normally closes an exercise's text view. The exception is the instructions (the `task` view) while the
+  // learner's file is unedited, where `goBack` leaves the exercise.
   if (screen.kind === 'exercise')
     return screen.state.view === 'task' ? !screen.state.attempt.isStarter : isTextView(screen.state)
   if (screen.kind === 'incident') return screen.state.step.kind !== 'evidence'

@@ -3,7 +3,7 @@ import { findRoute, lessonOnRoute } from '../../course/route/route.ts'
 import type { ExerciseTransition } from '../exercise/exercise-keys.ts'
 import { goingDeeperPages, MOVE_ON_ENTRY } from '../home/going-deeper.ts'
 import { followingLesson } from '../home/next-lesson.ts'
-import { runAfterEarlierGoals } from '../lesson/expected-run.ts'
+import { runWithEarlierGoalsSolved } from '../lesson/expected-run.ts'
 import type { LessonTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf, openPage, resumePageIndex } from '../lesson/lesson-state.ts'
@@ -62,8 +62,8 @@ const afterLastPage = (model: AppModel, state: LessonState): UpdateResult => {
 }
 
 /**
- * Applies the result of an exercise's key handler. If the learner has asked to move on and a workshop's agenda is being
- * followed, this opens the next lesson or exercise on that agenda.
+ * Applies the result of an exercise's key handler. If the learner has asked to move on and is following a workshop's
+ * plan, this opens the plan's next lesson or exercise.
  */
 export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): UpdateResult => {
   const { id } = transition.state.judgingSetup.exercise
@@ -91,7 +91,7 @@ export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExer
 }
 
 /**
- * The index of the page with this 1-based number. If a workshop or a route skips that page, the result is the next page
+ * The index of the page at this 1-based position. If a workshop or a route skips that page, the result is the next page
  * that is not skipped. If there is none, it is the last page that is not skipped.
  */
 const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
@@ -109,9 +109,10 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
   // Some pages continue the run in which the earlier pages' goals were reached. Rebuilding that run can take a second
-  // or two, so it is done only if a particular page was requested, in a workshop, or if the previous page is skipped
-  // (the learner then had no chance to reach its goal). In all other cases the page gets a run in which those goals are
-  // unsolved.
+  // or two, so those goals are left unsolved except in three cases:
+  // - A particular page was requested.
+  // - The user is in a workshop.
+  // - The previous page is skipped, so the learner had no chance to reach its goal.
   const shouldSolveEarlierGoals =
     message.page !== undefined || model.workshop.role !== 'alone' || lesson.pages[pageIndex - 1]?.skipped
   const state = withSavedInput(
@@ -120,7 +121,7 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
       lab,
       pageIndex,
       model.progress,
-      shouldSolveEarlierGoals ? runAfterEarlierGoals(lesson, lab, pageIndex) : null,
+      shouldSolveEarlierGoals ? runWithEarlierGoalsSolved(lesson, lab, pageIndex) : null,
     ),
     model,
   )

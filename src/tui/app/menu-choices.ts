@@ -3,7 +3,7 @@ import { localDateOf } from '../../course/incidents/incident.ts'
 import { findTopic } from '../../course/quiz/quiz-topic.ts'
 import { routeToContinue } from '../../course/route/route-progress.ts'
 import { startComparison } from '../atlas/atlas-state.ts'
-import { nextExerciseId } from '../home/exercises.ts'
+import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
 import { MOVE_ON_ENTRY } from '../home/going-deeper.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
 import { puzzleEntries } from '../home/puzzles.ts'
@@ -97,7 +97,8 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
   if (value === 'sandbox') return [pushScreen(model, { kind: 'labs', highlighted: model.labs[0]?.name ?? '' }), []]
   if (value === 'puzzles')
     return [pushScreen(model, { kind: 'puzzles', highlighted: puzzleEntries(model)[0]?.value ?? '' }), []]
-  if (value === 'exercises') return [pushScreen(model, { kind: 'exercises', highlighted: nextExerciseId(model) }), []]
+  if (value === 'exercises')
+    return [pushScreen(model, { kind: 'exercises', highlighted: initiallyHighlightedExerciseId(model) }), []]
   if (value === 'gallery')
     return [pushScreen(model, { kind: 'gallery', highlighted: model.course.gallery[0]?.id ?? '' }), []]
   if (value === 'systems') return [pushScreen(model, { kind: 'systems', highlighted: '' }), [{ type: 'open-atlas' }]]

@@ -33,7 +33,7 @@ export interface StateByScreen {
   readonly 'track-recap': TrackRecapState
   /** The introduction to a route, or the route's closing summary. */
   readonly overview: RouteOverviewState
-  /** The text typed so far on the screen that jumps to a lesson and page. */
+  /** The lesson and page that the user has typed so far on the "go to" screen. */
   readonly 'go-to': string
 }
 

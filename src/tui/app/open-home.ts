@@ -5,8 +5,8 @@ import type { AppModel } from './model.ts'
 import { openRoutePageEffect } from './route-transitions.ts'
 
 /**
- * Chooses what to load at start-up. Normally the app stays on the home screen, and loads the page that "Continue" leads
- * to in order to preview it. A first-time user is taken straight into the first lesson.
+ * Loads the page behind "Continue" at start-up. Normally the home screen only previews that page, but a first-time user
+ * is taken straight into the first lesson.
  */
 export const openInitialScreen = (model: AppModel): UpdateResult => {
   const { course, progress } = model

@@ -28,7 +28,7 @@ export interface AppPorts {
   saveSettings(settings: Settings): Promise<void>
   /** Copies text to the clipboard. Resolves to true only if the copy is known to have worked. */
   copy(text: string): Promise<boolean>
-  /** Writes a run to a file in the effect's format, and returns a notice that names the file. */
+  /** Writes a run to a file in the requested format, and returns a notice that names the file. */
   exportRun(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
   /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
   sweep(task: SeedSweep, signal: AbortSignal): AsyncIterable<LabRunResults>
@@ -39,7 +39,7 @@ export interface AppPorts {
   searchForFinding(task: FindingSearchTask, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
   /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
-  /** Performs any other effect, such as loading a lesson, and returns the resulting message. */
+  /** Performs an effect that has no method above, such as loading a lesson, and returns the resulting message. */
   perform(
     effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'share' | 'quit' }>,
   ): Promise<AppMessage>
@@ -102,8 +102,8 @@ export const runApp = (
       // The clipboard can be slow. If a later key press has shown a notice in the meantime, keep that notice.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // Scheduling reviews lazily imports the spaced-repetition code, so let the first frame be drawn before that. A
-    // review that the learner has asked for cannot wait, because its screen may be the first frame.
+    // This effect has to import the spaced-repetition code, so let the first frame be drawn before it. A review that
+    // the learner has asked for cannot wait, because its screen may be the first frame.
     if (effect.type === 'schedule-review' && !effect.startsReview)
       await typeAheadGuard.firstFrame.then(() => nextTurn())
     try {

@@ -4,7 +4,6 @@ import type { AppModel } from './model.ts'
 /** The playback speeds on offer, as multiples of the default speed. */
 const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8]
 
-/** Changes the playback speed by one step, and saves the setting. */
 export const changeSpeed = (model: AppModel, action: 'faster' | 'slower'): UpdateResult => {
   const { speed } = model.settings
   const next = action === 'faster' ? SPEEDS.find(option => option > speed) : SPEEDS.findLast(option => option < speed)

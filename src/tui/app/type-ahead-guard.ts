@@ -2,16 +2,15 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { KeyAction } from '../keymap.ts'
 
 /**
- * Stops keys that were typed ahead from acting on a frame that the learner has not seen yet. It delays the first frame,
- * and each new page of a lesson, until the input waiting in the terminal has been read. During the delay, `allows` says
- * which keys to drop.
+ * Stops keys that were typed ahead from acting on a frame that the learner has not seen yet. It delays the first frame
+ * (phase `opening`) and each new page of a lesson (`changing-page`) until the input waiting in the terminal has been
+ * read and filtered by `allows`.
  *
  * loading ──► opening ──► open ◄──► changing-page
  */
 export class TypeAheadGuard {
   phase: 'loading' | 'opening' | 'open' | 'changing-page' = 'loading'
   #resolveFirstFrame = (): void => {}
-  /** Resolves once the first frame has been drawn. */
   readonly firstFrame = new Promise<void>(resolve => {
     this.#resolveFirstFrame = resolve
   })

@@ -1,13 +1,13 @@
 import { type AppModel, currentScreen, isScreenPlaying, runningLabOf } from './model.ts'
 
 /**
- * What `proseIdOf` returns while the text pane shows a puzzle's explanation. It is a fixed, arbitrary string, so that
+ * What `proseIdOf` returns while the prose pane shows a puzzle's explanation. It is a fixed, arbitrary string, so that
  * `updateFocus` can recognise this case for any puzzle.
  */
 const PUZZLE_EXPLANATION_ID = 'the reasons of a puzzle'
 
 /**
- * Returns an id for the current content of the text pane. When the id changes, there is something new to read, and
+ * Returns an id for the current content of the prose pane. When the id changes, there is something new to read, and
  * `updateFocus` switches a small screen to that pane. In a lesson, the id changes with each page, question and reached
  * goal.
  */
@@ -21,8 +21,8 @@ const proseIdOf = (model: AppModel): string => {
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // A projector shows one pane at a time, and should stay on the stage when a goal is reached. So leave the number of
-  // reached goals out of the id.
+  // A projector should stay on the stage when a goal is reached. Any change in the result would switch it to the prose,
+  // so leave out the number of reached goals.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
   const step = task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.itemIndex : ''
@@ -35,13 +35,12 @@ const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')
 
 /**
- * Chooses the pane that a small screen shows after an update. If there is new text to read, it is the prose. Otherwise
- * it is the stage if the learner has changed the run, played it or started a seed sweep. A timer tick never switches to
- * the stage.
+ * Chooses the pane that a small screen shows after an update. New text to read brings up the prose. Otherwise, changing
+ * the run, playing it or repeating it with many seeds brings up the stage. A timer tick never switches to the stage.
  */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
-  // A puzzle's explanation counts as the text pane's content only while the run is stopped, so playing the run again
-  // looks like a change of text. The learner wants to watch, so do not switch to the prose in that case.
+  // Playing a puzzle's run again changes the result of `proseIdOf`. The learner wants to watch, so do not switch to the
+  // prose in that case.
   const resumesPuzzle = proseIdOf(before) === PUZZLE_EXPLANATION_ID && isScreenPlaying(next)
   if (proseIdOf(before) !== proseIdOf(next) && !resumesPuzzle) return { ...next, focus: 'prose' }
   const actsOnRun =

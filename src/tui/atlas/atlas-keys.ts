@@ -16,7 +16,7 @@ const STEP_BY_ACTION: { readonly [action: string]: number } = {
 
 /**
  * Moves an index among `count` pages or rows in the direction of the pressed key, wrapping around at both ends. The
- * arrow keys are looked up among the `lab` key bindings, because the keymap defines them only there.
+ * lookup includes the `lab` scope, because the keymap defines the arrow keys there.
  */
 const moveIndex = (from: number, count: number, { id }: PressedKey): number =>
   (from + count + (STEP_BY_ACTION[keyActionOf(id, ['everywhere', 'lab']) ?? ''] ?? 0)) % count

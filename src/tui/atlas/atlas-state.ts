@@ -2,8 +2,8 @@ import { type AtlasExperiment, runFaultFreeExperiment, runPartitionExperiment } 
 import type { AtlasPreset, AtlasSystem } from '../../course/atlas/system.ts'
 
 /**
- * A real system in one preset configuration, with the results of two simulated experiments: one with a partition, and
- * one without faults.
+ * The results of two simulated experiments on one preset configuration of a real system: one with a partition, and one
+ * without faults.
  */
 export interface PresetExperiments {
   readonly system: AtlasSystem
@@ -21,12 +21,12 @@ export const runPresetExperiments = (system: AtlasSystem, index: number): Preset
   return { system, preset, partitioned: runPartitionExperiment(preset), faultFree: runFaultFreeExperiment(preset) }
 }
 
-/** Runs both experiments for the same system's next preset configuration, wrapping around after the last. */
+/** Like `runPresetExperiments`, for the same system's next preset configuration. */
 export const runNextPresetExperiments = ({ system, preset }: PresetExperiments): PresetExperiments =>
   runPresetExperiments(system, system.presets.indexOf(preset) + 1)
 
 const PAGES = ['duringPartition', 'withoutPartition', 'settings', 'failure', 'leftOut', 'comparedWith'] as const
-/** A page of a real system's atlas screen. Each page is named after the `AtlasSystem` field that holds its text. */
+/** A page of the screen about one real system, named after the `AtlasSystem` field that holds its text. */
 export type AtlasSystemPage = (typeof PAGES)[number]
 
 /** The pages of a system's atlas screen, in order. Pages for which the system has no text are left out. */
@@ -45,7 +45,7 @@ export type ComparisonState = {
   readonly row: number
 }
 
-/** The menu that chooses a system to compare with `first`, which is a system in one of its configurations. */
+/** The menu that chooses a system to compare with `first.system`. */
 export type CompareWithMenu = {
   readonly kind: 'compare-with'
   readonly first: PresetExperiments
@@ -53,8 +53,8 @@ export type CompareWithMenu = {
 }
 
 /**
- * Creates the state for comparing `first` with `system`. If both are the same system, `first` is compared with that
- * system's next preset configuration.
+ * Creates the state for comparing `first.system` with `system`. If they are the same, `first.preset` is compared with
+ * that system's next preset.
  */
 export const startComparison = (first: PresetExperiments, system: AtlasSystem): ComparisonState => ({
   leftAndRight: [

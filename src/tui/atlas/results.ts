@@ -5,7 +5,7 @@ import { mapOfRun } from '../stage/map-of-run.ts'
 import type { Theme } from '../theme.ts'
 
 const PHASE_COLUMNS = 7
-/** The width of `experimentRequestCell`: the experiment's phase, such as `healed`, followed by the request. */
+/** The width of `experimentRequestCell`. */
 export const REQUEST_CELL_COLUMNS = 25
 
 /**

@@ -43,7 +43,7 @@ const proseOf = (system: AtlasSystem, page: AtlasSystemPage): readonly Block[] =
 
 /**
  * Draws the list of a system's preset configurations. A small screen has room only for the chosen preset. `withLabels`
- * adds each preset's classification, such as its PACELC class. It is set only on the page that explains those terms.
+ * adds labels such as each preset's PACELC class, for the page that explains them.
  */
 const presetRows = (
   { system, preset }: PresetExperiments,

@@ -12,8 +12,8 @@ import { textViewLines } from './text-views.ts'
 
 export interface ExerciseTransition extends Transition<ExerciseState> {
   /**
-   * Asks the app to open the next lesson or exercise on a workshop's agenda (its plan). It has no effect unless the
-   * learner is following such a plan.
+   * Whether to open the next lesson or exercise in a workshop's plan. It has no effect unless the learner is following
+   * such a plan.
    */
   readonly advancesInPlan?: boolean
 }
@@ -53,10 +53,6 @@ const onTextViewKey = (state: ExerciseState, { action }: PressedKey, context: Sc
     : leave
 }
 
-/**
- * Handles a key while a replay is shown. The key either controls playback, or is one that the exercise defines for
- * injecting a fault.
- */
 const onReplayKey = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,

@@ -47,8 +47,8 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
   }
   const continuesProject = nextProjectStage(exercises, id) !== undefined
   const nextLabel = continuesProject ? 'next stage' : nextInPlanLabel(context, id)
-  // A project's next exercise is offered only once this one is passed. Whatever follows in a workshop's plan is always
-  // offered, because the class moves on together.
+  // The next exercise of a series is offered only once this one is passed. The next item in a workshop's plan is
+  // offered even without a pass, because the class moves on together.
   const canAdvance = continuesProject ? hasPassedExercise(state, context.progress) : nextLabel !== null
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
   if (isTextView(state)) {

@@ -40,8 +40,8 @@ const drawMapWithTruncatedCards = (view: MapView, width: number, height: number,
 }
 
 /**
- * The map panel, with a fixed height of at most half the stage. It has a lower priority than the story and the
- * code, so it is dropped if a long line of code needs the room.
+ * The map panel. Its height does not stretch, and is at most half the stage. It has a lower priority than the story and
+ * the code, so it is dropped if a long line of code needs the room.
  */
 const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => {
   const countLevels = (items: MapView['cards' | 'clients']): number => new Set(items.map(({ spot }) => spot.y)).size

@@ -13,9 +13,8 @@ export interface ExerciseState {
    * What the screen shows:
    * - `task`: the exercise's instructions.
    * - `solution`: the reference solution.
-   * - `run`, `run-2` and `run-3`: the same replay, with the first, second or third group of panels above its story.
-   *   `tab` cycles through the groups. Which panels (map, variables or list) each group has depends on the exercise and
-   *   the screen size: see `statePanelGroupsOf`.
+   * - `run`, `run-2` and `run-3`: one and the same replay, with the first, second or third group of panels above its
+   *   story (see `statePanelGroupsOf`).
    * - `timeline`: the replay as a space-time diagram.
    * - `step`: the details of the replay's current step.
    */
@@ -59,9 +58,8 @@ export const startExercise = (judgingSetup: JudgingSetup, inheritsPreviousFile: 
 })
 
 /**
- * The tips to offer now. These are normally the tips for the invariant (`rule`) that the current replay violates. The
- * exercise's general tips are used if no invariant is violated, or if the learner has yet to edit the file for this
- * exercise.
+ * The tips to offer now. These are normally the tips for the rule that the current replay breaks. The exercise's
+ * general tips are used if no rule is broken, or if the learner has yet to edit the file for this exercise.
  */
 export const currentExerciseTips = ({
   judgingSetup,
@@ -74,7 +72,7 @@ export const currentExerciseTips = ({
     attempt.isStarter || (inheritsPreviousFile && attempt.version === 1) ? null : playback?.replay.rule,
   )
 
-/** Whether the screen shows full-width text (the task, a step's details or the solution) instead of the run. */
+/** Whether the screen shows full-width text (the task, a replay step's details or the solution) instead of the run. */
 export const isTextView = ({ view }: ExerciseState): boolean =>
   view === 'task' || view === 'step' || view === 'solution'
 
@@ -95,7 +93,6 @@ export const hasPassedExercise = ({ judgingSetup, attempt }: ExerciseState, { ex
   (attempt.verdict.status === 'passed' && hasEnoughRuns(judgingSetup)) ||
   exercises.get(judgingSetup.exercise.id)?.passed === true
 
-/** Advances the playback of the replay by `elapsedMs` of real time. */
 export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseState => ({
   ...state,
   playback: state.playback && tickPlayback(replayDriver, state.playback, elapsedMs),
@@ -119,8 +116,8 @@ export const withReplay = (state: ExerciseState, replayIndex: number): ExerciseS
 /**
  * Stores a saved version of the learner's file (`attempt`), with the judge's verdict so far.
  *
- * A new version switches the screen to the verdict and its replay (the `run` view). If that version is still the file
- * with which the exercise began, the view normally stays as it is, so that the instructions remain open.
+ * A new version switches the screen to the verdict and its replay (the `run` view). An unedited file, whether starter
+ * or inherited, leaves the instructions open.
  */
 export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
@@ -151,8 +148,8 @@ export const playReplayWithAddedFault = (state: ExerciseState, sourceCode: strin
 
 /**
  * The progress events to record for a verdict. There is at most one event, and none once the exercise has been passed.
- * - A pass is recorded if the judge tried as many runs as the exercise asks for.
- * - A failure is recorded if it violates a different invariant (`rule`) from the last recorded failure.
+ * - A pass is recorded unless `--runs` made the judge try too few runs.
+ * - A failure is recorded if it breaks a different rule from the last recorded failure.
  */
 export const progressEventsOfAttempt = (
   judgingSetup: JudgingSetup,

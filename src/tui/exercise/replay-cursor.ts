@@ -4,8 +4,8 @@ import { memoizeLast } from '../memoize-last.ts'
 import { type Playback, type PlaybackDriver, startPlayback, stopPlayback } from '../stage/playback.ts'
 
 /**
- * A position in a recorded run, with the settings that affect how the story up to that position is told. A recording is
- * a list of steps, each of which is an event with one sentence in the story.
+ * A position in a recorded run, with the flags that affect how the story up to that position is told. A recording is a
+ * list of steps, each of which is an event with one sentence in the story.
  */
 export interface ReplayCursor {
   readonly replay: Replay
@@ -25,8 +25,8 @@ export interface ReplayCursor {
 }
 
 /**
- * Playback skips the middle of a long stretch without steps, and plays only this much simulated time at each end of the
- * stretch.
+ * Playback skips the middle of a long stretch in which the story has no events, and plays only this much simulated time
+ * at each end.
  */
 const IDLE_EDGE_US = 1e6
 
@@ -67,9 +67,8 @@ export const envelopesInFlight = ({ replay, nowUs, isFolded }: ReplayCursor): re
   )
 
 /**
- * The cluster's state at `nowUs`, after the step with index `step`. A step is an event that has a sentence in the
- * story. The state can also change between two steps, so the time matters as well. Later steps have no effect on the
- * result, even if they happen at the same time.
+ * The cluster's latest state up to `nowUs`, ignoring the replay's steps after index `step`. Both limits matter: the
+ * state can change between two steps, and several steps can have the same time.
  */
 export const clusterStateAt = (replay: Replay, step: number, nowUs = replay.steps[step]?.atUs ?? 0): ClusterState =>
   replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= step + 1)!
@@ -83,7 +82,6 @@ const cursorAt = (replay: Replay, isFolded: boolean, position: number, hasSteppe
 const toStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
   cursorAt(cursor.replay, cursor.isFolded, cursorPositionOf(cursor) + direction, direction < 0)
 
-/** Lets the shared playback code play and step through an exercise's recorded run. */
 export const replayDriver: PlaybackDriver<ReplayCursor> = {
   withoutPlaybackState: ({ replay, step, nowUs, isFolded, hasSteppedBack }) => ({
     replay,

@@ -64,7 +64,7 @@ const STORY_KIND_BY_STEP_KIND = {
  * Builds the lines of a replay's story. The full story has a line for every recorded step. If `isFolded`, the story is
  * shortened to a summary that hides minor steps.
  *
- * A line's `index` is the index of its step. A line without a step, such as "5 s pass", takes the index of the next
+ * A line's `index` points into `replay.steps`. A line without a step, such as "5 s pass", takes the index of the next
  * step.
  */
 const storyLinesOf = memoizeLast(
@@ -75,8 +75,8 @@ const storyLinesOf = memoizeLast(
     return narrated.map((entry, position) => {
       const step = replay.steps[entry.step ?? -1]
       const index = entry.step ?? narrated[position + 1]!.step!
-      // A state change refers to the message that caused it. In the full story (unlike the summary), that message has a
-      // step of its own, so leave the arrow to that step rather than draw it twice.
+      // A state change refers to the message that caused it. Unless the story is folded, that message has a step of its
+      // own, so leave the arrow to that step rather than draw it twice.
       const envelope = step?.kind === 'change' && !isFolded ? null : step?.envelope
       return {
         atUs: entry.atUs,
@@ -186,16 +186,16 @@ export const replayStoryPanel = (
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
-      // With an `outline` in exercise.yaml, the summary is already limited to the faults and a few key events. There is
-      // then no need for `withFaultsInView` to hide further steps.
+      // With an `outline` in exercise.yaml, the folded story is already limited to the faults and a few key events, so
+      // no steps need to be hidden to keep the faults in view.
       const hasOutline = state.judgingSetup.exercise.outline !== undefined
       const keepsFaultsInView =
         !hasOutline && lanes === null && isFolded && isAtReplayEnd(playback) && replay.rule !== null
       const view = viewOf(keepsFaultsInView ? withFaultsInView(lines, width, height - 1) : lines)
       return storyPanel(view, lanes).draw(width, height, theme)
     },
-    // A screen reader gets the most recent lines of the story, but reads out only those that are new. Stepping back
-    // adds no new line, so in that case a final "back at …" line repeats the current step.
+    // A screen reader reads out only new lines. Stepping back adds none, so in that case a final "back at …" line
+    // repeats the current step.
     describe: theme => {
       const { lines, current, ...rest } = viewOf(storyLinesOf(replay, isFolded, true))
       const first = Math.max(0, Math.floor(current / SCREEN_READER_BLOCK_LINES) - 1) * SCREEN_READER_BLOCK_LINES

@@ -12,10 +12,7 @@ import { clusterStateAt, envelopesInFlight, latestVisibleStep, type ReplayCursor
 /** Nothing on the map of a replay can be selected, so nothing has a shortcut letter either. */
 const NOT_SELECTABLE = { selected: false, letter: null }
 
-/**
- * The machines that take part in a run: every server, and each client that sends or receives a message. Messages are
- * collected both from the replay's list (`envelopes`) and from its steps.
- */
+/** The machines that take part in a run: every server, and each client that sends or receives a message. */
 const participantsOf = memoizeLast((exercise: Exercise, { envelopes, steps }: Replay) => {
   const active = new Set(
     [...envelopes, ...steps.flatMap(({ envelope }) => envelope ?? [])].flatMap(({ from, to }) => [from, to]),

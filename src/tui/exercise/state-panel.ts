@@ -23,8 +23,8 @@ type States = ClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
 /**
- * The cell widths needed to show machines side by side. `min` is enough for short values, and `ample` is enough for any
- * value.
+ * The cell widths needed to show machines side by side. `min` is enough for short values. At `ample`, long values are
+ * legible when abbreviated.
  */
 const CELL_WIDTH = { min: 9, ample: 18 }
 /**
@@ -127,8 +127,8 @@ const rowsFor = ({ machines }: PanelContent, states: States, before: States): re
   machineStateRows(machines, states, before, machines.length > 1)
 
 /**
- * Whether the values are legible in cells of this width. Any value is legible from `CELL_WIDTH.ample` upwards, and none
- * below `CELL_WIDTH.min`. In between, each value must fit in three rows.
+ * Whether the values are legible in cells of this width. `CELL_WIDTH.ample` always suffices, because long values are
+ * abbreviated. Between `CELL_WIDTH.min` and that width, each value must fit in three rows.
  */
 const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean =>
   width >= CELL_WIDTH.ample ||
@@ -136,8 +136,8 @@ const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean
     rows.every(({ cells }) => cells.every(cell => formatSnapshot(cell?.value, true).length <= 3 * width)))
 
 /**
- * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room, and
- * the panel is as tall as the largest sampled state needs.
+ * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room. The
+ * height is estimated from a few evenly spaced states.
  */
 const layoutOf = memoizeLast((exercise: Exercise, replay: Replay, width: number, maxRows: number) => {
   const all = machinesRunningLearnerCode(exercise)

@@ -9,12 +9,10 @@ export interface MachineStateCell {
   readonly value: unknown
   /** Text to show instead of `value`, such as "nothing" for a disk key that is absent. */
   readonly placeholder?: string | undefined
-  /** Whether the value has changed since the previous step. A changed value is highlighted. */
   readonly isChanged: boolean
   /**
-   * A label that is shown with the cell's value, such as "not synced" or "crash wiped". The remark's own `value` is
-   * printed after its text. After a crash, it is the value that was lost. After an unsynced write, it is the older
-   * value that is still durable.
+   * A label that is shown with the cell's value, such as "not synced" or "crash wiped". `remark.value` is printed after
+   * the label. It is the value that a crash lost, or the durable value behind an unsynced write.
    */
   readonly remark?: (Label & { readonly value?: unknown }) | undefined
 }
@@ -107,8 +105,8 @@ export const machineStateRows = (
 }
 
 /**
- * The labels for a cell's value and for its remark, such as "not synced". `textOf` formats the values. The text of
- * either label can be empty.
+ * The labels for a table cell's value and for its remark, such as "not synced". `textOf` formats the values. The text
+ * of either label can be empty.
  */
 export const stateCellLabels = (
   cell: MachineStateCell,

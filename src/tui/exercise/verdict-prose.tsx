@@ -16,14 +16,14 @@ interface Props {
 
 const BAR_COLUMNS = 16
 /**
- * The longest that the pane's last paragraph (a tip or an error, say) can be while leaving room for a list of rules on
- * a small screen. With a longer paragraph, only the rule that the current replay breaks is listed.
+ * The most characters that a remark, such as a tip or an error, can have while leaving room for a list of rules on a
+ * small screen. With a longer remark, only the rule that the current replay breaks is listed.
  */
 const MAX_SHORT_REMARK_LENGTH = 110
 
 /**
- * The most rules (the exercise's invariants) that a small screen lists in full. If an exercise has more, the screen
- * lists only the first two broken rules, and the rule that the current replay breaks.
+ * A small screen lists all of an exercise's rules if there are at most this many. Otherwise it lists only the first two
+ * broken rules, and the rule that the current replay breaks.
  */
 const MAX_LISTED_RULES = 5
 

@@ -13,7 +13,7 @@ export interface ExistingSolutionState {
 }
 
 /**
- * Handles a key on the screen that offers an existing solution. `1` continues with that solution, and `2` starts the
+ * Handles a key on the screen that offers the learner's earlier file. `1` continues with that file, and `2` starts the
  * exercise afresh.
  */
 export const onExistingSolutionKey = (

@@ -22,7 +22,7 @@ export const exerciseEntries = ({ course, progress, theme }: ScreenContext): Men
  * The id of the exercise on which the menu's cursor starts. It is the first exercise that has not been passed or, if
  * all have, the very first. Empty if the course has no exercises.
  */
-export const nextExerciseId = ({ course: { exercises }, progress }: ScreenContext): string =>
+export const initiallyHighlightedExerciseId = ({ course: { exercises }, progress }: ScreenContext): string =>
   (exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0])?.id ?? ''
 
 /** The home screen's "Exercises" entry, as a list of one. The list is empty if the course has no exercises. */

@@ -35,8 +35,8 @@ const scrollWindowOf = (
 }
 
 /**
- * Returns the new scroll offset of the open help text after a key press. A help text is a page's "More" section or its
- * lesson's sources. Returns 0 if no such text is open.
+ * Returns the new scroll offset, after a key press, of the text opened from the help menu: a page's further reading or
+ * its lesson's sources. Returns 0 if no such text is open.
  */
 export const helpTextScrollAfterKey = (
   helpMenu: HelpMenuState,
@@ -46,7 +46,7 @@ export const helpTextScrollAfterKey = (
 ): number => (state === null || helpMenu.openText === null ? 0 : scrollWindowOf(helpMenu, state, context).topAfter(id))
 
 /**
- * Shows the text that was opened from the help menu: a page's "More" section or its lesson's sources. The text scrolls
+ * Shows the text that was opened from the help menu: a page's further reading or its lesson's sources. The text scrolls
  * beside the page's stage.
  */
 export const HelpTextScreen = ({

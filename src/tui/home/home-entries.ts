@@ -58,7 +58,7 @@ const QUIZ_ENTRY: MenuEntries[number] = {
   about: 'Ten questions that show where you stand, or endless questions about fresh runs.',
 }
 
-/** The last entries of the home menu. */
+/** The last entries of the home menu, whose text never changes. */
 const FIXED_ACTIVITY_ENTRIES: MenuEntries = [
   {
     value: 'sandbox',
@@ -155,9 +155,9 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
   const freeRows = rows + 1 - top.flat().length - tracks.length - blanks
   const expanded = tracks.find(({ id }) => id === expandedId)
   if (expanded !== undefined) {
-    // Test with the longest track (its lessons plus its recap), so that all tracks expand in the same way. If that
-    // track would not fit, hide the rest of the menu. Unless the screen is small, keep the `activities` (quiz, sandbox
-    // and so on) below the expanded track.
+    // If the longest track (its lessons plus its recap) would not fit, hide the rest of the menu, so that all tracks
+    // expand in the same way. Unless the screen is small, keep the quiz, the sandbox and so on below the expanded
+    // track.
     const longestTrackRows = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
     if (longestTrackRows + activities.length <= freeRows) return menuWithActivities(activities)
     return isSideBySide ? joinGroups(entriesOf(expanded), activities) : entriesOf(expanded)

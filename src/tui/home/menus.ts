@@ -37,8 +37,8 @@ export type MenuState =
       readonly kind: 'help'
       readonly highlighted: string
       /**
-       * The text that is shown in place of the menu, or null. `about` is the page's "More" section, which the menu
-       * entry "More about this" opens. `sources` is the lesson's list of citations.
+       * Which text is shown in place of the menu, if any: the page's further reading (`about`), or the lesson's
+       * citations (`sources`).
        */
       readonly openText: 'about' | 'sources' | null
       /** How many rows `openText` is scrolled down. */
@@ -71,7 +71,7 @@ const searchResultsOf = (context: ScreenContext, query: string, { lesson }: Unde
 
 /**
  * Builds the help menu for the screen from which `?` was pressed. Where they apply, it offers:
- * - the lesson page's "More" section
+ * - the lesson page's further reading
  * - the real systems to which the page links
  * - the lab's keys that the page does not show
  * - the lesson's citations ("Sources")

@@ -22,8 +22,8 @@ const nextUnfinishedLesson = (course: CourseIndex, progress: Progress, id: strin
 }
 
 /**
- * The lesson that "Continue" opens. It is the lesson where the learner left off, if that is unfinished or they are
- * part-way through one of its optional pages. Otherwise it is the next unfinished lesson. Undefined if there is none.
+ * The lesson that "Continue" opens. The last visited lesson is resumed if it is unfinished, or has a half-read optional
+ * page. Otherwise the next unfinished lesson opens. Undefined if there is none.
  */
 export const lessonToContinue = (course: CourseIndex, progress: Progress): LessonSummary | undefined => {
   const lastLesson = allLessons(course).find(({ id }) => id === progress.position?.lesson)
@@ -36,9 +36,8 @@ export const lessonToContinue = (course: CourseIndex, progress: Progress): Lesso
 /**
  * The lesson that comes after this one, or undefined if the home screen comes next.
  *
- * For a learner on their own, finished lessons are skipped, and the course's first lesson leads to the home screen. No
- * lesson is skipped if the user has a role in a workshop, or if the course is limited to a workshop's lessons. That
- * keeps the class together.
+ * For a learner on their own, finished lessons are skipped. No lesson is skipped if the user has a role in a workshop,
+ * or if the course is limited to a workshop's lessons. That keeps the class together.
  */
 export const followingLesson = (
   { course, progress, workshop }: ScreenContext,

@@ -27,8 +27,8 @@ import {
 type IncidentTransition = Transition<IncidentState>
 
 /**
- * Shows the simulation after the learner has applied a remedy or a mitigation. For a remedy, `guesses` holds the one
- * cause that the learner named. For a mitigation, which needs no diagnosis, `guesses` is empty.
+ * Starts animating the effect of a remedy or a mitigation. `guesses` is appended to `guessedCauses`. It holds the cause
+ * that the learner named for a remedy, and is empty for a mitigation, which needs no diagnosis.
  */
 const showEffectOfAction = (
   before: IncidentState,
@@ -80,10 +80,7 @@ const showEvidence = (state: IncidentState, evidenceIndex: number): IncidentTran
   }
 }
 
-/**
- * Chooses the option with this index from the list on display. Depending on the step, the list offers evidence,
- * mitigations, causes, remedies or databases.
- */
+/** Chooses the option with this index from the list that the current step shows. */
 const choose = (state: IncidentState, index: number): IncidentTransition => {
   const { step } = state
   const { candidateCauses, dbs } = state.simulation.incident

@@ -23,8 +23,8 @@ export const drawDashboard = (
 ): readonly Line[] => {
   const firstS = Math.max(0, nowMs / 1000 - 2 * ROUND_SECONDS)
   const isFirst = nowMs === INCIDENT_ROUND_MS
-  // A double charge is counted when the second charge happens, which may be after the request has ended. That way, a
-  // second that is already on the chart never changes.
+  // A double charge is counted when the repeated charge happens, which may be after the request has ended. That way, a
+  // column that is already on the chart never changes.
   const noticed = requests.flatMap(({ atMs, symptoms, appliedTimesMs }) =>
     symptoms.map(symptom => ({
       symptom,
@@ -57,7 +57,7 @@ export const drawDashboard = (
   ]
 }
 
-/** Draws the shop's architecture, without the state of any machine. */
+/** Draws the architecture of the shop in which every incident happens, without any machine's state. */
 export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] => [
   [{ text: 'carts'.padEnd(10) }, { text: `web → ${dbs.join(' ')}`, style: 'accent' }],
   [{ text: 'payments'.padEnd(10) }, { text: 'pay → bank', style: 'accent' }],

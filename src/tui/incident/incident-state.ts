@@ -27,8 +27,8 @@ export interface IncidentState {
   /** The simulation, including the effects of all the learner's actions so far. */
   readonly simulation: IncidentSimulation
   /**
-   * The simulation from which evidence such as logs is built. It is the latest value of `simulation` in which customers
-   * were still affected, because a successful mitigation can hide the clues.
+   * The simulation from which evidence such as logs is built. It stops following `simulation` while customers are
+   * unaffected, because a successful mitigation can hide the clues.
    */
   readonly simulationForEvidence: IncidentSimulation
   /**
@@ -40,8 +40,8 @@ export interface IncidentState {
   /** The index into `EVIDENCE_SOURCES` of the evidence on the stage, or -1 for the dashboard. */
   readonly evidenceIndex: number
   /**
-   * How many times in a row the learner has chosen the evidence that was already on the stage. The distributed traces
-   * use this count to show a different request each time.
+   * How many times in a row the learner has chosen the same evidence again. The evidence of distributed traces shows a
+   * different request each time.
    */
   readonly repeatCount: number
   /** The indexes into `EVIDENCE_SOURCES` of the evidence that the learner has looked at. */
@@ -57,7 +57,7 @@ export interface IncidentState {
  */
 export const INCIDENTS_LESSON_ID = 'incidents'
 
-/** The shareable summary (see `formatIncidentResult`) that was saved when the learner first solved this incident. */
+/** The text to share (see `formatIncidentResult`) that was saved when the learner first solved this incident. */
 export const savedIncidentResult = (progress: Progress, id: string): string | undefined =>
   lessonProgress(progress, INCIDENTS_LESSON_ID).incidents.get(id)
 
@@ -69,7 +69,7 @@ export const isFullyRecovered = (simulation: IncidentSimulation): boolean =>
 export const isIncidentSolved = ({ simulation, shownMs }: IncidentState): boolean =>
   shownMs >= simulation.nowMs && isFullyRecovered(simulation)
 
-/** The screen's state when the pager goes off, after `INCIDENT_ROUND_MS` of simulated time. */
+/** The screen's state at the start of an incident, when the pager goes off. */
 export const initialIncidentState = (id: string): IncidentState => {
   const simulation = startIncidentSimulation(incidentOf(id))
   const initial = { evidenceIndex: -1, repeatCount: 0, seenEvidence: [], tipsShown: 0, guessedCauses: [] }
@@ -83,7 +83,7 @@ export const initialIncidentState = (id: string): IncidentState => {
 }
 
 /**
- * Formats a three-line result to share. It says how much evidence and how many tips and remedies the learner used,
+ * Formats a three-line result to share. It says how much evidence and how many tips and guesses the learner used,
  * without revealing what they were.
  */
 export const formatIncidentResult = ({

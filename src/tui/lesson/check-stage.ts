@@ -20,8 +20,7 @@ const advanceLabTo = (running: RunningLab, untilUs: number): RunningLab =>
  * The runs with which a page can end:
  * - On a page with goals, the solution of each goal.
  * - In a puzzle with test scenarios, the solution's run in each scenario.
- * - On a page that reveals a prediction's answer, none. That page opens on its finished run, and the caller checks the
- *   opening run anyway.
+ * - On a page that reveals a prediction's answer, none, because its run is already over when the page opens.
  * - On any other page, a single run.
  */
 const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] => {
@@ -40,7 +39,7 @@ const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] =
   )
 }
 
-/** How much simulated time to play on a page with no goal, prediction or puzzle to end it. A lab may run for hours. */
+/** How much simulated time the check plays on a page with no goal, prediction or puzzle. A lab may run for hours. */
 const MAX_PLAYED_US = 30_000_000
 
 const fitError = (running: RunningLab, { views }: Page): string | undefined => {
@@ -68,8 +67,8 @@ const fitError = (running: RunningLab, { views }: Page): string | undefined => {
 }
 
 /**
- * Whether a `[words](stage:NAME)` link has something to highlight. `name` may be defined by the lab, appear as text on
- * the stage, or name something in a panel.
+ * Whether a `[words](stage:NAME)` link has something to highlight. It has if `name` is defined by the lab, appears as
+ * text on the stage, or names something in a panel.
  */
 const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): boolean => {
   const { session, fromUs: setupEndUs } = running

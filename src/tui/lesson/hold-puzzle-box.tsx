@@ -22,9 +22,9 @@ interface Props {
 }
 
 /**
- * Shows one of a puzzle's conditions, with its measurement in the test scenario that is on the stage. The learner's
- * knob settings must meet the condition in every scenario that includes it. The condition is marked as passed or failed
- * only once the scenario's run is over.
+ * Shows one of a puzzle's conditions (`step`), with its progress in the test scenario that is on the stage. The
+ * learner's knob settings must meet the condition in every scenario that includes it. The condition is marked as passed
+ * or failed only once the scenario's run is over.
  */
 const RequiredCondition = ({ task, running, step }: Props & { readonly step: GoalStep }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task
@@ -37,8 +37,8 @@ const RequiredCondition = ({ task, running, step }: Props & { readonly step: Goa
       : []
   const isJudged = isScenarioOver(task, running) && (session.ended || canNeverHoldAgain(step.when, session))
   const holdsInAllItsScenarios = scenarioNumbers.every(number => scenarioResults[number - 1]?.isReached)
-  // A scenario's run stops as soon as one condition fails, which leaves the other conditions undecided. An undecided
-  // condition gets a half-filled circle if it was true when the run stopped. (`done` means "true at this moment".)
+  // A scenario's run stops as soon as one condition fails, which leaves the other conditions unjudged. Such a condition
+  // gets a half-filled circle if it was true (`done`) when the run stopped.
   const heldSoFar = !holdsInAllItsScenarios && !isJudged && isScenarioOver(task, running) && conditionState?.done
   const mark = <OutcomeMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.done : undefined)} />
   return (

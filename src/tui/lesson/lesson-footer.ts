@@ -50,7 +50,7 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
 
 /**
  * Where the next press of the `tab` key leads in a lesson. This is either another view of the run, such as the
- * timeline, or the other pane. Null if the key leads nowhere.
+ * space-time diagram, or the other pane. Null if the key leads nowhere.
  */
 export const nextLessonTabDestination = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))
@@ -97,8 +97,8 @@ const puzzleKeyHints = ({ puzzle, scenarioResults, best, tip }: PuzzleTask, isPl
 }
 
 /**
- * The footer hints for those general lesson keys, such as enter and space, that work on this page. `labelAfterLesson`
- * names what follows the lesson's last page. It is null if the home screen follows.
+ * The footer hints for the general lesson keys that work on this page, such as enter and space. `labelAfterLesson`
+ * names what follows the lesson, or is null if the home screen follows.
  */
 export const lessonCommonKeyHints = (
   state: LessonState,

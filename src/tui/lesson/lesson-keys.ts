@@ -30,7 +30,6 @@ import { type PageTransition, turnPage } from './turn-page.ts'
 /** What a lesson returns for a key press or a timer tick: its next state, and what it wants the app to do. */
 export interface LessonTransition extends PageTransition {
   readonly workshop?: Partial<WorkshopState>
-  /** The id of an incident to open. */
   readonly incident?: string
 }
 
@@ -69,8 +68,8 @@ const onRunChanged = (state: LessonState, running: RunningLab, notice?: string):
   const { session } = running
   const newlyReached = task.goals.filter(goal => !task.reached.includes(goal.id) && isGoalReached(goal, session))
   const goal = firstOpenGoal(state)
-  // Pause once, when the last remaining goal becomes unreachable. Pausing on later ticks too would stop the learner
-  // from playing on to see what follows.
+  // Pause only on the change that leaves no goal reachable. Pausing on later ticks too would stop the learner from
+  // playing on to see what follows.
   if (
     newlyReached.length === 0 &&
     goal !== undefined &&
@@ -142,9 +141,8 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // Ignore enter while the learner's answer is being saved. Saving it starts the run, so a chosen answer at this point
-  // must still be unsaved. The exception is a workshop vote (`task.votes`): saving a vote does not start the run, so
-  // enter can still skip the page.
+  // Ignore enter while the learner's answer is being saved, after which the run starts. A workshop vote (`task.votes`)
+  // starts no run, so enter can still skip the page.
   if (task.kind === 'predict' && task.chosen !== null && task.votes === undefined) return { state }
   if (
     task.kind === 'incidents' &&
@@ -272,7 +270,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
 
 const isSameLetter = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase()
 
-/** Presses one of the lab's letter keys, even if the page does not offer it. */
+/** Presses a key that the lab defines, even one that the page does not list (the help menu offers those). */
 export const pressLessonLetter = (state: LessonState, letter: string): LessonTransition =>
   applyLabTransition(state, onLabKey(state.running, letter))
 
@@ -289,8 +287,8 @@ export const startPredictionRun = (state: LessonState): LessonState => {
 
 /**
  * Updates the lesson after progress events have been saved. Three things wait for that save: marking an incident as
- * solved, showing the feedback on an answer, and starting a prediction's run. In a workshop, a prediction is put to a
- * vote, and its run starts later.
+ * solved, showing the feedback on an answer, and starting a prediction's run. In a workshop, that run starts only once
+ * the voting is over.
  */
 export const onLessonEventsRecorded = (state: LessonState, events: readonly NewProgressEvent[]): LessonState => {
   const { task } = state

@@ -46,7 +46,7 @@ import { PredictionVerdict, TaskBox } from './task.tsx'
  * The progress indicator, with one dot per page. The text before the dots depends on the user:
  * - A learner on their own sees the playback speed if it is not 1x. At 1x, the first page shows the lesson's duration
  *   instead.
- * - A workshop participant is reminded that `#` signals the instructor.
+ * - A workshop participant is reminded that `#` shows a "done" or "help" banner.
  */
 const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): ReactNode => {
   const { glyph, screenReader } = context.theme
@@ -94,8 +94,8 @@ export const drawLessonStage = (
 }
 
 /**
- * Returns the object in which `cachedStage` keeps the drawn lines of the stage. The arguments are the cache key: the
- * same object is returned until one of them changes, and then a new, empty one.
+ * The cache slot for the stage's drawn lines. The arguments serve only as its key: when one changes, a new, empty slot
+ * is returned.
  */
 const stageCacheEntry = memoizeLast((..._inputs: readonly unknown[]): { lines?: readonly Line[] } => ({}))
 

@@ -50,9 +50,7 @@ export type TaskState =
       readonly knobSummary: string | null
       /** The indexes of the prediction's options, in the order in which they are displayed. */
       readonly order: readonly number[]
-      /**
-       * The learner's answer, as an index into `prediction.options` (not into `order`). Null until they have answered.
-       */
+      /** The learner's answer, as an index into `prediction.options`. Null until they have answered. */
       readonly chosen: number | null
       readonly hasRunStarted: boolean
       /**
@@ -87,17 +85,17 @@ export interface LessonState {
   readonly task: TaskState
   /** The page's run, playing or paused, with its story. */
   readonly running: RunningLab
-  /** The knob settings with which the page opened. They affect which tip is shown for a goal. */
+  /** The knob settings with which the page opened, so that tips can tell which knobs have since been set. */
   readonly openingSettings: KnobSettings
   /**
-   * What the stage shows: the panels that the page asks for, the map, or the timeline. The learner switches with `tab`.
+   * What the stage shows: the page's own views, the map, or the space-time diagram. The learner switches with `tab`.
    */
   readonly view: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolled?: number
   /** Whether the learner has been warned that the task is unfinished. After the warning, enter skips the task. */
   readonly hasWarnedAboutSkipping: boolean
-  /** The state of the questions, kept while the learner goes back to reread a page. */
+  /** The state of the lesson's quiz, kept while the learner goes back to reread a page. */
   readonly savedQuestions: Extract<TaskState, { readonly kind: 'questions' }> | null
 }
 
@@ -180,8 +178,8 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
 }
 
 /**
- * The commands of a prediction's run that the learner has yet to see. The stage first shows a run at `openingUs`, so
- * any command that is scheduled before that time has already taken effect.
+ * The commands of a prediction's run that the learner has yet to see. Commands in the run's unseen warm-up (before
+ * `openingUs`) have already taken effect.
  */
 export const upcomingPredictionCommands = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= openingUs(lab))
@@ -214,8 +212,8 @@ const seekToCondition = (session: Session, condition: string | null): Session =>
 }
 
 /**
- * Whether the run is still writing its initial data, which the learner need not see. This is assumed if the script has
- * nothing but writes at time 0, and some operation is still pending.
+ * Whether the run is still writing its initial data, which the learner need not see. This is assumed if every scripted
+ * command is a write at time 0, and some operation is still pending.
  */
 const isWritingInitialData = ({ script, session }: RunningLab): boolean =>
   script.length > 0 &&
@@ -231,9 +229,9 @@ const initialDataWrittenAtUs = ({ session }: RunningLab): number =>
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab | null): RunningLab => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
-  // Stop short of the events to predict. Run only the commands that are due before the learner starts watching
-  // (`openingUs`), and any faults that come first among the rest. A page that shows the machines' `logs` asks the
-  // learner to read the logs, so it gets the finished run instead.
+  // Stop short of the events to predict: run only the warm-up (before `openingUs`), and any faults that directly follow
+  // it. A page that shows the machines' `logs` gets the finished run instead, because the learner answers from those
+  // logs.
   if (task.kind === 'predict' && !page.views.includes('logs')) {
     const { run } = task.prediction
     const later = upcomingPredictionCommands(lab, task.prediction)
@@ -277,8 +275,8 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
 }
 
 /**
- * The run for a page to continue when the learner has not come from the previous page: the run with which the previous
- * page opens. Null if the page starts its own run.
+ * The run with which the previous page opens, for a learner who has jumped straight to `page`. Null if `page` starts
+ * its own run.
  */
 const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): RunningLab | null =>
   inheritsRun(lesson, page) ? openPage(lesson, lab, page - 1, progress, null).running : null
@@ -286,8 +284,8 @@ const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress
 /**
  * Creates the state for the page with this index, which is clamped to the lesson.
  *
- * A page for which `inheritsRun` is true continues `previousRun`. If `previousRun` is null, it continues the previous
- * page's opening run instead.
+ * A page for which `inheritsRun` is true continues `previousRun`. If that is null, it continues the run as it stands
+ * when the previous page opens.
  */
 export const openPage = (
   lesson: Lesson,
@@ -348,7 +346,7 @@ export const isSameJsonInKeyOrder = (a: unknown, b: unknown): boolean => JSON.st
 /**
  * Updates the state after the lesson's files have changed. The learner stays on the page with the same id or, if that
  * id is gone, at the same position. The run and the answers are kept, unless the change affects the lab, the puzzle,
- * the quiz, or this page's task or opening run.
+ * the quiz, this page's task or how its run starts.
  */
 export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab, progress: Progress): LessonState => {
   const before = currentPageOf(state)

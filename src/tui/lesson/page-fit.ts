@@ -14,7 +14,7 @@ import { currentPageOf, type LessonState } from './lesson-state.ts'
 const maxPageProseRows = (state: LessonState, columns: number): number => {
   const { task } = state
   const { title, blocks } = currentPageOf(state)
-  // Wrapping may carry a space over to the start of the next row, so allow one column less.
+  // Ink may carry a space over to the start of the next row, so allow one column less.
   const rowsOf = (text: string, indent: number): number =>
     wrapText(withNoBreakSpaces(text), columns - indent - 1).length
   const goalRows = ({ id, description, steps }: Goal): number => {

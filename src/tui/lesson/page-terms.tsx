@@ -15,13 +15,13 @@ interface Props {
   readonly page: Page
   readonly glossary: readonly GlossaryEntry[]
   readonly size: Size
-  /** The rows taken by feedback, such as a prediction's right answer, between the page's task and the glossary. */
+  /** The rows that feedback, such as a prediction's right answer, takes above the glossary. */
   readonly takenRows: number
 }
 
 /**
- * The assumed height of a page with a task, such as a goal. Only text-only pages are measured here. No page is taller
- * than this, because every page must fit at 80x24.
+ * The height assumed for a page with a task, such as a goal, instead of measuring it. No page is taller, because every
+ * page must fit at 80x24.
  */
 const { rows: MAX_PAGE_ROWS } = layoutOf({ columns: 80, rows: 24 })
 

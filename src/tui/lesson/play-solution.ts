@@ -6,14 +6,10 @@ import { createPuzzleRun, type PuzzleTask } from './puzzle-state.ts'
 
 const TICK_MS = 100
 /**
- * The reaction time that `isSolvableByHand` assumes: its simulated player presses a key this much too late, in real
- * time.
+ * A person's assumed reaction time, in real time. `isSolvableByHand` delays the solution's key presses by this much.
  */
 const REACTION_MS = 500
-/**
- * How long the simulated player in `isSolvableByHand` waits at most for playback to reach the next key press or the
- * end.
- */
+/** The most real time that `isSolvableByHand` allows for playback to reach the next key press or the end. */
 const MAX_WATCH_MS = 60_000
 
 /**

@@ -10,9 +10,9 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 const FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
 
 /**
- * The faults that `commands` begins with, and the time (`atUs`) at which they are all scheduled. A page can pause its
- * run at that time, to show the faults without giving away their effect. Null if none of the earliest commands is a
- * fault, or if the first command has no fixed time.
+ * The faults among the earliest of `commands`, and the time (`atUs`) at which they are all scheduled. A page can pause
+ * its run at that time, to show the faults without giving away their effect. Null if there are none, or if the first
+ * command has no fixed time.
  */
 export const initialFaults = (
   lab: Lab,
@@ -30,7 +30,7 @@ export const initialFaults = (
   return first.length === 0 ? null : { commands: first, atUs }
 }
 
-/** The value that the solutions of the `earlier` pages' goals last gave this knob. */
+/** The knob's value after solving the goals on the `earlier` pages. Undefined if no solution sets it. */
 const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlier: readonly Page[]): string | undefined =>
   earlier
     .flatMap(({ task }) => (task.kind === 'goal' ? task.goals : []))
@@ -41,9 +41,8 @@ const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlier: readonly Pag
  * Describes the knob settings that the learner needs to know to make a prediction, or returns null if there are none.
  * Only knobs that have a keyboard key and affect this run are considered.
  *
- * A knob is listed if it is not at its default. It is also listed if a goal on the `earlier` pages had the learner
- * change it, and that changed value would give the prediction a different answer. The learner might otherwise assume
- * that their change still applies.
+ * A knob is listed if it is not at its default. A default is listed too if it could mislead: for example, an `earlier`
+ * goal had the learner raise the quorum, and the higher quorum would change the answer.
  */
 export const describeRelevantKnobs = (lab: Lab, prediction: Prediction, earlier: readonly Page[]): string | null => {
   const { run } = prediction
@@ -68,7 +67,7 @@ export const describeRelevantKnobs = (lab: Lab, prediction: Prediction, earlier:
 
 const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\d']+/gu) ?? []
 
-/** A heuristic: a text counts as repeating a page if this fraction of its words occurs on the page. */
+/** The fraction of a text's words that must occur on the page for `repeatsPage` to be true. It is a heuristic. */
 const MIN_REPEATED_FRACTION = 0.8
 
 /** Whether most of the text's words occur on the page, in any order, so that showing it would add little. */

@@ -50,8 +50,8 @@ export const currentPuzzleMoves = (state: PuzzleState): PuzzleMoves => ({
 })
 
 /**
- * Announces that the puzzle is solved. The solution is recorded if it took fewer moves than the learner's best so far.
- * A solution that the learner only watched does not count.
+ * Announces that the learner has solved the puzzle, and records the score if it beats their best so far. Merely
+ * watching the author's solution does not count.
  */
 const recordSolution = (state: PuzzleState): PuzzleTransition => {
   const { task, lesson, running } = state
@@ -82,7 +82,7 @@ const recordSolution = (state: PuzzleState): PuzzleTransition => {
   }
 }
 
-/** Shows why the learner's way of breaking the system worked, and seeks to the moment that the author picked. */
+/** Shows the explanation of a solved "break it" puzzle, and seeks to the moment that illustrates it. */
 const showExplanation = (state: PuzzleState): PuzzleState => {
   const { task, running } = state
   const { why } = task.puzzle
@@ -122,8 +122,8 @@ const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
 }
 
 /**
- * Stops playback and reports the result once the test scenario has ended. Playback stops earlier if it reaches the
- * decisive moment that the author picked to illustrate why the solution works (`stopCondition`).
+ * Stops playback and reports the result once the test scenario has ended. Playback stops earlier at the moment that
+ * illustrates the puzzle's explanation.
  */
 const checkScenarioPlayback = (state: PuzzleState): PuzzleTransition => {
   const { task, running } = state
@@ -152,15 +152,15 @@ const checkPuzzleRun = (state: PuzzleState, { running, notice }: LabTransition):
  * Plays one of the scenarios that test the learner's knob settings: the one at `requestedIndex`, or else the selected
  * one. All scenarios are simulated first, so the puzzle can count as solved before playback starts.
  *
- * If the settings pass every scenario, the author's explanation of the solution appears, and the scenario that
- * illustrates it is played. This overrides `requestedIndex` only when the settings are tested for the first time.
+ * If the settings pass every scenario, the puzzle's explanation normally appears, and the scenario that illustrates it
+ * is played instead.
  */
 const playScenario = (state: PuzzleState, settings: KnobSettings, requestedIndex?: number): PuzzleTransition => {
   const taskWithResults =
     state.task.scenarioResults.length > 0 ? state.task : simulateAllScenarios(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
-  // `taskWithResults` is a new object only if the settings have just been tested for the first time. Later on, a
-  // learner who requests a scenario gets that scenario, without the author's explanation.
+  // The explanation brings its own scenario, so omit it if the learner requests a scenario with settings that were
+  // already tested. (`taskWithResults` is then still `state.task`.)
   const explanation =
     passesAll && (requestedIndex === undefined || taskWithResults !== state.task) ? taskWithResults.puzzle.why : null
   const task = {
@@ -223,7 +223,7 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
     if (starts) return playScenario(state, learnerSettingsOf(state))
   } else if (movesForward && isAttemptOver(task, session)) return checkBreakAttempt(state)
   if (action === 'undo' && session.canUndo) {
-    // Undo also rewinds time, so that another move can replace this one.
+    // Undo also rewinds to just before the last key press, so that another move can replace it.
     const us = (keyPressesIn(session.commands).at(-1)?.atUs ?? session.nowUs) - 1
     return {
       state: {
@@ -237,9 +237,8 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
 }
 
 /**
- * Handles a key that the puzzle defines, as opposed to one of the keymap's fixed keys. If the page lists the key in its
- * `keys`, the key acts on the run or changes a knob. Any other digit plays the test scenario with that number, if there
- * is one.
+ * Handles a key that is not in the keymap. A key that the page lists acts on the run or changes a knob. Otherwise a
+ * digit plays the test scenario with that number, if there is one.
  */
 export const pressPuzzleKey = (state: PuzzleState, keyId: string): PuzzleTransition => {
   const { task, running } = state

@@ -22,21 +22,17 @@ export interface PuzzleTask {
   readonly tip: number
   /** Whether the stage is playing the solution, which does not count as solving the puzzle. */
   readonly isShowingSolution: boolean
-  /**
-   * Whether the learner has ever had the solution shown, according to their saved progress or since the page opened.
-   */
+  /** Whether the learner has had the solution shown, on this visit or an earlier one. */
   readonly hasSeenSolution: boolean
   readonly isShowingExplanation: boolean
   /**
    * The condition on which playback pauses, to show the decisive moment that the author's explanation refers to. Null
-   * for no pause. Only used in a "make it hold" puzzle, where knob settings must pass test scenarios.
+   * for no pause. Only used in a puzzle of the kind `hold`.
    */
   readonly stopCondition: Condition | null
   /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly GoalAttempt[]
-  /**
-   * The index of the test scenario that is on the stage. Only used if the puzzle tests knob settings against scenarios.
-   */
+  /** The index of the test scenario that is on the stage. Only used in a puzzle of the kind `hold`. */
   readonly scenarioIndex: number
 }
 

@@ -35,7 +35,10 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
-/** How a piece of advice begins when the simulation has to run: for a while, or until a sentence appears. */
+/**
+ * The wording for telling a user to play the run, such as "Let it run" and "Let it run until". An instructor gets
+ * different wording.
+ */
 export interface RunPhrases {
   readonly run: string
   readonly runUntil: string
@@ -76,8 +79,8 @@ const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // The same keys can have a different outcome if they are pressed at other times. If the author's timing makes the
-  // goal unreachable and the learner's timing does not, the author's explanation does not apply.
+  // The same keys can have a different outcome if they are spaced differently. `knownMistake` does not apply if its
+  // timing makes the goal unreachable and the learner's timing does not.
   const endsDifferently =
     commands.length > 1 &&
     whyGoalIsUnreachable(goal, session) === null &&
@@ -117,7 +120,7 @@ export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: r
   const reason = explainWrongAttempt(goal, session) ?? explainMissingWait(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
   const hasTried = reason !== null || session.commands.length > 0 || keyPressesIn(goal.solution.commands).length === 0
-  // Changing this knob restarts the run by itself, so the notice need not suggest a restart.
+  // If the advised knob restarts the run when changed, the notice need not suggest a restart.
   if (
     hasTried &&
     advice?.do === 'set-knob' &&
@@ -145,9 +148,8 @@ export const goalTipText = (
 ): string => {
   const tip = goal.tips[tipNumber - 1] ?? ''
   if (hasUsedKeyFromTip(tip, goal, session)) return describeNextStep(goal, session, offeredKeys) ?? tip
-  // A goal's earlier tips (all but its final one) may hint at a knob without naming its key, so `hasUsedKeyFromTip`
-  // cannot tell that the learner has followed them. Once the knobs have the solution's values, such a tip is replaced
-  // with the solution's next step, such as "Press p."
+  // A tip before the last may hint at a knob without naming its key, which `hasUsedKeyFromTip` misses. So also treat
+  // such a tip as followed once the knobs have the solution's values.
   const wanted = completeKnobSettings(session.lab, goal.solution.settings)
   const knobsToChange = session.lab.knobs.filter(
     ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],
@@ -158,7 +160,7 @@ export const goalTipText = (
 }
 
 /**
- * Describes the next step towards the goal, such as "Press p twice." Null if the goal's solution gives no usable
+ * Describes what to do next to reach the goal, such as "Press p twice." Null if the goal's solution gives no usable
  * advice. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
  */
 export const describeNextStep = (

@@ -2,7 +2,7 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
 import type { Transition } from '../screen/transition.ts'
-import { runAfterEarlierGoals } from './expected-run.ts'
+import { runWithEarlierGoalsSolved } from './expected-run.ts'
 import { currentPageOf, isLastPageOfSection, type LessonState, openPage } from './lesson-state.ts'
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
@@ -25,8 +25,7 @@ const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progre
   const { id, options } = task.prediction
   if (lessonProgress(progress, lesson.id).predictions.get(id)?.truth !== null) return []
   const truth = options[task.correctIndex]?.id ?? ''
-  // The `observed` event requires an `option`, meant for the outcome that the learner reports. The tutor does not ask
-  // for such a report, so it saves the true option there too.
+  // The event requires an `option` as well as `truth`, so both get the same id.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
@@ -34,7 +33,7 @@ const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progre
  * The index of the page to jump to when the learner leaves a group of optional pages, forwards or backwards. This is
  * the first unread page of the main path or, if all have been read, its last page. Null for an ordinary page turn.
  */
-const pageAfterOptionalGroup = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
+const exitPageOfOptionalGroup = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
   const { status, pagesRead } = lessonProgress(progress, id)
   const [page, next] = [currentPageOf(state), pages[state.page + direction]]
@@ -61,19 +60,18 @@ export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTransition => {
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
-  const jumpTarget = pageAfterOptionalGroup(state, direction, progress)
+  const jumpTarget = exitPageOfOptionalGroup(state, direction, progress)
   const finish: readonly NewProgressEvent[] = lesson.isShortened ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
   if (direction === 1 && jumpTarget === null && isLastPageOfSection(state))
     return { state, events: [read, ...finish], goesForwardFromLastPage: true }
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
-  // The new page may continue the previous page's run. If pages were passed over, that run is rebuilt from the
-  // solutions of their goals. When turning back, the current run is deliberately not passed on, because it would show
-  // what happened on a later page.
+  // The new page may continue the previous page's run. After a jump, that run is rebuilt as if the skipped goals had
+  // been solved. When turning back, the current run is discarded, because it would show what happened on a later page.
   const runToContinue =
     jumpTarget !== null || lesson.pages[to - 1]?.skipped
-      ? runAfterEarlierGoals(lesson, lab, to)
+      ? runWithEarlierGoalsSolved(lesson, lab, to)
       : direction === 1
         ? state.running
         : null
@@ -88,7 +86,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
         : turned.task,
   }
   // The lesson is finished once nothing but the puzzle remains on the main path. A text-only page counts as done as
-  // soon as it opens, so if the new page is one, it is not among the remaining pages.
+  // soon as it opens.
   const remaining = mainPath(lesson.pages).slice(next.task.kind === 'read' ? to + 1 : to)
   const isOver =
     direction === 1 &&

@@ -6,7 +6,6 @@ import { StyledText, useTheme } from './styled-text.tsx'
 
 interface ChoicesProps {
   readonly options: readonly string[]
-  /** The indexes of the chosen options, which are highlighted. */
   readonly chosen: readonly number[]
   /** Leaves out the blank rows between options, which short options do not need. */
   readonly compact?: boolean

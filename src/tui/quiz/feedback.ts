@@ -49,8 +49,8 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
 }
 
 /**
- * An option's explanation. For a wrong or missed option it starts with a phrase such as "Not quite.", because a ✗
- * directly before the explanation would seem to mark the explanation as false.
+ * An option's explanation. If the learner got the option wrong, it starts with a phrase such as "Not quite.", because a
+ * ✗ directly before the explanation would seem to mark the explanation as false.
  */
 const explanationOf = ({ right, chosen, why }: GradedOption, { question }: QuizState): Line => {
   const lead = !right ? 'Not quite. ' : question.form === 'multiple' && !chosen ? 'You left this out. ' : ''

@@ -106,8 +106,8 @@ interface QuestionProseProps {
   /** Whether the stage is playing a prediction's run. The explanations are hidden until the learner leaves the run. */
   readonly isRunOnStage?: boolean
   /**
-   * The rows available. The default is the room below a lesson's heading in the smallest terminal: 17 rows at 80x24 if
-   * the panes are side by side, and otherwise 12 rows at 60x18.
+   * The rows available. The default is the room below a lesson's heading: 17 rows with both panes (80x24), or 12 rows
+   * with one (60x18).
    */
   readonly rows?: number
 }

@@ -64,8 +64,8 @@ const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: Scre
 }
 
 /**
- * Handles a key press in a quiz outside a lesson. Every such quiz has a topic, such as a track or a lesson. The
- * spaced-repetition review is one too, with `REVIEW_TOPIC` as its topic.
+ * Handles a key press in a quiz outside a lesson. Every such quiz has a topic, such as a track, a lesson or the
+ * spaced-repetition review (`REVIEW_TOPIC`).
  */
 export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
   const { id, action } = key

@@ -31,7 +31,7 @@ const titleOf = ({ topic, source, resultsBeforeRetry }: TopicQuiz): string => {
   return source !== null && topic.handWrittenSets.length === 1 ? 'Quiz' : topic.title
 }
 
-/** Names the lesson that teaches the current question, if any. Its title is withheld until the question is answered. */
+/** Names the lesson that teaches the current question, if any. Null until the question is answered. */
 const describeTeachingLesson = ({ source, quiz }: TopicQuiz, { course }: ScreenContext): string | null => {
   if (source === null || !quiz?.feedback) return null
   const { title, page } = teachingLessonOf(course, source)

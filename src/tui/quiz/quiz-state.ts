@@ -34,7 +34,6 @@ export interface QuizState {
   readonly results: readonly ItemResult[]
 }
 
-/** Whether an answer was right, and how sure the learner was of it. */
 export interface ItemResult {
   readonly item: ResolvedQuizItem
   readonly right: boolean
@@ -73,7 +72,10 @@ export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly 
   return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? shuffled
 }
 
-/** Starts a quiz at the question `from.itemIndex` (default: the first). Undefined if there is no such question. */
+/**
+ * Starts a quiz, carrying over the fields in `from`, such as `itemIndex` (default 0). Undefined if there is no question
+ * at that index.
+ */
 export const startQuiz = (items: readonly ResolvedQuizItem[], from: Partial<QuizState> = {}): QuizState | undefined => {
   const { itemIndex = 0, timesAsked = null, results = [] } = from
   const item = items[itemIndex]
@@ -98,8 +100,8 @@ export const isAnswerRecorded = (quiz: QuizState, events: readonly NewProgressEv
   events.some(event => event.kind === 'answered' && event.item === currentQuizItem(quiz).id)
 
 /**
- * Grades the submitted answer and shows the feedback. The screens display the result only once the answer has been
- * saved.
+ * Grades the submitted answer and shows the feedback. The screens wait until the answer has been saved before they use
+ * the result.
  */
 export const showFeedback = (quiz: QuizState): QuizState => {
   if (!quiz.answerBeingSaved) return quiz

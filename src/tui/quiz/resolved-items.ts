@@ -10,7 +10,7 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
  */
 export type ResolvedQuizItem = Exclude<QuizItem, { kind: 'run' }> & {
   readonly figure?: QuestionFigure
-  /** The prediction that this question was made from. It lists its options in the same order as the question. */
+  /** The prediction that this question was made from. Both have their options in the same order. */
   readonly sourcePrediction?: Prediction
   /** Whether to show the options without blank rows between them, to save room. */
   readonly isCompact?: boolean

@@ -16,8 +16,7 @@ import { countItemAttempts, startQuiz } from './quiz-state.ts'
  */
 export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { role } }: ScreenContext): LessonState => {
   const { task, lesson } = state
-  // Resume each quiz only once. This function sets `timesAsked`, so a quiz in which it is not null has been resumed
-  // already.
+  // Apply the saved answers only once. `timesAsked` is null until this function has done so.
   if (task.kind !== 'questions' || task.quiz?.timesAsked !== null) return state
   const { items, id } = task.quiz
   const timesAsked = role === 'alone' ? items.map(item => countItemAttempts(progress, lesson.id, item)) : []

@@ -50,7 +50,7 @@ export interface TopicQuiz {
   readonly results: readonly QuestionResult[]
   /** The results from before the learner retried their mistakes. Absent until they start a retry. */
   readonly resultsBeforeRetry?: readonly QuestionResult[]
-  /** The visible page of the result screen's list of lessons with a mistake, counting from 0. */
+  /** Which page of the result screen's "Weak topics" list is shown, counting from 0. */
   readonly weakLessonsPage: number
 }
 
@@ -144,8 +144,8 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
  */
 export const canStartQuizRound = ({ topic, id, source, quiz }: TopicQuiz): boolean =>
   topic.hasRounds === true &&
-  // A round is offered on the result screen, where `source` is null. It is also offered during the full quiz, as long
-  // as the learner has not begun to answer the current question.
+  // A round is offered on the result screen, where there is no current question (`source`). It is also offered during
+  // the full quiz, which has the topic's id, until the learner begins to answer the current question.
   (source === null || (id === topic.id && quiz !== null && isQuestionUntouched(quiz.question)))
 
 /** The effect that loads the current question, if there is one. */

@@ -108,9 +108,9 @@ const drawWeakLessons = (state: TopicQuiz, context: ScreenContext, table: Table)
 }
 
 /**
- * Lists the lessons on which every answer was right, and suggests skipping those that the learner already knows well
- * enough. The suggestion is only for lessons that they have not started. `unstartedLessonScores` has the scores for
- * such lessons' questions, from this and all earlier stand-alone quizzes.
+ * Lists the lessons in `scores` on which every answer was right. Skipping is suggested for an unstarted lesson with at
+ * least `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` right answers that were not guesses. `unstartedLessonScores` counts those
+ * over this and all earlier stand-alone quizzes.
  */
 const drawFlawlessLessons = (
   scores: readonly LessonScore[],

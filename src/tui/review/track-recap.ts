@@ -7,7 +7,6 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
 import type { Transition } from '../screen/transition.ts'
 
-/** The state of the track recap: the screen at the end of a track that revisits the learner's mistakes. */
 export interface TrackRecapState {
   readonly track: Track
   readonly mistakes: readonly FirstAttemptMistake[]

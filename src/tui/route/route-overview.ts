@@ -15,7 +15,6 @@ import { wrapHanging, wrapText } from '../wrap-text.ts'
 export interface RouteOverviewState {
   readonly route: Route
   readonly part: 'introduction' | 'summary'
-  /** How many rows the text is scrolled down. */
   readonly scrolled: number
 }
 

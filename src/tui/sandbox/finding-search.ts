@@ -16,7 +16,7 @@ import { createSweepMode } from './sweep.ts'
  * the screen with other seeds, and then searches exhaustively.
  */
 export interface FindingSearchTask {
-  /** The search's first phase, which repeats the run on the screen with other seeds. */
+  /** The search's first phase, which tries the current run with other seeds. */
   readonly seedSweep: SeedSweep
   /**
    * Whether client requests were made up for `seedSweep`, because the learner has sent none. If so, the run that is
@@ -30,7 +30,9 @@ export interface FindingSearchTask {
   readonly finding: FindingName
 }
 
-/** A report from the search: what it is doing (`status`), the `run` that it found, or `why` it found none. */
+/**
+ * A report from the search for a finding: what it is doing (`status`), the `run` that it found, or `why` it found none.
+ */
 export interface FindingSearchProgress {
   readonly status: string
   readonly run: RunInputs | null
@@ -114,7 +116,7 @@ const prepareSeedSweep = (session: Session): Pick<FindingSearchTask, 'seedSweep'
   }
 }
 
-/** The sandbox's mode after a digit in the menu of findings: 0 turns the page, and any other starts the search. */
+/** Handles a digit in the menu of findings: 0 turns the page, and any other starts the search for that finding. */
 export const onFindingMenuDigit = (page: number, digit: number, session: Session): FindingSearchMode => {
   if (digit === 0) return { kind: 'findings', page: page + 1 }
   const finding = findingsOnPage(page)[digit - 1]

@@ -62,7 +62,7 @@ const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransitio
   return change(state, { selection: next ?? null, menuPage: 0 })
 }
 
-/** Jumps between the map's machines, messages and links, selecting the first of the next or previous kind. */
+/** Moves the selection to another kind of item, such as from a machine to the first message. */
 const selectFirstOfAdjacentKind = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
   const all = selectableItems(state.running)
   const kinds = [...new Set(all.map(({ type }) => type))]
@@ -154,7 +154,7 @@ export const onSandboxKey = (
   const isHidden = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
   const transition = isHidden && hasMenu(state) && /^[0-9]$/.test(key.id) ? { state } : onModeKey(state, key)
   if (transition.state.mode.kind === 'letters') return { ...transition, focus: 'stage' }
-  // The timeline would cover the menu, so the stage returns to its default mode, `page`.
+  // The timeline would cover the menu, so return to the default view, which is called `page`.
   const view = transition.state.view === 'timeline' ? 'page' : transition.state.view
   return hasMenu(transition.state)
     ? { ...transition, state: { ...transition.state, view }, focus: 'prose' }
@@ -163,7 +163,7 @@ export const onSandboxKey = (
 
 /**
  * Passes a key press to the handler of the current mode. While the charts of a seed sweep are shown, any key closes
- * them. Esc and the sweep key do nothing more, and other keys go on to act on the run.
+ * them. Keys other than esc and the sweep key then also act on the run.
  */
 const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
   switch (state.mode.kind) {

@@ -51,7 +51,6 @@ const keySequenceOf = (index: number): string =>
     ? `  ${index + 1} `
     : `${'0 '.repeat(Math.floor(index / CHOICES_PER_PAGE))}${(index % CHOICES_PER_PAGE) + 1} `
 
-/** The selected item, its state, and the commands that can be applied to it. */
 const SelectionMenu = ({
   state,
   selection,
@@ -142,7 +141,7 @@ const sandboxOnlyKeyHints = ({ running, isStoryCausallyFiltered }: SandboxState)
   ...(isStoryCausallyFiltered ? [] : [{ key: 'l', label: 'causes' }]),
 ]
 
-/** The menu in which the learner chooses what to search for, such as a stale read, or the progress of that search. */
+/** Shows either the menu of findings to search for, such as a stale read, or the progress of the search. */
 const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
     {search.kind === 'findings' ? (

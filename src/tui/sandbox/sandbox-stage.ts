@@ -17,8 +17,8 @@ const MIN_STORY_ROWS = 9
 
 /**
  * The views that the sandbox asks the stage for: the story, and the first of the lab's panels that changes with the
- * run. A tall screen also gets the map. On a shorter screen, the stage adds the map itself if it has rows to spare
- * (`fillsSpareRows`). A lab without such a panel gets the map and the story.
+ * run. A tall screen always gets the map too, and a shorter one only if rows are left over (`fillsSpareRows`). A lab
+ * without such a panel gets the map and the story.
  */
 const viewsOf = (lab: Lab, { isTall }: Layout): readonly ViewName[] => {
   const panel = [...lab.panels.keys()].find(name => !isStaticPanel(lab, name))
@@ -43,8 +43,8 @@ export const sandboxStageOptions = (
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
   const isChoosing = selection !== null || mode.kind === 'letters'
-  // The lab's panel is left out in two cases: to give the causally filtered story more room, and to make room for the
-  // map when the learner is selecting something on it.
+  // The lab's panel is left out in two cases: to give the story more room while it shows only causes and effects, and
+  // to make room for the map when the learner is selecting something on it.
   const omitsPanel =
     (isStoryCausallyFiltered && !layout.isWide) || (isChoosing && mapHeightOf(running, layout, options) === 0)
   const selectionState = { selection, letters: mode.kind === 'letters' ? selectionsByLetter(running) : new Map() }
@@ -52,9 +52,9 @@ export const sandboxStageOptions = (
 }
 
 /**
- * The pane and the stage mode that `tab` leads to next. Null if `tab` must not change the stage mode: in any mode other
- * than `run`, and while a small screen has the selection's menu open. `tab` then only switches panes, which has no
- * visible effect if both panes are shown.
+ * The pane and the `view` that `tab` leads to next. Null if `tab` must not change the view: while `mode` is not `run`,
+ * or while a small screen has the selection's menu open. `tab` then only switches panes, which has no visible effect if
+ * both panes are shown.
  */
 export const nextSandboxTabDestination = (
   { running, view, selection, mode }: SandboxState,

@@ -5,13 +5,13 @@ import { type CommandMenuItem, type MapSelection, possibleCommands } from '../..
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { keyActionOf } from '../keymap.ts'
 import {
-  advanceWithoutStopping,
   createRunningLab,
   type DrawableLab,
   playLab,
   type RunningLab,
   stopLab,
   tickLab,
+  tickLabWithoutAutoStop,
   withSession,
 } from '../stage/running-lab.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
@@ -25,8 +25,8 @@ export interface SandboxDemo {
   /** What the learner can do after watching the demo. */
   readonly hint: string
   /**
-   * The id of the goal at which playback stops. Without a goal, playback continues at least until the demo's scripted
-   * key presses have run all the commands that they scheduled.
+   * The id of the goal at which playback stops. Without a goal, playback stops as usual, but not while scheduled
+   * commands are pending.
    */
   readonly goal?: string
 }
@@ -57,9 +57,9 @@ export interface SandboxState {
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
   readonly view: StageMode
-  /** The runs that a search for a finding has replaced, the latest last. Undo restores them. */
+  /** The runs that were on the stage before a search showed its result, oldest first. Undo restores them. */
   readonly replacedRuns: readonly RunningLab[]
-  /** Set if the sandbox opened with a ready-made run from the atlas or the gallery of classic failures. */
+  /** Set if the sandbox opened with a ready-made run from the atlas or `netsplit gallery`. */
   readonly demo?: SandboxDemo
 }
 
@@ -69,8 +69,8 @@ const advanceToTime = (running: RunningLab, atUs: number | null): RunningLab =>
 /** Opens a sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
 export const openSandbox = (lab: Lab, run: RunInputs, atUs: number | null = null): SandboxState => ({
   name: lab.id,
-  // A restart replays `running.script`, which starts out as the commands in `run`. It is emptied so that a learner who
-  // opens somebody else's run code can restart the lab without that person's commands.
+  // A restart replays `running.script`. Leave it empty, so that a learner who opens somebody else's run code can
+  // restart the lab without that person's commands.
   running: { ...advanceToTime(createRunningLab(lab, run), atUs), script: [] },
   selection: null,
   menuPage: 0,
@@ -100,11 +100,10 @@ export const openFromGallery = (entry: GalleryEntry, lab: Lab, run: RunInputs): 
 
 /**
  * Advances the sandbox's playback by `elapsedMs` of real time. Playback normally speeds up the longer it has been
- * watched (`watchedMs`), and stops when there is nothing more to see. A demo is different:
+ * watched (`watchedMs`), and stops when there is nothing more to see. A ready-made run (`demo`) is different:
  *
  * - With a goal, it keeps its speed and stops at the goal. Once the learner gives a command, it plays like any run.
- * - Without a goal, its script presses lab keys, which schedule commands for later. It neither speeds up nor stops
- *   until all those commands have run.
+ * - Without a goal, it neither speeds up nor stops while commands scheduled by a key press are pending.
  */
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
   const { demo, running: before } = state
@@ -115,7 +114,7 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
     if (countPendingKeyCommands(running) === 0 || running.session.ended) return { ...state, running }
     return {
       ...state,
-      running: { ...(running.playing ? running : advanceWithoutStopping(before, elapsedMs)), watchedMs: 0 },
+      running: { ...(running.playing ? running : tickLabWithoutAutoStop(before, elapsedMs)), watchedMs: 0 },
     }
   }
   if (!running.playing || before.session.canUndo || goal in before.session.goals) return { ...state, running }

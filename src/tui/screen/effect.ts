@@ -33,7 +33,7 @@ export type AppEffect =
   | { readonly type: 'open-atlas' }
   /** Loads a question from its lesson, or generates it by simulating a run. */
   | { readonly type: 'load-question'; readonly source: QuestionSource }
-  /** Computes the review schedule. If `startsReview` is true, the review then starts. */
+  /** Computes the schedule of the spaced-repetition review. If `startsReview` is true, the review then starts. */
   | { readonly type: 'schedule-review'; readonly progress: Progress; readonly startsReview: boolean }
   /**
    * Loads the track's questions that the learner got wrong at the first attempt, for the track's recap screen. `next`

@@ -1,7 +1,4 @@
-/**
- * A size in terminal cells. The size of the whole screen also says whether it is shown on a projector, because the
- * layout depends on that too.
- */
+/** A size in terminal cells. `isProjected` is set only on the size of the whole screen. */
 export interface Size {
   readonly columns: number
   readonly rows: number
@@ -47,7 +44,6 @@ const FOOTER_ROWS = 3
 const MARGIN_COLUMNS = 1
 const PANE_GAP_COLUMNS = 3
 
-/** The column on which the stage starts when it is beside the prose. */
 export const stageStartColumn = ({ proseColumns }: Layout): number => MARGIN_COLUMNS + proseColumns + PANE_GAP_COLUMNS
 
 /**

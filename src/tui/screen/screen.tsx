@@ -36,9 +36,8 @@ interface ScreenProps {
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Tests whether the panes' content fits in `rows` rows. It is called when the footer needs an extra row, as it does
-   * for a long notice. If the content fits, the panes stay in place and get shorter. Otherwise they move up into the
-   * blank row below the title.
+   * Tests whether the panes' content fits in `rows` rows, when the footer needs an extra row. If it fits, the panes
+   * give up their bottom row. Otherwise they move up into the blank row below the title.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
@@ -57,9 +56,8 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
   const layout = layoutOf(size)
   const linesOf = (text: string | null): readonly Line[] => (text ? wrapText(text, size.columns - 2, size.columns) : [])
   const noticeLines = linesOf(notice)
-  // The notice and the page's key hints normally take two rows between them. If they need more, the panes can move up
-  // into the `paneTopRow - 1` blank rows below the title, which makes `paneTopRow + 1` rows in all. Beyond that, the
-  // panes must shrink.
+  // The panes keep their height as long as the footer fits in its usual 2 rows plus the `paneTopRow - 1` blank rows
+  // below the title.
   const rowsWithoutShrinkingPanes = layout.paneTopRow + 1
   const maxKeyRows = Math.min(2, rowsWithoutShrinkingPanes - noticeLines.length)
   const keyLines =
@@ -78,8 +76,8 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
 }
 
 /**
- * The row on which the panes start, assuming that the page's key hints take one row (as an empty list of hints does).
- * If a long notice makes the footer taller, the panes move up into the blank row below the title.
+ * The row on which the panes start, assuming that the page's key hints take one row. The result is smaller if a long
+ * notice in `context` pushes the panes up.
  */
 export const paneStartRow = (context: ScreenContext): number => 1 + layOutFooter({ context, keys: [] }).blankRows
 

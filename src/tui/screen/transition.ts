@@ -14,6 +14,6 @@ export interface Transition<State, OpenedScreen = never> {
   readonly runCodeToShare?: string
   /** A screen to open on top of this one. */
   readonly opens?: OpenedScreen
-  /** Closes this screen, and returns to the previous screen on the stack or to the home screen. */
+  /** If set, this screen closes, and the app returns to the previous screen or to the home screen. */
   readonly leaves?: 'back' | 'home'
 }

@@ -16,13 +16,13 @@ const CENTRE_Y_PX = 9
 const ARMS = ['lr', 'ud', 'dr', 'dl', 'ur', 'ul', 'udr', 'udl', 'dlr', 'ulr', 'udlr'] as const
 const LIGHT = '─│┌┐└┘├┤┬┴┼'
 const HEAVY = '━┃┏┓┗┛┣┫┳┻╋'
-/** The rounded forms of `┌┐└┘`. Those square corners start at index 2 of `LIGHT`. */
+/** The rounded forms of `┌┐└┘`, whose arms start at index 2 of `ARMS`. */
 const ROUND = '╭╮╰╯'
 
 /**
  * The rectangles for strokes from a cell's centre to its edges. `arms` has a letter for each direction, as in `ARMS`.
- * The strokes meet in a square of side `thickness`. A `centreOverlapPx` of 0 leaves that square empty, which makes a
- * corner look rounded.
+ * By default the strokes cover the centre. A `centreOverlapPx` of 0 leaves the centre empty, which makes a corner look
+ * rounded.
  */
 const armRects = (arms: string | undefined, thickness: number, centreOverlapPx = thickness): readonly CellRect[] =>
   [...(arms ?? '')].map((arm): CellRect => {

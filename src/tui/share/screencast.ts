@@ -8,26 +8,26 @@ import type { Layout } from '../screen/layout.ts'
 import { storyForViews } from '../stage/logs.ts'
 import { isStaticPanel } from '../stage/requested-sections.ts'
 import {
-  advanceWithoutStopping,
   createRunningLab,
   playLab,
   type RunningLab,
   stopLab,
+  tickLabWithoutAutoStop,
   withSession,
 } from '../stage/running-lab.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
 
 /**
- * One frame of a recording. `rows` are the screen's rows, with their ANSI styles. `atMs` is the time at which the frame
- * appears, measured from the start of the recording.
+ * One frame of a screencast. `rows` are the screen's rows, with their ANSI styles. `atMs` is the time at which the
+ * frame appears, measured from the start of the screencast.
  */
 export interface ScreencastFrame {
   readonly atMs: number
   readonly rows: readonly string[]
 }
 
-/** The size of a recording, in cells: that of a default terminal. */
+/** The size of a screencast, in cells: that of a default terminal. */
 export const SCREENCAST_SIZE = { columns: 80, rows: 24 }
 const layout: Layout = {
   paneTopRow: 2,
@@ -38,10 +38,10 @@ const layout: Layout = {
   isWide: true,
 }
 
-/** How long the last frame stays before a recording ends or loops. */
+/** How long the last frame stays before a screencast ends or loops. */
 export const LAST_FRAME_HOLD_MS = 3000
 const FRAME_MS = 100
-/** A recording plays at normal speed for this long, and then gets gradually faster. */
+/** A screencast plays at normal speed for this long, and then gets gradually faster. */
 const NORMAL_SPEED_MS = 20_000
 const MAX_DURATION_MS = 40_000
 
@@ -51,9 +51,9 @@ const defaultViews = (lab: Lab): readonly ViewName[] => {
 }
 
 /**
- * Plays a run until the simulated time `untilUs`, and returns the frames. Once the recording is `MAX_DURATION_MS` long,
- * it skips to the end. The stage shows `pageViews`. If that list is empty, it shows the story and the first of the
- * lab's panels that changes with the run.
+ * Plays a run until the simulated time `untilUs`, and returns the frames. Once the screencast is `MAX_DURATION_MS`
+ * long, it skips to the end. The stage shows `pageViews`. If that list is empty, the stage shows the story and the
+ * first of the lab's panels that changes with the run.
  */
 export const recordScreencast = (
   lab: Lab,
@@ -78,11 +78,10 @@ export const recordScreencast = (
   let running = playLab(createRunningLab(lab, inputs))
   let atMs = 0
   for (; running.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
-    // Playback speeds up as `watchedMs` grows, so keep `watchedMs` at 0 for the first `NORMAL_SPEED_MS` of the
-    // recording.
+    // Playback speeds up with the time already played (`watchedMs`), so hold that at 0 for the first `NORMAL_SPEED_MS`.
     running = { ...running, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
     frames.push({ atMs, rows: rowsOf(running) })
-    running = advanceWithoutStopping(running, FRAME_MS)
+    running = tickLabWithoutAutoStop(running, FRAME_MS)
   }
   const last = withSession(running, running.session.advanceTo(untilUs))
   return [...frames, { atMs, rows: rowsOf(stopLab(last)) }]

@@ -13,8 +13,8 @@ export const SHARE_OPTIONS = [
  * Handles a key press on the share screen. The screen's state is the run code that it displays, and a null state closes
  * the screen.
  *
- * If there is a `lab`, the keys 1 to 3 export the run in one of the `SHARE_OPTIONS`. The animated formats show `views`.
- * Any other key closes the screen.
+ * If there is a `lab`, the keys 1 to 3 export the run in one of the `SHARE_OPTIONS`. Any other key closes the screen.
+ * `views` lists what an animation shows, such as `map`.
  */
 export const onShareKey = (
   runCode: string,

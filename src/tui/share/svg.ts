@@ -37,8 +37,8 @@ interface TextStyle {
 const AMBER = ['38;5;136', '#af8700'] as const
 
 /**
- * Pairs each of the 16 colours with its SGR code. `black` is the code for black: 30 for the foreground, or 40 for the
- * background. The codes of the bright colours are 60 higher than those of the normal ones.
+ * Pairs each of the 16 colours with its SGR code. The codes of the eight normal colours start at `black` (30 for the
+ * foreground, 40 for the background), and those of the bright ones at `black + 60`.
  */
 const coloursByCode = (black: number): readonly (readonly [string, string])[] =>
   COLOURS.map((colour, index) => [`${black + (index < 8 ? index : 52 + index)}`, colour])

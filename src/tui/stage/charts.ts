@@ -21,7 +21,7 @@ export interface ChartBar {
 /** A row of column headers, followed by the data rows. The first column holds the rows' names. */
 type Table = readonly (readonly string[])[]
 
-/** The data of one chart. It can have three parts: bars, a table of numbers, and a plot of rates over time. */
+/** The data of one chart, which shows bars, a table of numbers, or rates over time. */
 export interface ChartView {
   readonly title: string
   readonly bars: readonly ChartBar[]
@@ -43,7 +43,7 @@ const tableOfRun = (session: Session, { table }: LabChart): Table => {
   ]
 }
 
-/** Describes the charts for a screen reader: their rates over time, and a line for each bar or table row. */
+/** Describes the charts for a screen reader, with a line for each time series, bar or table row. */
 export const describeCharts = (views: readonly ChartView[]): readonly string[] =>
   views.flatMap(({ bars, rates, table: [heads = [], ...rows] = [] }) => [
     ...(rates ? describeRates(rates) : []),

@@ -33,7 +33,7 @@ export const boxesOverlap = (a: Box, b: Box): boolean =>
 const offsetsWithin = (radius: number): readonly number[] =>
   Array.from({ length: 2 * radius + 1 }, (_, index) => index - radius)
 
-/** The offsets that `takeNear` tries, nearest first. A row is about as high as two columns are wide. */
+/** How far `takeNear` may shift a box, nearest first. A row is about as high as two columns are wide. */
 const NEARBY_OFFSETS = offsetsWithin(4)
   .flatMap(y => offsetsWithin(9).map(x => ({ x, y: -y })))
   .sort((a, b) => Math.hypot(a.x, 2 * a.y) - Math.hypot(b.x, 2 * b.y))
@@ -61,7 +61,6 @@ export class FreeSpace {
     return box
   }
 
-  /** Takes the first of these places that is free and suitable. Undefined if there is none. */
   takeFirst(places: readonly Box[], isSuitable: (box: Box) => boolean = () => true): Box | undefined {
     const place = places.find(box => this.isFree(box) && isSuitable(box))
     return place && this.take(place)

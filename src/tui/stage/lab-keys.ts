@@ -25,8 +25,8 @@ const withRestartNotice = (running: RunningLab, message: string): LabTransition 
 })
 
 /**
- * Handles a key that means the same in every lab: `space`, the arrows, undo, redo, restart, and showing or hiding
- * background traffic. Any other action changes nothing.
+ * Handles an action that means the same in every lab: play or pause (`run`), the arrows, undo, redo, restart, and
+ * showing or hiding background traffic. Any other action changes nothing.
  */
 export const onRunControlKey = (running: RunningLab, action: KeyAction): LabTransition => {
   const { session } = running
@@ -78,9 +78,9 @@ const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition =
  * Handles a letter that the lab binds to a knob or to commands. A knob that cannot change mid-run, or that has
  * `restartsOnKeyPress`, restarts the run.
  *
- * Any other key acts on the current run. Playback resumes if it had stopped by itself, but stays paused if the learner
- * paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the key's commands as
- * concurrent with the latest event.
+ * Every other bound letter acts on the current run. Playback resumes if it had stopped by itself, but stays paused if
+ * the learner paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the letter's
+ * commands as concurrent with the latest event.
  */
 export const onLabKey = (running: RunningLab, letter: string): LabTransition => {
   const { session } = running

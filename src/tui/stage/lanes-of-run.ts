@@ -9,8 +9,8 @@ import type { DrawableLab } from './running-lab.ts'
 import type { SpaceTimeView } from './space-time-diagram.ts'
 
 /**
- * Orders the lanes from left to right. The servers go in the middle, and each client goes on the side nearer its home
- * server (`at`). A client without a home server goes on the left.
+ * Orders the lanes from left to right. The servers go in the middle, and each client goes on the side nearer the server
+ * that it is attached to (`at`). An unattached client goes on the left.
  */
 const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): readonly NodeId[] => {
   // Two clients of a single server go on either side of it, so that their messages do not cross.
@@ -40,8 +40,8 @@ export const lanesOfRun = ({ session }: DrawableLab): LanesView =>
   lanesOf(session.lab, session.servers, session.clients)
 
 /**
- * The space-time diagram of the run so far. It includes the set-up that ran before the learner started watching,
- * because a prediction can ask about the set-up.
+ * The space-time diagram of the run so far. It includes the events from before the learner started watching, because a
+ * prediction can ask about them.
  */
 export const spaceTimeViewOfRun = (running: DrawableLab): SpaceTimeView => ({
   lanes: lanesOfRun(running).lanes.map(lane => {

@@ -26,8 +26,8 @@ interface LaneCuts {
    */
   readonly partitions: readonly number[]
   /**
-   * The cut links that need a marker of their own, because no partition's divider lies between their two lanes. A link
-   * that is cut both ways has two entries.
+   * The cut links that cross none of the `partitions`, and so are marked individually. A link that is cut both ways has
+   * two entries.
    */
   readonly links: readonly { readonly from: number; readonly to: number }[]
 }
@@ -39,7 +39,7 @@ export interface LanesView {
    * the side nearer the server that it is attached to.
    */
   readonly lanes: readonly Lane[]
-  /** Replacement texts for the labels on message arrows, keyed by the protocol's own label. */
+  /** Replacement texts for the labels on message arrows, keyed by the message's `info.word`. */
   readonly words?: { readonly [word: string]: string }
   /**
    * Works out how to show these cut links among the lanes: as dividers for partitions, and as markers for the remaining
@@ -52,8 +52,8 @@ export interface LanesView {
  * Classifies cut links into partitions and individual cuts. A gap between two adjacent servers' lanes is a partition if
  * every server left of the gap is cut off from every server right of it, in both directions.
  *
- * `homeServerOf` maps a client to the server that it is attached to, and any other node to itself. A client that is cut
- * off only along with its home server gets no marker.
+ * `homeServerOf` maps a client to the server that it is attached to, and any other node to itself. A client's cut link
+ * is left out if its home server has the same cut.
  */
 export const computeLaneCuts = (
   cuts: CutLinks,
@@ -73,7 +73,7 @@ export const computeLaneCuts = (
   const links = [...cuts].flatMap(link => {
     const [a = '', b = ''] = link.split('>')
     const [from, to] = [laneOf(a), laneOf(b)]
-    // If Alice is attached to n1 and n1 is cut off from n2, the cut from Alice to n2 needs no marker of its own.
+    // If Alice is attached to n1 and the link n1–n2 is cut, the cut link Alice–n2 need not be drawn.
     const isImplied = (homeServerOf(a) !== a || homeServerOf(b) !== b) && isCut(homeServerOf(a), homeServerOf(b))
     const crossesPartition = partitions.some(partition => from <= partition !== to <= partition)
     return from < 0 || to < 0 || isImplied || crossesPartition ? [] : [{ from, to }]
@@ -146,8 +146,8 @@ const STATUS_MARKERS = {
 } as const
 
 /**
- * Draws a machine's lane. While the machine is down or paused, a glyph replaces the line. Each such stretch gets a
- * single label, `down` or `frozen`.
+ * Draws a machine's lane. While the machine is down or paused, a glyph replaces the vertical line. Each such stretch is
+ * labelled once, with its word from `STATUS_MARKERS`.
  */
 const drawLane = (
   canvas: Canvas,

@@ -72,9 +72,8 @@ export class LineRouter {
   /** For each cell, a bit mask of the directions in which the lines routed so far leave it. */
   readonly #directionMasks: Uint8Array
   /**
-   * Records which bundle (a set of lines that may merge) first ran a line through each side of each cell. It is indexed
-   * by `4 * cell + direction`. It tells a later line whether it would merge with its own bundle there, or collide with
-   * another.
+   * For each cell and direction, the bundle whose line first left the cell that way, indexed by `4 * cell + direction`.
+   * It tells a later line whether it would merge with its own bundle there, or collide with another.
    */
   readonly #bundleByExit: (string | undefined)[]
   /**
@@ -156,9 +155,8 @@ export class LineRouter {
       const cell = this.#cellAt(x + DX[direction]!, y + DY[direction]!)
       if (cell < 0) return
       const state = 4 * cell + direction
-      // A line's possible end points, such as the border of a card, lie in blocked cells. So a blocked cell can be
-      // entered, but only to end the line there. A line cannot end on its first step (`from < 0`), because it needs at
-      // least one cell for a message to travel on.
+      // A blocked cell, such as a card's border, can be entered only if it is one of `ends`. Even that is ruled out on
+      // a line's first step (`from < 0`), because a line needs at least one cell for a message to travel on.
       const total = cost + (this.#blocked[cell] ? ((from < 0 ? undefined : costByEndState.get(state)) ?? 2 ** 30) : 0)
       if (total >= costs[state]! || isDone[state]) return
       costs[state] = total

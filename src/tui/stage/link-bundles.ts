@@ -4,8 +4,11 @@ import { connectedGroupsOf, type PartitionWall } from './walls.ts'
 /** Two nodes (machines or clients) that need a line between them on the map. */
 export interface MapConnection extends NodePair {
   /**
-   * Whether the link works, or how it is cut. `cut-one-way` is cut only from `from` to `to`. `cut` is cut in both
-   * directions. So is `partitioned`, but such a link also crosses a partition that is drawn as a line across the map.
+   * Whether the link works, or how it is cut.
+   *
+   * - `cut-one-way`: cut only from `from` to `to`.
+   * - `cut`: cut in both directions.
+   * - `partitioned`: cut in both directions, by a partition that is drawn as a line across the map.
    */
   readonly state: 'works' | 'partitioned' | 'cut' | 'cut-one-way'
   /** Links with the same `bundle` name may merge into one line, as those that fan out of one machine do. */
@@ -30,11 +33,10 @@ const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * The most cut links that get a line each, among machines that normally all talk to one another. The working links of
- * such machines are drawn as one shared line (a bus), which suggests that all of them are connected.
+ * The limit on cut links that are drawn as lines within a set of fully connected machines.
  *
- * With more cuts than this, a bus would mislead. Each working link then gets its own line, and each cut link gets only
- * a caption such as `n1 ╳ n4`.
+ * The set's working links normally share one line (a bus), which would mislead if there were more cuts than this. Each
+ * working link then gets its own line, and each cut link only a caption such as `n1 ╳ n4`.
  */
 const MAX_CUT_LINES = 3
 
@@ -63,8 +65,8 @@ const isCutOffFromClique = (id: string, clique: readonly string[], links: readon
 }
 
 /**
- * Merges the links between two tiers, such as gateways that all call the same servers, into one line. The remaining
- * links merge only where at least `minFanLinks` of them fan out of, or into, one node.
+ * Merges the links between two tiers into one line. For example, two gateways that both call the same two servers share
+ * a line. All other links go to `bundleFans`.
  */
 const bundleTiers = (links: readonly MapConnection[], minFanLinks: number): readonly MapConnection[] => {
   const callersOf = (id: string): readonly string[] =>
@@ -108,8 +110,7 @@ const bundleFans = (links: readonly MapConnection[], minLinks: number): readonly
  * Every pair of nodes that needs a line on the map. No lines are merged yet: `bundleConnections` does that. `wall` is
  * the line that marks a partition on the map, if one is drawn.
  *
- * Cuts between nodes that never talk to each other are normally left out. They are included if there is no wall and no
- * other cut, because the fault would otherwise be invisible.
+ * Cuts between nodes that never talk to each other are left out, unless nothing else on the map would show the fault.
  */
 export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): readonly MapConnection[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
@@ -150,15 +151,15 @@ interface LinksByCategory {
   readonly clientsToHomeServer: MapConnection[]
   readonly clientsBypassingHomeServer: MapConnection[]
   readonly clientsWithoutHomeServer: MapConnection[]
-  /** The links among fully connected machines, which are drawn as a single line. */
+  /** The links among fully connected machines. The links of each such set share one line (a bus). */
   readonly buses: MapConnection[]
   readonly cuts: MapConnection[]
   readonly others: MapConnection[]
 }
 
 /**
- * Decides which links merge into one line, by giving them the same `bundle`. Returns them in routing order: links that
- * are always on the map come before those that come and go, such as cut links.
+ * Decides which connections merge into one line, by giving them the same `bundle`. Returns them in routing order: those
+ * that are always on the map come before those that come and go, such as cuts.
  */
 export const bundleConnections = (links: readonly MapConnection[], view: MapView): readonly MapConnection[] => {
   const { cards, clients } = view
@@ -168,9 +169,8 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
   )
   const cliques = findCliques(ids, links)
   const uncut = new Set(links.filter(link => !isCut(link)).map(pairKey))
-  // Each set of machines that are still linked to one another gets a shared line (a bus) of its own. A `partitioned`
-  // link does not split a set, because the bus is drawn unbroken, and the wall that marks the partition is drawn across
-  // it.
+  // An island is a group of machines that the map shows as connected. Links that a partition cuts (`partitioned`) count
+  // as connections here, because they are drawn unbroken, with the partition's line across them.
   const islands = connectedGroupsOf(ids, (from, to) => uncut.has(pairKey({ from, to })))
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOf = (id: string): string | undefined => {
@@ -190,8 +190,8 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
   for (const link of links) {
     const { from, to } = link
     const bus = busOf(from) === busOf(to) ? busOf(from) : undefined
-    // A machine that is cut off from the rest of its clique is still drawn attached to the clique's bus. Its cuts are
-    // marked on the stretch of line between its card and the bus.
+    // A machine that is cut off from the rest of its clique is still drawn attached to the clique's shared line (its
+    // bus). The cuts are marked between the machine's card and that line.
     const clique =
       isolated.includes(from) || isolated.includes(to)
         ? cliques.find(candidate => candidate.includes(from) && candidate.includes(to))

@@ -12,8 +12,8 @@ const requestOf = (cause: TraceCause): string | undefined =>
  * Rewrites the story so far as the machines' log files, merged by timestamps from each machine's own clock. Lines that
  * no machine would log are left out, such as the learner's actions, lost messages and findings.
  *
- * With `groupByRequest`, the lines are tagged with their request's id and sorted by that id instead. Each request's
- * lines then stay in their true order.
+ * With `groupByRequest`, the lines are tagged with their request's id and sorted by that id. The timestamps are
+ * ignored, so each request's lines keep their true order.
  */
 const asLogs = (story: StoryView, { trace, lab }: Session, groupByRequest: boolean): StoryView => {
   const causes = new Map(trace.map(({ index, cause }) => [index, cause]))
@@ -44,9 +44,9 @@ const markCausalPast = (story: StoryView, { trace }: Session, mark: string): Sto
 }
 
 /**
- * Adapts the story to the entries of a page's `show:`.
+ * Adapts the story to `views`, the entries of a page's `show:` list.
  *
- * - `logs` turns the story into the machines' log files, and `ids` groups those by request id.
+ * - `logs` turns the story into the machines' log files. Adding `ids` groups the log lines by request id.
  * - Without `logs`, `causes` marks the story lines that may have caused the current one.
  */
 export const storyForViews = (

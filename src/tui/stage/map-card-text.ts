@@ -15,7 +15,7 @@ const COUNT_WORDS = ['never', 'once', 'twice']
  *
  * - `{x}` is the value stored under the key `x`, or else the value labelled `x` in `view.facts`. `{role}` is the role.
  * - An uncommitted value, labelled `x?` in `view.facts`, takes precedence and is shown with a question mark.
- * - A missing `x` gives the lab's replacement for the text `no x` if there is one, or else `translate('nothing')`.
+ * - A missing `x` is shown as "nothing", unless the lab has a replacement for "no x" or for "nothing".
  * - `{x|times}` spells a count, such as `twice`, and `{x|wrap}` breaks a long value into lines.
  */
 export const fillCardTemplate = (template: string, view: NodeView, translate: (of: string) => string): string =>
@@ -50,8 +50,8 @@ const isHiddenLine = (template: string, view: NodeView, translate: (of: string) 
   )
 
 /**
- * A card's lines if the lab has no template for it. They show the stored values, the term, the first two of the
- * protocol's `facts`, and the role.
+ * A card's lines if the lab has no template for it. They show the stored values, the election term if there is one, the
+ * first two `facts`, and the role.
  */
 const defaultCardLines = (view: NodeView, translate: (of: string) => string): readonly string[] => [
   ...(Object.keys(view.values).length === 0 ? ['empty'] : []),
@@ -107,8 +107,8 @@ const LINES_PER_WRAPPED_VALUE = 3
 
 /**
  * How many lines of text to reserve on each machine's card. The estimate ignores the run, so that the map keeps its
- * height. It counts a line for each template such as `price {price}`, and allows for one multi-line value, because the
- * lab file's `words` table can replace a value with a text that contains line breaks.
+ * height. It counts a line for each template such as `price {price}`, plus the line breaks in the tallest of the lab's
+ * replacement texts (`words`).
  */
 export const maxCardLines = ({ nodes, words }: Lab, templatesByRole: Lab['cards']): number => {
   const breaks = Math.max(0, ...Object.values(words).map(word => word.split('\n').length - 1))

@@ -17,7 +17,7 @@ const fitCardLines = (lines: readonly string[], { width, height }: Box, { glyph 
   const fitting = lines.filter(line => stringWidth(line) <= room).slice(0, height - 2)
   if (fitting.length > 0) return fitting
   const [first = ''] = lines
-  // Shorten a text such as `12345 waiting` to its number, because a truncated number would read as a different one.
+  // Shorten a text such as `queue 12345` to its number, because `queue 12…` would read as a different number.
   const count = /^[a-z ]*?(\S*\d\S*)[a-z ]*$/i.exec(first)?.[1]
   if (count !== undefined && stringWidth(count) <= room) return [count]
   return [`${plainText(wrapText([{ text: first }], room - 1)[0] ?? [])}${glyph.ellipsis}`]

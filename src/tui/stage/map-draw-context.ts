@@ -7,7 +7,6 @@ import type { MapPlacement } from './place-cards.ts'
 import type { DrawnLinks } from './route-links.ts'
 import type { PartitionWall } from './walls.ts'
 
-/** What the functions that draw one map share, including the canvas that they draw on. */
 export interface MapDrawContext {
   readonly view: MapView
   readonly theme: Theme

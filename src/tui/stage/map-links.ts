@@ -73,7 +73,7 @@ export const pathIndexesNear = (path: readonly Point[], index: number = (path.le
 
 /**
  * Whether text can go in the box's first row without hiding a link. The text may cover a horizontal stretch of
- * `ownLink`, the link that it labels, or of any link in the same `bundle`.
+ * `ownLink`, the link that it labels, or of any link that is merged with `ownLink`.
  */
 export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ownLink?: DrawnLink): boolean => {
   for (let column = x; column < x + width; column++)
@@ -88,7 +88,7 @@ export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ow
 
 /**
  * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. Each increase
- * in `distance` moves the boxes one row further from the cell. The boxes on the right and left move upwards.
+ * in `distance` moves the boxes below the cell down by a row, and all the others up.
  */
 export const labelPlacesAround = ({ x, y }: Point, width: number, distance = 1): readonly Box[] => {
   const half = Math.floor(width / 2)
@@ -127,9 +127,9 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: DrawnLink, tex
 }
 
 /**
- * Marks each cut link with a cross, plus an arrow if only one direction is cut. Links across a drawn partition need
- * none. Merged links that are cut in the same way share a cross. If every cell of a link is already marked or also
- * carries a link in another state, the link gets a caption that names its ends.
+ * Marks each cut link with a cross, plus an arrow if only one direction is cut. Links across a drawn partition need no
+ * cross. Merged links that are cut in the same way share one. A link with no suitable cell for its cross gets a caption
+ * that names its ends.
  */
 export const markCutLinks = (context: MapDrawContext): void => {
   const { cut, up, right, down, left } = context.theme.glyph
@@ -187,8 +187,8 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
 }
 
 /**
- * Labels each slow link with its delay, if there is room. The label goes next to a cell that carries no link with
- * another delay. Links that merge into one line and have the same delay share a label.
+ * Labels each slow link with its delay, if there is room. The label goes next to a cell whose links all have that
+ * delay. Links that merge into one line and have the same delay share a label.
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, drawnLinks, space } = context

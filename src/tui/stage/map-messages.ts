@@ -16,7 +16,10 @@ export interface DrawnMessage {
 }
 
 const MAX_LABELLED_MESSAGES = 24
-/** If more messages than this are in flight, an arrowhead whose cell is occupied is left out instead of being moved. */
+/**
+ * With more messages in flight than this, an arrowhead whose cell is taken is left out instead of being moved along its
+ * link.
+ */
 const CROWDED_MAP_MESSAGES = MAX_LABELLED_MESSAGES
 
 const styleOf = ({ state, selected, letter }: MapMessage): Style =>
@@ -24,7 +27,7 @@ const styleOf = ({ state, selected, letter }: MapMessage): Style =>
 
 /**
  * Draws a message's arrowhead on its link, in the free cell that best matches how far it has travelled. A message lost
- * to a partition is drawn on the partition's wall. Returns the cell, or undefined if nothing was drawn.
+ * to a partition is drawn on the line that marks the partition. Returns the cell, or undefined if nothing was drawn.
  */
 const drawArrowhead = (context: MapDrawContext, message: MapMessage, drawnLink: DrawnLink): Point | undefined => {
   const { canvas, space, wall, theme, view } = context
@@ -35,8 +38,8 @@ const drawArrowhead = (context: MapDrawContext, message: MapMessage, drawnLink: 
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
   const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : pathIndexesNear(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(cellBox(path[at]!)))
-  // A message that is selected, or that the learner can select by typing its letter, must be drawn even if its link has
-  // no free cell.
+  // A message that is selected, or is offered for selection under a `letter`, must be drawn even if its link has no
+  // free cell.
   if (index === undefined && message.letter === null && !message.selected) return undefined
   const at = index ?? wanted
   const arrowheadCell = index === undefined ? space.takeNear(cellBox(path[at]!)) : space.take(cellBox(path[at]!))

@@ -19,7 +19,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { cardLinesOf, cleanCardLines, fillCardTemplate, maxCardLines, wordTranslatorOf } from './map-card-text.ts'
 import type { MapCard, MapClient, MapMessage, MapView, NodePair } from './map-view.ts'
-import { networkOfRun } from './network-of-run.ts'
+import { mapLinksOfRun } from './network-of-run.ts'
 import { currentStoryLineIndex, type DrawableLab, openingUs } from './running-lab.ts'
 
 const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
@@ -72,8 +72,8 @@ const withClockOffset = (session: Session, id: NodeId): NodeView => {
 const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
-  // Change only a length that is shown as a plain number. Any other format is taken to mean a bounded queue, which
-  // might reject some of the inbox's messages.
+  // Change the `queue` fact only if it is a plain number. Any other format may show a limit, and a full queue would
+  // reject some of the waiting messages.
   const addInbox = (fact: Fact): Fact =>
     fact.label === FACT_LABELS.queue && fact.amount !== undefined && fact.value === `${fact.amount}`
       ? numberFact(fact.label, fact.amount + inboxLength)
@@ -81,7 +81,7 @@ const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): No
   return { ...view, facts: view.facts.map(addInbox) }
 }
 
-/** The default text for each status of a machine. It is shown on a card that would otherwise be blank. */
+/** The default text on a machine's card if the card has nothing else to show. */
 const STATUS_TEXTS = { up: 'up', paused: 'frozen', down: 'dead' } as const
 
 const cardOf = (
@@ -129,7 +129,7 @@ const latestRequestOf = ({ lab, history }: Session, client: string): Operation |
 
 /**
  * The state of a client's request: `waits` while it is pending, and then its outcome, such as `answered` or `refused`.
- * Empty if there is no request. The state is shown as it is, unless the lab or `REQUEST_STATE_TEXTS` has a text for it.
+ * Empty if there is no request. These words appear on screen, unless the lab or `REQUEST_STATE_TEXTS` replaces them.
  */
 const requestStateOf = (op: Operation | undefined): string =>
   op === undefined ? '' : isOpen(op) ? 'waits' : outcomeKeyOf(op)
@@ -285,7 +285,7 @@ export const mapOfRun = (
   const [cardSet] = shownNames(views, 'cards')
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
-  const { workingLinks, cuts } = networkOfRun(session, running.showsBackgroundTraffic)
+  const { workingLinks, cuts } = mapLinksOfRun(session, running.showsBackgroundTraffic)
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
   const withRepresentatives = <Link extends NodePair>(link: Link): Link => ({

@@ -10,8 +10,8 @@ import { countRowsOfCards, minMapRows } from './place-cards.ts'
 /** The lines of text to reserve in each machine's card if the view has no `maxCardLines`. */
 const DEFAULT_CARD_LINES = 4
 /**
- * The most link-selection letters that are drawn on the links themselves. With more, it is likely that several of the
- * links are merged into one drawn line, so the letters go in a legend below the map.
+ * The most links that can be labelled on the map with the letter that selects them. More links probably share a drawn
+ * line, so their letters go in a legend below the map.
  */
 const MAX_LETTERS_ON_LINES = 3
 
@@ -35,8 +35,8 @@ const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] 
 }
 
 /**
- * Divides the panel's rows between the map and the legend of link-selection letters. If there is a legend, the letters
- * are removed from the map.
+ * Divides the panel's rows between the map and the legend, if there is one. The links' letters then appear only in the
+ * legend.
  */
 const splitOffLegend = (
   view: MapView,
@@ -49,9 +49,9 @@ const splitOffLegend = (
 }
 
 /**
- * Makes a panel of the map. The map asks for at most `maxRows` rows, unless it needs more to fit `minCardLines` lines
- * of text on each card. The height that fits those lines is also the default minimum. If there is a legend of
- * link-selection letters, its rows are added to both heights.
+ * Makes a panel of the map. By default, its minimum height is what fits `minCardLines` lines of text on each card. The
+ * map asks for at most `maxRows` rows, unless those lines need more. A legend below the map adds its rows to both
+ * limits.
  */
 export const mapPanel = (view: MapView, maxRows: number, minHeightOverride?: number, minCardLines = 1): Panel => ({
   heightRange: width => {

@@ -19,7 +19,7 @@ export interface MapCard {
   /** Whether the machine's state has just changed. If so, the card's text is emphasised. */
   readonly hasJustChanged: boolean
   readonly selected: boolean
-  /** The key that selects this machine, while the sandbox labels the map with letters to type. Otherwise null. */
+  /** The letter that the learner can type to select this machine. Null unless the sandbox is offering such letters. */
   readonly letter: string | null
 }
 
@@ -37,7 +37,7 @@ export interface MapClient {
   readonly statusText: string
   readonly style: Style
   readonly selected: boolean
-  /** The key that selects this client, while the sandbox labels the map with letters to type. Otherwise null. */
+  /** The letter that the learner can type to select this client. Null unless the sandbox is offering such letters. */
   readonly letter: string | null
 }
 
@@ -50,14 +50,13 @@ export interface MapMessage {
   readonly progress: number
   /** One or two words. */
   readonly label: string
-  /** A `held` message is kept back by the network until it is released, so it has no arrival time yet. */
+  /** A `held` message was stopped on its way by a `hold` action, and has no arrival time until it is released. */
   readonly state: 'in-flight' | 'lost' | 'held'
   readonly selected: boolean
-  /** The key that selects this message, while the sandbox labels the map with letters to type. Otherwise null. */
+  /** The letter that the learner can type to select this message. Null unless the sandbox is offering such letters. */
   readonly letter: string | null
 }
 
-/** The ids of the nodes at the two ends of a link or a message. */
 export interface NodePair {
   readonly from: string
   readonly to: string
@@ -65,13 +64,11 @@ export interface NodePair {
 
 /** A link that is cut in the direction from `from` to `to`. */
 export interface MapCut extends NodePair {
-  /**
-   * Whether the two nodes have no reason to talk to each other. The map would not draw such a link if it were not cut.
-   */
+  /** Whether the link would be absent from the map without this cut, because its nodes do not talk to each other. */
   readonly isLinkUnused?: boolean
 }
 
-/** A link that is not cut. Its two nodes are configured to talk to each other, or have exchanged messages. */
+/** An uncut link between two nodes that are configured to talk to each other, or have exchanged messages. */
 export interface WorkingLink extends NodePair {
   /** Whether a message is on the link, or was sent over it within the last simulated second. */
   readonly isInUse?: boolean
@@ -79,9 +76,9 @@ export interface WorkingLink extends NodePair {
   readonly delay?: string | undefined
 }
 
-/** A link that the map marks, either because a letter selects it or because it is selected. */
+/** A link that the learner has selected, or can select by typing a letter. */
 interface SelectableLink extends NodePair {
-  /** The key that selects this link. Null if the link is marked only because it is selected. */
+  /** The letter that selects this link. Null if the link is already selected. */
   readonly letter: string | null
 }
 

@@ -31,8 +31,8 @@ const withSelectionMark = (client: MapClient, { glyph }: Theme): MapClient =>
     : client
 
 /**
- * Places a client's status below its name, or as near as possible. A short status reserves extra width, so that links
- * are not rerouted when it changes.
+ * Places a client's `statusText` below its name, or as near as possible. A short text reserves extra width, so that
+ * links are not rerouted when it changes.
  */
 const placeStatus = ({ statusText }: MapClient, name: Box, space: FreeSpace): Box | undefined => {
   const wanted = cellBox({ x: name.x, y: name.y + 1 }, stringWidth(statusText))
@@ -44,9 +44,6 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
     canvas.text(x, row, width > 1 ? glyph.double.repeat(width) : glyph.doubleVertical, 'bad')
 }
 
-/**
- * Draws the map on a new canvas. Returns the canvas together with the positions of the nodes, links and messages on it.
- */
 export const drawMapWithPositions = (
   originalView: MapView,
   size: BoxSize,

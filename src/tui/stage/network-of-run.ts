@@ -24,7 +24,7 @@ const hopsIn = (config: Json | undefined): readonly unknown[] =>
  * configuration is untyped, so every option's value is a candidate, with two exceptions.
  *
  * - `via` lists the middleboxes on the way to a server, and only the first is a neighbour.
- * - `name` says whom a client expects to reach, not where it sends.
+ * - `name` is the identity that a client expects its server to have, not an address.
  */
 const neighbourCandidatesIn = (config: Json | undefined): readonly unknown[] => [
   ...Object.entries(config ?? {}).flatMap(([option, value]) => (option === 'via' || option === 'name' ? [] : value)),
@@ -49,8 +49,8 @@ const latencyOf = ({ spec, world }: Session, from: NodeId, to: NodeId): Distribu
   world.links[from]?.[to]?.overrides?.latencyMs ?? compileSpec(spec).link(from, to).spec.latencyMs
 
 /**
- * The label for a link's delay, given its latency in each direction. Undefined if neither median reaches
- * `SLOW_LINK_MS`.
+ * The label for a link's delay, given its latency in each direction. Undefined if the median is below `SLOW_LINK_MS` in
+ * both directions.
  *
  * A constant or uniform latency is shown with its full range: `75 ms` or `2–250 ms`. Any other distribution is shown as
  * `about 75 ms` if it varies little (p99 < 1.5 × p1), and otherwise as `delay varies`.
@@ -82,7 +82,8 @@ const RECENT_EVENTS = 256
 
 /**
  * The `pairKey` of each pair of nodes that has a message in flight, or has exchanged one in the last `IN_USE_US`.
- * Messages sent before the latest `configure` command do not count, because that command may have removed their links.
+ * Messages sent before the latest `configure` action do not count, because it may have changed which nodes talk to each
+ * other.
  */
 const pairsInUse = (
   { trace, nowUs, messagesInFlight }: Session,
@@ -97,8 +98,9 @@ const pairsInUse = (
 }
 
 /**
- * Whether a machine may talk to all other machines of its role. The map links such machines before any message is sent.
- * A `term` is taken as the sign of a protocol with elections, such as Raft, whose members all talk to each other.
+ * Whether a machine may talk to all machines that have the same role in the lab file. The map links such machines
+ * before any message is sent. A `term` is taken as the sign of a protocol with elections, such as Raft, whose members
+ * all talk to each other.
  */
 const isFullyMeshed = ({ role, term }: NodeView): boolean =>
   term !== undefined || role === 'replica' || role === 'miner'
@@ -110,7 +112,7 @@ const isFullyMeshed = ({ role, term }: NodeView): boolean =>
  * A link with recent traffic is flagged `isInUse`. Background traffic, such as heartbeats, counts for that flag only if
  * `includesBackgroundTraffic` is set.
  */
-export const networkOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
+export const mapLinksOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
   const nodes = new Map(lab.nodes.map(node => [node.id, node]))
   const configured = new Map(
@@ -127,8 +129,8 @@ export const networkOfRun = (session: Session, includesBackgroundTraffic: boolea
     if (nodes.get(a)?.role === nodes.get(b)?.role && fullyMeshedRoles.has(nodes.get(a)?.role)) return true
     if (configured.get(a)?.includes(b) || configured.get(b)?.includes(a)) return true
     if (follows(a, b) || follows(b, a)) return true
-    // Nodes that have exchanged messages stay linked. The exception is a pair that some knob value makes neighbours:
-    // that pair is linked only while the current configuration says so, which was checked above.
+    // Nodes that have exchanged messages stay linked, unless a knob can make one node's configuration name the other.
+    // Such a pair follows the current configuration, which was checked above.
     return (
       (hasSent(a, b) || hasSent(b, a)) &&
       !neighboursUnderAnyKnobValue.get(a)?.has(b) &&
@@ -153,9 +155,9 @@ export const networkOfRun = (session: Session, includesBackgroundTraffic: boolea
   }
   for (const [index, a] of servers.entries())
     for (const b of servers.slice(index + 1)) {
-      // If only one machine's configuration names the other, treat that machine as the caller and make it `from`. The
-      // map merges links with the same `from` or the same `to`, so calls into a machine then share one line, and calls
-      // out of it share another.
+      // If `a` can be configured to call `b` but not the reverse, `a` becomes `from`, and vice versa. The map merges
+      // links with the same `from` or the same `to`, so calls into a machine then share one line, and calls out of it
+      // share another.
       const [from, to] =
         neighboursUnderAnyKnobValue.get(b)?.has(a) && !neighboursUnderAnyKnobValue.get(a)?.has(b) ? [b, a] : [a, b]
       add(from, to, areLinked(a, b))

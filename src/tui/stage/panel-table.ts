@@ -37,8 +37,8 @@ export interface StageContext {
   /** What the learner has selected on the map, and the letters that they can type to select something else. */
   readonly selectionState?: MapSelectionState
   /**
-   * Whether to fill spare rows with panels that are not in `views` (default: `layout.isTall`). The story is then always
-   * added, and the map is added if the page shows a diagram or chart.
+   * Whether to fill spare rows with panels that the page did not ask for (default: `layout.isTall`). The story is then
+   * always added, and the map is added if the page shows a diagram or chart.
    */
   readonly fillsSpareRows?: boolean
   /** The minimum height of the story panel, in rows. Other panels shrink to make room for it. */
@@ -50,7 +50,7 @@ export interface StagePanel extends Panel {
 }
 
 const asksFor = ({ views }: StageContext, kind: StageSectionKind): boolean => requestedSections(views).includes(kind)
-const hasMainPanel = ({ views }: StageContext): boolean => requestedSections(views).some(isDiagramOrChart)
+const hasDiagramOrChart = ({ views }: StageContext): boolean => requestedSections(views).some(isDiagramOrChart)
 
 /** The height of the map in an 80x24 terminal. The texts on the machines' cards are written to fit this height. */
 const DEFAULT_MAP_ROWS = 11
@@ -67,7 +67,7 @@ const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
 const maxMapRows = (context: StageContext, view: MapView): number => {
   const { rows } = context.layout
   if (asksFor(context, 'panel')) return Math.max(DEFAULT_MAP_ROWS, Math.round(rows / 3))
-  if (hasMainPanel(context)) return Math.max(Math.round(rows / 3), heightForTwoLineCards(view))
+  if (hasDiagramOrChart(context)) return Math.max(Math.round(rows / 3), heightForTwoLineCards(view))
   return Math.min(MAX_MAP_ROWS, asksFor(context, 'story') ? Math.max(DEFAULT_MAP_ROWS, Math.round(rows * 0.6)) : rows)
 }
 
@@ -79,7 +79,7 @@ const MIN_STORY_ROWS = 4
  * the page shows a diagram or chart.
  */
 const mapMinHeightOverride = (context: StageContext): number | undefined =>
-  context.layout.isSideBySide || hasMainPanel(context) || asksFor(context, 'lanes')
+  context.layout.isSideBySide || hasDiagramOrChart(context) || asksFor(context, 'lanes')
     ? undefined
     : context.layout.rows - MIN_STORY_ROWS
 
@@ -141,15 +141,15 @@ const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly
   if (!showsRun(views, running.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
-  return hasMainPanel(context) ? ['map', 'story'] : ['story']
+  return hasDiagramOrChart(context) ? ['map', 'story'] : ['story']
 }
 
 /**
- * A section's rank when height is shared out, where 0 is served first. Diagrams and charts come first, then the map,
- * then the story.
+ * A section's rank when height is shared out, where 0 is served first. Diagrams and charts have rank 0, the map 1, and
+ * the story 2.
  *
- * Charts shrink more gracefully than the map, so the map also gets rank 0 when the stage and the prose are side by
- * side. That does not apply if the page shows one of the lab's own diagrams (`panel=NAME`).
+ * With the stage beside the prose, the map moves up to rank 0, because charts shrink more gracefully than the map. It
+ * stays at 1 if the page shows one of the lab's own diagrams (`panel=NAME`).
  */
 const allocationOrderOf = (context: StageContext, kind: StageSectionKind): number => {
   if (kind === 'story') return 2

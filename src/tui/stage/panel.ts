@@ -3,7 +3,7 @@ import type { Theme } from '../theme.ts'
 
 /** The heights that a panel asks for, all measured in rows. */
 export interface HeightRange {
-  /** With fewer rows the panel is not useful. */
+  /** The smallest height at which the panel is useful. */
   readonly min: number
   /**
    * The preferred height. Every panel gets its preferred height before any panel grows further. The default is the
@@ -19,8 +19,7 @@ export interface Panel {
   /** An optional panel appears only if the required panels can have their ideal height. */
   readonly isOptional?: boolean
   /**
-   * The panel's rank when height is shared out (default 0). Lower values are served first, and on a tie the upper panel
-   * is.
+   * The panel's rank when height is shared out (default 0). Lower ranks are served first. The upper panel wins a tie.
    */
   readonly allocationOrder?: number
   heightRange(width: number): HeightRange

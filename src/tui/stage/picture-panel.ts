@@ -27,7 +27,7 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
 
 const shapePanel = (shape: Shape): Panel => (SHAPE_RENDERERS[shape.kind] as (shape: Shape) => Panel)(shape)
 
-/** Turns a `Picture` (size-independent content) into a panel: a heading above its parts, such as grids or gauges. */
+/** Turns a `Picture` (size-independent content) into a panel: a heading above its shapes, such as grids or gauges. */
 export const picturePanel = (picture: Picture): Panel => {
   const [title, aside] = [sanitizeLine(picture.title), sanitizeLine(picture.aside ?? '')]
   const shapes = picture.shapes.map(shapePanel)

@@ -9,7 +9,7 @@ import type { KeyAction } from '../keymap.ts'
 interface PlaybackTimers {
   /** Time since anything visible happened. Playback speeds up as it grows. */
   readonly quietMs: number
-  /** Time since playback was last started. Past `SPEEDUP_AFTER_MS`, playback gets faster as this grows. */
+  /** Real time since playback was last started. Past `SPEEDUP_AFTER_MS`, playback gets faster as this grows. */
   readonly watchedMs: number
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
@@ -38,15 +38,15 @@ export type Playback<Run> = PlayingRun<Run> | StoppedRun<Run>
 
 /** How far a run should advance in one tick (one frame of the animation). */
 export interface AdvanceRequest {
-  /** The most simulated time that the tick may cover, in microseconds. */
+  /** The most simulated time by which to advance, in microseconds. */
   readonly us: number
   /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
   readonly isFastForwarding: boolean
   /**
    * The playback speed as a multiple of the initial speed. `us` has already been multiplied by it.
    *
-   * The replay of an exercise also uses this number as the most story lines to add in one tick. At the initial speed
-   * that is one line, so the learner can see the code behind each.
+   * The replay of an exercise adds at most this many story lines per tick, so at first the learner sees the code for
+   * every line.
    */
   readonly speedup: number
 }
@@ -73,14 +73,15 @@ export interface PlaybackDriver<Run> {
   /** Steps to the next or previous event that shows on the screen. */
   stepEvent(run: Run, direction: 1 | -1): Run
   /**
-   * Moves to the next or previous story line. If there is none, returns the same object, and playback is unaffected.
+   * Moves to the next or previous story line. If there is none, returns the same object, so that playback is not
+   * paused.
    */
   stepStoryLine(run: Run, direction: 1 | -1): Run
 }
 
 const ZERO_TIMERS: PlaybackTimers = { quietMs: 0, watchedMs: 0, readingLeftMs: 0, sinceStoryLineMs: 0 }
 
-/** Sets a run playing at its initial speed. With `spaceKeepsPlaying`, the space bar briefly cannot pause it. */
+/** Sets a run playing at its initial speed. For `spaceKeepsPlaying`, see `PlayingRun`. */
 export const startPlayback = <Run>(
   driver: PlaybackDriver<Run>,
   run: Run,
@@ -104,11 +105,8 @@ export const stopPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run, autoSto
 
 /**
  * Applies a playback key to a run, or returns null for any other key. The space bar, whose action is named `'run'`,
- * toggles playback. Left and right move by one visible event, and up and down by one story line. Moving pauses
- * playback.
- *
- * For `SPACE_KEEPS_PLAYING_MS` after the learner presses a key that the lab defines, the space bar does not pause,
- * because they want to see that key's effect.
+ * toggles playback, but does not pause while `spaceKeepsPlaying` is set. Left and right move by one visible event, and
+ * up and down by one story line. Moving pauses playback.
  */
 export const applyPlaybackAction = <Run>(
   driver: PlaybackDriver<Run>,
@@ -128,20 +126,20 @@ export const applyPlaybackAction = <Run>(
 const MESSAGE_TRAVEL_S = 0.7
 /**
  * The pace at the start of a period in which nothing visible happens, in simulated µs per real second. The pace then
- * doubles for every 500 ms of `quietMs`, up to 64 times this value.
+ * doubles with every 500 ms of playback, up to 64 times this value.
  */
 const QUIET_US_PER_S = 400_000
 /**
- * When `sinceStoryLineMs` exceeds this, the messages in flight count as repetitive, and playback no longer slows below
- * real time for them. The limit is long enough to follow one request from a client through the servers and back.
+ * After this much playback without a new story line, the messages in flight no longer slow playback below real time.
+ * The limit is long enough to follow one request from a client through the servers and back.
  */
 const REPETITIVE_AFTER_MS = 3000
 const REAL_TIME_US_PER_S = 1_000_000
 
 /**
- * The pace in simulated microseconds per real second. The driver's fixed pace applies if it has one. Otherwise the
- * fastest visible message should take about `MESSAGE_TRAVEL_S`, except that repetitive messages play no slower than
- * real time. Null if there is no fixed pace and no visible message.
+ * The pace in simulated microseconds per real second. A fixed pace applies if there is one. Otherwise the fastest
+ * visible message should take about `MESSAGE_TRAVEL_S`, subject to `REPETITIVE_AFTER_MS`. Null if there is no fixed
+ * pace and no visible message.
  */
 const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: PlayingRun<Run>): number | null => {
   const fixed = driver.fixedPaceUsPerS(run)
@@ -177,27 +175,28 @@ const advanceAtPace = <Run>(
 /** How long playback waits, at its initial speed, for the learner to read a new story line. */
 const READING_MS = 900
 /**
- * For this long after the learner presses a key that the lab defines, `space` leaves the run playing instead of pausing
- * it, so that they see the key's effect.
+ * For this long after the learner presses a key that the lab defines, `space` is taken to mean "play", so it does not
+ * pause the run.
  */
 const SPACE_KEEPS_PLAYING_MS = 1500
 /** After playing for this long without a key press, a run starts to double its speed every `SPEED_DOUBLING_MS`. */
 const SPEEDUP_AFTER_MS = 6000
 const SPEED_DOUBLING_MS = 1000
 /**
- * The most times that the automatic speed-up doubles the initial speed. The resulting top speed plays the latency
- * lesson's thousand calls in about fifteen seconds.
+ * The most times that the automatic speed-up doubles the initial speed. This is enough to play the thousand calls of
+ * the lesson on latency in about fifteen seconds.
  */
 const MAX_SPEED_DOUBLINGS = 10
 /**
- * Replaces `MAX_SPEED_DOUBLINGS` while the learner watches background traffic, such as heartbeats. That traffic never
- * ends, so a high speed would gain nothing.
+ * Replaces `MAX_SPEED_DOUBLINGS` while the learner watches background traffic, such as heartbeats. That traffic goes on
+ * for ever, so there is no end to hurry to.
  */
 const MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC = 4
 
 /**
- * Advances a playing run by `elapsedMs` of real time, even if nothing is left to show. Unless the driver sets a fixed
- * pace, playback waits for each new story line to be read, and hurries while there is nothing to see.
+ * Advances a playing run by `elapsedMs` of real time, and leaves it playing even if nothing is left to show. Unless the
+ * driver sets a fixed pace, playback waits `READING_MS` after each new story line, and hurries while there is nothing
+ * to see.
  */
 export const tickPlaybackWithoutAutoStop = <Run>(
   driver: PlaybackDriver<Run>,
@@ -218,8 +217,8 @@ export const tickPlaybackWithoutAutoStop = <Run>(
 }
 
 /**
- * Whether a run seems to be in an endless loop. Playback has already sped up as far as it can, and messages still
- * travel without adding anything to the story.
+ * Whether a run seems to be in an endless loop. Playback has reached its top speed, and has shown messages for
+ * `REPETITIVE_AFTER_MS` without a new story line.
  */
 export const seemsToLoopForever = ({ watchedMs, sinceStoryLineMs }: PlaybackTimers): boolean =>
   watchedMs > SPEEDUP_AFTER_MS + MAX_SPEED_DOUBLINGS * SPEED_DOUBLING_MS && sinceStoryLineMs > REPETITIVE_AFTER_MS

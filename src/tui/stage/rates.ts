@@ -20,18 +20,16 @@ interface Series {
 export interface RatesView {
   readonly intervalUs: number
   /**
-   * The number of the interval after the last one in `counts`, counted from the start of the run. During a long idle
-   * period it lags behind the current time, so that the last event stays in view.
+   * The exclusive end of the intervals in `counts`, as an index from the start of the run. During a long idle period it
+   * lags behind the current time, so that the last event stays in view.
    */
   readonly endInterval: number
-  /** The number of intervals in the lab's whole duration. */
+  /** The lab's whole duration, in units of `intervalUs`. */
   readonly intervalsInFullRun: number
   readonly series: readonly Series[]
 }
 
-/**
- * Counts a chart's events in each of the latest `MAX_CHART_INTERVALS` time buckets, up to the session's current time.
- */
+/** For each of a chart's `rates`, counts the events in each of the latest `MAX_CHART_INTERVALS` time buckets. */
 export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): RatesView => {
   const latest = Math.max(0, ...rates.map(rate => session.rateCounts.get(rate)?.at(-1)?.interval ?? 0))
   // In a long idle period, stop scrolling once the last event has reached the middle of the chart, so that the event
@@ -62,8 +60,8 @@ export const describeRates = ({ series, intervalUs }: RatesView): readonly strin
 const MAX_SERIES_ROWS = 5
 
 /**
- * Trims a long idle period from the end of the series, so that the events do not all scroll out of view. The last event
- * moves no further left than the middle of the chart.
+ * Trims a long idle period from the end of the series, so that the chart stops scrolling when the last non-zero count
+ * reaches its middle.
  */
 const withoutIdleTail = (view: RatesView, width: number): RatesView => {
   const idle = Math.min(...view.series.map(({ counts }) => counts.length - 1 - counts.findLastIndex(Boolean)))

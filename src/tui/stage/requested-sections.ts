@@ -3,10 +3,12 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
- * The sections that the stage can have, named as in a page's `show:` list. Each section consists of one or more panels.
+ * The sections that the stage can have, named as in a page's `show:` list.
  *
- * `lanes` is the space-time diagram, and `bars` holds the charts. `panel` holds the diagrams that the lab file defines
- * under `panels`, which a page requests with `panel=NAME`.
+ * - `panel`: the lab file's own diagrams, which a page requests with `panel=NAME`.
+ * - `lanes`: the space-time diagram.
+ * - `tradeoff`: the plot of stale reads against latency.
+ * - `bars`: the charts.
  */
 export type StageSectionKind = 'map' | 'panel' | 'lanes' | 'tradeoff' | 'bars' | 'story'
 
@@ -20,7 +22,7 @@ const sectionOf = (view: ViewName): StageSectionKind | undefined => {
 
 /**
  * The sections of the stage that a page's `show:` list asks for, without duplicates. Several entries can lead to one
- * section. For example, the story section draws both `logs` and `causes`.
+ * section. For example, `logs` and `causes` are both forms of the story.
  */
 export const requestedSections = (showList: readonly ViewName[]): readonly StageSectionKind[] => [
   ...new Set(showList.map(sectionOf).filter(name => name !== undefined)),

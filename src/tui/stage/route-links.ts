@@ -10,7 +10,8 @@ import type { PartitionWall } from './walls.ts'
 /** A `MapConnection` whose line has been routed. */
 export interface DrawnLink extends MapConnection {
   /**
-   * The cells from the edge of `from` to the edge of `to`, inclusive. Empty if `isCaptionOnly`, or if no path exists.
+   * The cells from the edge of `from` to the edge of `to`, inclusive. Empty if a caption replaces the line
+   * (`isCaptionOnly`), or if no path exists.
    */
   readonly path: readonly Point[]
 }
@@ -92,9 +93,9 @@ const routeInOrder = (
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // Links are routed in ascending order of rank, which normally means shortest first. The working links of a bus (one
-  // line that joins fully connected machines) get negative ranks. The longest of them thus comes first, so that the
-  // rest can branch off it. They also all come before the bus's cut links, so that no working link relies on a cut one.
+  // The lowest rank is routed first, which normally means the shortest link. A bus (one line that joins fully connected
+  // machines) is the exception. Its working links go longest first, so that the rest can branch off that trunk. Its cut
+  // links follow, so that no working link branches off a cut one.
   const rank = (link: MapConnection): number =>
     !link.isBus || link.state !== 'works' || placement.clients.has(link.from) || placement.clients.has(link.to)
       ? lengthOf(link)

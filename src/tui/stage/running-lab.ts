@@ -26,7 +26,7 @@ interface DisplayedRun {
   /** When the learner starts watching, in simulated time. Earlier events are set-up, and are left out of the story. */
   readonly fromUs: number
   readonly session: Session
-  /** The commands that are scheduled at every start or restart, such as those of a page's demonstration. */
+  /** The commands that are scheduled whenever the run starts or restarts, such as those of a page's demonstration. */
   readonly script: readonly ScheduledCommand[]
   readonly showsBackgroundTraffic: boolean
   /**
@@ -75,7 +75,7 @@ export const stopLab = (run: DisplayedRun, autoStopped = false): StoppedRun<Disp
   stopPlayback(labPlaybackDriver, run, autoStopped)
 
 /**
- * Pauses playback, and returns a run that is not playing unchanged. Such a run thus keeps its `autoStopped` flag, which
+ * Pauses playback. A run that has already stopped is returned unchanged, so it keeps its `autoStopped` flag, which
  * `stopLab` would clear.
  */
 export const stopLabIfPlaying = (running: RunningLab): StoppedRun<DisplayedRun> =>
@@ -105,8 +105,8 @@ export const createRunningLab = (
 ): RunningLab => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
- * Restarts the lab with these knob settings, paused where the learner first started watching. The settings of knobs
- * without a keyboard key are ignored. Only a scripted command can have changed such a knob, and the script runs again.
+ * Restarts the lab with these knob settings, paused where the learner first started watching. Knobs without a keyboard
+ * key are left out of `settings`, because only the script changes them, and it runs again.
  */
 export const restartLab = (
   { session, script, showsBackgroundTraffic, fromUs }: RunningLab,
@@ -132,9 +132,8 @@ const openSession = (
 }
 
 /**
- * Moves a displayed run to another state of its simulation, for example after stepping or undoing, and updates its
- * story. If `session` is merely an earlier moment of the same run, the story from before the rewind is kept, so that
- * the lines about later events stay visible.
+ * Moves a displayed run to another moment of its simulation (`session`), for example after stepping or undoing. The
+ * story is updated, except after a plain rewind, where the lines about later events stay visible.
  */
 export const withSession = <Run extends DisplayedRun>(run: Run, session: Session): Run => {
   const story = storyAfterSetup(session, run.fromUs)
@@ -147,8 +146,8 @@ const MAX_EVENTS_PER_TICK = 400
 
 /**
  * The fixed pace for a lab with a workload (clients that keep sending requests), in simulated microseconds per real
- * second. It is 0 for other labs. Playback normally slows down while a message is in flight, but under a workload some
- * message always is.
+ * second. Other labs get 0, meaning no fixed pace. Slowing down for each message would not suit a workload, which
+ * always has a message in flight.
  */
 const workloadPaceUsPerS = ({ lab, clients }: Session): number =>
   lab.workloads.some(load => load.clients.some(client => clients.includes(client))) ? lab.paceMsPerS * 1000 : 0
@@ -165,8 +164,7 @@ const AUTO_STOP_MS = 2500
 
 /**
  * Replaces `AUTO_STOP_MS` while a scheduled command has yet to fire. Idle playback accelerates, so this covers about a
- * simulated minute. If the command has not fired by then, its trigger is assumed to depend on something that the
- * learner has yet to do.
+ * simulated minute. A command that has not fired by then is assumed to be waiting for the learner to act.
  */
 const AUTO_STOP_WITH_PENDING_MS = 2 * AUTO_STOP_MS
 
@@ -176,8 +174,8 @@ const AUTO_STOP_WITH_PENDING_MS = 2 * AUTO_STOP_MS
  */
 const shouldAutoStop = ({ session, quietMs }: PlayingRun<DisplayedRun>): boolean => {
   const waiting = session.commandLog.filter(({ state }) => state === 'waiting')
-  // Play on, however long it takes, while a timed command belongs to a key press. It may be a scripted key press, or a
-  // command that an earlier key press scheduled for later.
+  // Never stop while a key press is scheduled for a later time, or while a command that a key press delayed has yet to
+  // run.
   const timed = waiting.filter(({ command }) => command.when.type === 'at')
   if (timed.some(({ isScheduledByKeyPress, command }) => isScheduledByKeyPress || command.do.verb === 'key'))
     return false
@@ -196,7 +194,7 @@ export const willActWithoutInput = ({ session }: RunningLab): boolean =>
   session.history.some(isOpen) ||
   session.commandLog.some(({ state }) => state === 'waiting')
 
-/** A predicate that is checked after each event. Once it holds, the run advances no further in this frame. */
+/** A predicate that is checked after each event. Once it holds, the run advances no further in this tick. */
 type TickEndCondition = (run: RunView) => boolean
 
 const advance = (
@@ -216,7 +214,7 @@ const advance = (
 }
 
 /** Advances a playing lab by `elapsedMs` of real time. Unlike `tickLab`, it plays on if nothing is left to show. */
-export const advanceWithoutStopping = (
+export const tickLabWithoutAutoStop = (
   running: PlayingRun<DisplayedRun>,
   elapsedMs: number,
 ): PlayingRun<DisplayedRun> => tickPlaybackWithoutAutoStop(labPlaybackDriver, running, elapsedMs)
@@ -261,8 +259,8 @@ const goToStoryLine = (run: DisplayedRun, line: StoryLine): RunningLab =>
 /**
  * The position in `story` of the latest line that has already happened, or -1.
  *
- * A line's `index` is normally the index of its event. A line about a knob change has no event, and borrows the index
- * of the next event. For such a line, the time decides whether it has happened.
+ * A line about a knob change has no event of its own, and shares its `index` with the next event. Its time then decides
+ * whether it has happened.
  */
 export const currentStoryLineIndex = ({ story, session }: Pick<RunningLab, 'story' | 'session'>): number =>
   story.findLastIndex(({ index, atUs }) => index < session.index || (index === session.index && atUs < session.nowUs))

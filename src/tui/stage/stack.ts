@@ -3,7 +3,6 @@ import { blankLine, type Line } from '../line.ts'
 import type { Theme } from '../theme.ts'
 import type { HeightRange, Panel } from './panel.ts'
 
-/** A panel with the rows that it was given on the stage. */
 export interface PlacedPanel<P extends Panel = Panel> {
   readonly panel: P
   readonly top: number
@@ -40,8 +39,8 @@ const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequ
 
 /**
  * Chooses the panels that fit, most important first. The most important panel always gets a place, even if it has to be
- * cropped. A panel with `isOptional` is chosen only if room remains for the required panels' ideal heights, and for a
- * blank row after each panel.
+ * cropped. An optional panel must leave room for the required panels' `ideal` heights, and for blank rows between the
+ * panels.
  */
 const selectFittingPanels = <P extends Panel>(
   requests: readonly HeightRequest<P>[],

@@ -22,7 +22,7 @@ export const useDrawableLab = ({ session, story, playing, showsBackgroundTraffic
     [session, story, playing, showsBackgroundTraffic, fromUs],
   )
 
-/** The run's story, as the story panel and the timeline show it. */
+/** The run's story, as the story panel shows it. */
 export const storyViewOf = (running: DrawableLab, title = 'what happened'): StoryView => ({
   title,
   lines: running.story,

@@ -56,7 +56,7 @@ export const drawTimeline = (
 /** The story panel's default minimum height, which fits a heading and three rows of text. */
 const MIN_ROWS = 4
 
-/** The story as a panel. With `lanes`, it is drawn as a timeline, with a lane for each node beside the text. */
+/** The story as a panel. With `lanes`, a sequence diagram is drawn beside the text. */
 export const storyPanel = (
   story: StoryView,
   lanes: LanesView | null,

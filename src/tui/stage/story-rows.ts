@@ -101,8 +101,8 @@ export const storyRows = (
   const below = Math.min(rows.length - 1 - last, Math.floor(height / 3))
   const end = Math.max(height, last + 1 + below)
   const shown = rows.slice(Math.max(0, end - height), end)
-  // Drop any wrapped story line that an edge of the panel would cut in two. Only a line's first row has `storyLine`
-  // set, so a null in the top row, or in the row just below the panel, reveals such a line.
+  // Drop any wrapped story line that the top or bottom edge would cut in two. A row whose `storyLine` is null continues
+  // the row above it.
   const cut = [shown[0], rows[end]].flatMap(row => (row !== undefined && row.storyLine === null ? [row.index] : []))
   return shown.filter(({ index }) => !cut.includes(index))
 }

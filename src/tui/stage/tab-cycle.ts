@@ -10,7 +10,7 @@ import { isDiagramOrChart, requestedSections, showsRun } from './requested-secti
  *
  * - `page`: the panels that the lesson's page asks for.
  * - `map`: the map and the story, instead of the page's diagram or chart.
- * - `timeline`: the story with a lane for each node.
+ * - `timeline`: the story with a sequence diagram beside it.
  */
 export type StageMode = 'page' | 'map' | 'timeline'
 
@@ -22,11 +22,11 @@ export interface TabDestination {
 }
 
 /**
- * Where `tab` leads next, or null if there is nothing else to see. The key cycles through these places:
+ * Where `tab` leads next, or null if there is nothing else to see. The key cycles through:
  *
  * - the panels in the page's `show:` list;
  * - the map with the story, if a diagram or chart has displaced them;
- * - the timeline;
+ * - the story with a sequence diagram (the `timeline` mode);
  * - the prose, if the screen is too small to show it beside the stage.
  */
 export const nextTabDestination = (
@@ -51,9 +51,8 @@ export const nextTabDestination = (
 }
 
 /**
- * The footer's hint for `tab`. A crowded footer drops the hints with the lowest priority first. This hint gets a high
- * priority if `tab` is the way to the map, the prose or the page's own panels. It keeps the default of 0 if the page is
- * fully visible, and `tab` only offers the `timeline` mode as an extra.
+ * The footer's hint for `tab`, or an empty list if `tab` leads nowhere. A crowded footer drops low-priority hints
+ * first. This hint has a low priority only if `tab` merely offers the `timeline` mode as an extra.
  */
 export const tabHints = (
   destination: TabDestination | null,

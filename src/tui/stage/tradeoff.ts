@@ -59,7 +59,8 @@ const findLabelPlace = (
   taken: readonly Footprint[],
 ): Footprint | undefined => {
   const { x, y } = point
-  // A label above or below its point extends to the left, to leave room for the next point's label on the right.
+  // `across` is the left edge of a label above or below its point. Such a label extends to the left, to leave room for
+  // the next point's label.
   const across = Math.max(bounds.left + 1, Math.min(bounds.right - width, x + 2 - width))
   return [
     { x: x + 2, y, width },
@@ -107,7 +108,7 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
     width: 1,
   }))
   const taken: Footprint[] = [...marks]
-  // The knob's current value is labelled first, because only its label includes the figures.
+  // The knob's current value gets first pick of the space, because only its label shows the staleness and the latency.
   const order = [...points.keys()].sort((a, b) => Number(points[b]?.isChosen) - Number(points[a]?.isChosen))
   for (const index of order) {
     const [point, mark] = [points[index], marks[index]]
@@ -124,6 +125,7 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
   return [headingRule('share of stale reads', '', width, theme), ...canvas.lines()]
 }
 
+/** The plot of stale reads against latency, as a panel. */
 export const stalenessTradeoffPanel = (points: ReturnType<typeof stalenessTradeoffPoints>): Panel => ({
   heightRange: () => ({ min: 7, max: 19 }),
   draw: (width, height, theme) => drawTradeoff(points, width, height, theme),

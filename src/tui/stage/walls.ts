@@ -6,7 +6,7 @@ import type { MapPlacement } from './place-cards.ts'
 export interface PartitionWall {
   readonly box: Box
   /**
-   * The side of the line that each node is on, arbitrarily named `true` or `false`. A client is on the side of its
+   * The side of the partition that each node is on, arbitrarily named `true` or `false`. A client is on the side of its
    * `homeServer`. A client without a `homeServer` has no entry.
    */
   readonly sideByNode: ReadonlyMap<string, boolean>

@@ -11,7 +11,6 @@ export class InkInput extends EventEmitter {
   readonly isTTY = true
   #next: string | null = null
 
-  /** Whether Ink's menus handle this key. */
   static handles(key: string): boolean {
     return key in SEQUENCES
   }

@@ -41,7 +41,10 @@ const KEYS_BY_NUMBER: Readonly<Record<number, string>> = {
 /** kitty's event type for a key release. */
 const RELEASED = '3'
 
-/** Parameter `index` as a number, or `fallback` if it is empty. Sub-parameters after `:` are dropped. */
+/**
+ * A control sequence's parameter at `index` as a number, or `fallback` if it is empty. Sub-parameters after `:` are
+ * dropped.
+ */
 const numberAt = (parameters: readonly string[], index: number, fallback: number): number => {
   const text = parameters[index]?.split(':')[0] ?? ''
   return /^\d{1,7}$/.test(text) ? Number(text) : fallback
@@ -71,8 +74,8 @@ export const keyOfControlSequence = (body: string, final: string): Key | undefin
 }
 
 /**
- * The key for `SS3 final` (`ESC O` and one character), which a terminal in application mode sends for the arrows and
- * some other keys.
+ * The key for the sequence `ESC O` (SS3) followed by the character `final`. A terminal in application mode sends these
+ * for the arrows and some other keys.
  */
 export const keyOfSs3Sequence = (final: string): Key | undefined => {
   if (final === 'M') return namedKey('enter', 0)

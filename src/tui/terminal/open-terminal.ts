@@ -36,7 +36,7 @@ export interface TerminalOptions {
  */
 export interface Terminal {
   readonly capabilities: TerminalCapabilities
-  /** The stream to which a renderer writes whole frames. It passes what has changed on to standard output. */
+  /** The stream to which a renderer writes whole frames. Only the changes reach standard output. */
   readonly frames: FrameStream
   size(): Size
   /** Puts a text on the clipboard, where the terminal allows it (OSC 52). */

@@ -18,8 +18,8 @@ interface BannerContent {
 }
 
 /**
- * Each option gets its own colour and shape, so that the instructor can count the votes from across the room. The tones
- * are used only for their colours, not for their meanings.
+ * Each option gets its own colour and shape, so that the instructor can count the votes from across the room. Here
+ * names such as `bad` and `ok` only stand for colours.
  */
 const VOTE_TONES: readonly Tone[] = ['message', 'unknown', 'bad', 'ok', 'accent', 'plain']
 const VOTE_SHAPES = '■◣◆×+='

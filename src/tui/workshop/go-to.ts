@@ -14,7 +14,7 @@ const goToExercise = (typed: string, { course }: ScreenContext): Transition<stri
     : { state: typed, leaves: 'home', effects: [{ type: 'open-exercise', id: exercise.id }] }
 }
 
-/** Opens the page that was typed: "2.5" is page 5 of the second lesson, as numbered on the screen. */
+/** Opens the page that was typed: "2.5" is the page that the second lesson shows as page 5. */
 const goToPage = (typed: string, context: ScreenContext): Transition<string> => {
   const lessons = allLessons(context.course)
   const [number = 0, page = 1] = typed.split('.').filter(Boolean).map(Number)

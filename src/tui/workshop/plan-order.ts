@@ -24,11 +24,11 @@ export const lessonBeforeExercise = (context: ScreenContext, exercise: string): 
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
 /**
- * The label of the enter key at the end of a lesson or exercise, for when "next: <title>" does not fit. It is normally
- * "next". A workshop's plan mixes lessons and exercises, so the label then says which comes next: "next lesson" for a
- * lesson, and otherwise `nextTitle` in lower case.
+ * The short label of the enter key at the end of a lesson or exercise. It is normally "next". A workshop's plan mixes
+ * lessons and exercises, so a lesson's title then becomes "next lesson". Any other `nextLabel`, such as "the exercise",
+ * is short already.
  */
-export const shortNextLabel = ({ course }: ScreenContext, nextTitle: string): string => {
+export const shortNextLabel = ({ course }: ScreenContext, nextLabel: string): string => {
   if (!course.isWorkshopSelection) return 'next'
-  return allLessons(course).some(({ title }) => title === nextTitle) ? 'next lesson' : nextTitle.toLowerCase()
+  return allLessons(course).some(({ title }) => title === nextLabel) ? 'next lesson' : nextLabel.toLowerCase()
 }

@@ -18,8 +18,7 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
  * The notice on the instructor's projected screen, which says what to do next. Null if there is nothing to say, or if
  * the warning about skipping an unfinished task has to stay visible.
  *
- * The notice reveals the next key to press only while the stage has the focus. The prose can therefore stay on the
- * projector without giving the solution away.
+ * The notice reveals the next key to press only while the stage has the focus, so showing the prose gives nothing away.
  */
 export const instructorHint = (state: LessonState, focus: Pane): string | null => {
   const { task, running } = state
@@ -28,7 +27,7 @@ export const instructorHint = (state: LessonState, focus: Pane): string | null =
   const goal = firstOpenGoal(state)
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
-  // Finding the next step takes several simulation runs, which is too slow to do on every frame.
+  // Finding the solution's next key press takes several simulation runs, which is too slow to do on every frame.
   if (running.playing) return 'Space stops the run and shows the next key.'
   const step = describeNextStep(goal, running.session, currentPageOf(state).keys, INSTRUCTOR_RUN_PHRASES)
   return `Next: ${step ?? 'Press t for a tip.'}`
@@ -46,10 +45,7 @@ const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
 
 /**
  * The instructor's key hint after a question is answered, which says that pressing an option's digit explains that
- * option. Null if there is nothing to explain.
- *
- * The lesson screen handles this result and that of `voteHints` alike, so they have the same shape. Only a vote has an
- * `instruction` (a sentence that tells the room what to do), so here it is null.
+ * option. Null if there is nothing to explain. The result has the same shape as that of `voteHints`.
  */
 export const optionExplanationHints = (task: TaskState) => {
   const key = gradedOptions(task)

@@ -18,8 +18,8 @@ const votesSoFar = (task: TaskState, role: WorkshopRole): number | null =>
   task.kind !== 'predict' || task.hasRunStarted ? null : (task.votes ?? (role === 'alone' ? null : 0))
 
 /**
- * Restores the learner's votes on this prediction from their saved progress, if they are in a workshop. This covers
- * both the number of votes cast and the option chosen.
+ * Restores the learner's latest round of voting on this prediction (1 or 2) and their chosen option from saved
+ * progress, if they are in a workshop.
  */
 export const withSavedVotes = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state
@@ -61,7 +61,7 @@ export const onVoteKey = (
 
 /**
  * The instruction and the key hints to show while a workshop votes on the answer to a prediction. Null if no vote is in
- * progress. To "hold it up" is to show one's vote to the room as a full-screen banner.
+ * progress.
  */
 export const voteHints = (
   task: TaskState,

@@ -25,7 +25,7 @@ const onLockedPageKey = (
   return { state, workshop: { typedUnlockDigits: '' }, notice: `${digits} is not the code. Try again.` }
 }
 
-/** Unlocks the page if the digits of the pasted text are exactly its code. All other characters are ignored. */
+/** Unlocks a page that a workshop has locked, if the digits of the pasted text are exactly its unlock code. */
 export const pasteUnlockCode = (state: LessonState, text: string, { workshop }: ScreenContext): LessonTransition => {
   const code = requiredUnlockCode(state, workshop)
   if (code === null) return { state }
@@ -42,21 +42,18 @@ export const pasteUnlockCode = (state: LessonState, text: string, { workshop }: 
 const showVoteBanner = (state: LessonState): LessonTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
-  // There is no answer to show yet, so start a vote. Outside a workshop, voting is off until `votes` has a value (see
-  // `votesSoFar`). The learner then votes as a participant does, once before and once after talking to a neighbour.
+  // There is no answer to show yet. Setting the number of votes cast to 0 starts a vote, even outside a workshop.
   if (task.chosen === null) return { state: withTask(state, task, { votes: 0 }) }
   const banner = {
     digit: task.order.indexOf(task.chosen) + 1,
     optionText: task.prediction.options[task.chosen]?.say ?? '',
   }
-  // The learner votes twice, and a second vote soon after the first is normally ignored as a double tap. The key press
-  // that opens this banner rules out a double tap, so move the first vote's time to 0, far in the past.
+  // A second vote soon after the first is normally ignored as a double tap. This key press came in between, so the next
+  // vote is deliberate: set the first vote's time far in the past.
   return { state, workshop: { banner, firstVoteAtMs: 0 } }
 }
 
-/**
- * Each prediction is voted on twice. A second vote this soon after the first is ignored as an accidental double tap.
- */
+/** In a workshop, a second vote this soon after the first is ignored as an accidental double tap. */
 const DOUBLE_TAP_MS = 2000
 
 const onDebouncedVoteKey = (
@@ -73,8 +70,8 @@ const onDebouncedVoteKey = (
 
 /**
  * Handles a key press while the learner's screen is covered by a banner: "DONE", "HELP" or their vote on a prediction.
- * Any key closes the banner, except that `#` turns "DONE" into "HELP". If the banner shows a vote, a digit also votes
- * again.
+ * Any key closes the banner, except that `#` turns "DONE" into "HELP". A digit that closes a vote's banner also casts a
+ * new vote.
  */
 const onBannerKey = (state: LessonState, key: PressedKey, context: ScreenContext): LessonTransition => {
   const { banner } = context.workshop

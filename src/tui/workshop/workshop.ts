@@ -14,7 +14,6 @@ export type WorkshopRole = 'alone' | 'participant' | 'instructor'
  */
 export type WorkshopBanner = 'done' | 'help' | { readonly digit: number; readonly optionText: string }
 
-/** The state of the features for teaching a group in one room. */
 export interface WorkshopState {
   readonly role: WorkshopRole
   /** The banner that the learner is showing to the room, if any. It fills their own screen until the next key press. */
@@ -27,8 +26,8 @@ export interface WorkshopState {
    */
   readonly typedUnlockDigits: string
   /**
-   * When the learner cast the first of their two votes on a prediction. A second vote right after the first is ignored
-   * as a double tap. The value is 0 before any vote, and is reset to 0 when the next vote should be accepted at once.
+   * When the learner cast their first vote on a prediction. A second vote right after it is ignored as a double tap.
+   * The value is 0 before any vote, and after the vote has been shown as a banner.
    */
   readonly firstVoteAtMs: number
 }

@@ -6,7 +6,7 @@ import {
   recordDurationMs,
 } from '../../../src/lab/staleness/histogram.ts'
 import { type PublishedLatencyName, warsModelOfProfile } from '../../../src/lab/staleness/published-latencies.ts'
-import { createQuantileTable, sampleQuantileMs } from '../../../src/lab/staleness/quantile-table.ts'
+import { createQuantileTable, sampleFromTableMs } from '../../../src/lab/staleness/quantile-table.ts'
 import {
   mergeStalenessTrials,
   type StalenessReport,
@@ -130,7 +130,7 @@ describe('a table of quantiles', () => {
       fc.property(fc.integer({ min: 0, max: 0xffffffff }), word => {
         for (const table of tables) {
           const exact = Math.max(0, sampleFromUniformMs(table.distribution, (word + 0.5) / 0x100000000))
-          expect(Math.abs(sampleQuantileMs(table, word) - exact)).toBeLessThanOrEqual(0.001 * exact)
+          expect(Math.abs(sampleFromTableMs(table, word) - exact)).toBeLessThanOrEqual(0.001 * exact)
         }
       }),
       { seed: 1, numRuns: 5000 },

@@ -1,6 +1,6 @@
 /**
- * A participant with their graded answers. Their progress files are untrusted, so a report never quotes them. Every
- * title, question and answer in a report comes from the course itself.
+ * A participant with their graded answers. Progress files are untrusted, so a report quotes only the course's own
+ * texts.
  */
 
 import { allLessons } from '../../../course/catalogue/course.ts'
@@ -65,9 +65,9 @@ const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[
 }
 
 /**
- * A participant's progress in a lesson, for the class report. A workshop may use a shortened excerpt of the lesson, and
- * netsplit never records an excerpt as finished. The report counts the excerpt as finished once the participant reaches
- * its last page.
+ * A participant's progress in a lesson, for the class report. A workshop may use an excerpt of the lesson, which
+ * netsplit never records as finished. The report counts the excerpt as finished once the participant reaches its last
+ * page.
  */
 const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress => {
   const recorded = lessonProgress(progress, lesson.id)
@@ -98,8 +98,8 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
     const { id, task } = page
     const goals = task.kind === 'goal' ? task.goals : []
     const cameThisFar = underWay.filter(({ furthest }) => furthest === index)
-    // People count as `stopped` if they gave up at this page's goal. That is assumed only if most of the class got
-    // further and this is the person's latest lesson. Otherwise they may have run out of time, or followed the
+    // `stopped` estimates who gave up at this page's goal. It counts a person only if most of the class got further and
+    // this is the last lesson that the person opened. Otherwise they may have run out of time, or followed the
     // instructor to another lesson.
     const majorityWentOn = people.filter(({ furthest }) => furthest > index).length > people.length / 2
     return {

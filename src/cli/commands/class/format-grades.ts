@@ -78,7 +78,7 @@ export const formatGradesText = (
 
 /**
  * Matches the letters that can be part of a number, date or time, as in 1e5, Mar-1 and 9 pm. A spreadsheet may convert
- * a cell that has digits and no other letters.
+ * a cell that mixes digits with only these letters.
  */
 const LETTERS_IN_NUMBERS_AND_DATES = /(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*|[ap]m|e/gi
 

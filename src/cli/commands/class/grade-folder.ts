@@ -34,8 +34,8 @@ const exercisesOf = (course: Course): readonly Exercise[] =>
 
 /**
  * The exercises to grade for one value of `--about`, the option that limits what is graded. `name` is an exercise, a
- * workshop file that assigns exercises, a lesson or a track. A lesson selects the exercises that follow it in the
- * course, and a track selects those of all its lessons.
+ * workshop file that assigns exercises, a lesson or a track. A lesson selects the exercises that come directly after
+ * it, and a track selects those of all its lessons.
  */
 const selectExercises = (name: string, course: Course): readonly Exercise[] => {
   const known = exercisesOf(course)

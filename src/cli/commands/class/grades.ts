@@ -8,7 +8,9 @@ import { readSolution, tryReadSolutionText } from '../../../exercise/workspace.t
 import { UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
 import type { Student, SubmittedFile } from './submissions.ts'
 
-/** One student's result in one exercise. `class grade --format json` prints these, so fields are only ever added. */
+/**
+ * One student's result in one exercise. `class grade --format json` prints these, so existing fields must not change.
+ */
 export interface Grade {
   readonly student: string
   readonly exercise: string
@@ -35,7 +37,7 @@ export interface Grade {
   readonly error: CodeError | null
 }
 
-/** A student's solution to one exercise. If there is `codeToJudge`, `grade` is an `unjudged` placeholder. */
+/** A student's solution to one exercise. `grade` is already final unless there is `codeToJudge`. */
 export interface SolutionToGrade {
   readonly exercise: Exercise
   readonly grade: Grade

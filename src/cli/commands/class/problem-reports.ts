@@ -40,8 +40,8 @@ export const puzzleReports = (
  * Reports on each exercise that somebody has attempted: who passed, and which rules (the properties that a solution
  * must keep) were broken.
  *
- * A rule's `stopped` counts the people whom it kept from passing: they never passed, and their last attempt broke the
- * rule. An error in the code is reported as one more broken rule.
+ * A rule's `stopped` counts the people who never passed and whose last attempt broke that rule. An error in the code is
+ * reported as one more broken rule.
  */
 export const exerciseReports = (
   exercises: readonly ExerciseSummary[],
@@ -75,8 +75,8 @@ export const exerciseReports = (
   })
 
 /**
- * Reports on each incident that somebody has solved, using each person's first result. Unsolved incidents are left out,
- * because saved progress does not record them.
+ * Reports on each incident that somebody has solved, using the first time that each person solved it. Unsolved
+ * incidents are left out, because saved progress does not record them.
  */
 export const incidentReports = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({
@@ -87,8 +87,7 @@ export const incidentReports = (people: readonly WorkshopParticipant[], countPeo
     .filter(id => isIncidentNumber(id) || isIncidentDate(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(id => {
-      // Progress stores only the text from `formatIncidentResult`, so the tries, diagnosis and tips are parsed from
-      // that text.
+      // Only the text from `formatIncidentResult` is saved, so the counts are parsed from that text.
       const countMatching = (pattern: RegExp) =>
         countPeople(results.filter(({ incidents }) => pattern.test(incidents.get(id) ?? '')))
       return {

@@ -3,7 +3,9 @@ import { type Exercise, exerciseFileName } from '../../../course/exercises/exerc
 import { hasExtension } from '../../../files/list-files.ts'
 import { normaliseStudentName } from '../../workshop/names-from-paths.ts'
 
-/** The name of a submitted file, such as ada-pay-once.ts, split into the exercise and the remaining text. */
+/**
+ * The name of a submitted file, such as ada-pay-once.ts, split into the exercises that it fits and the remaining text.
+ */
 export interface ParsedFileName {
   /**
    * The exercises that the name fits. There can be several, because the exercises of a multi-part project share one
@@ -17,10 +19,7 @@ export interface ParsedFileName {
   readonly rest: string
 }
 
-/**
- * The names by which a submitted file may refer to an exercise: the exercise's file name and its id. All exercises of a
- * multi-part project have the same file name.
- */
+/** The names by which a submitted file may refer to an exercise: the exercise's file name and its id. */
 export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerciseFileName(exercise), exercise.id]
 
 /**
@@ -33,8 +32,8 @@ const COMPANION_FILE_SUFFIX = /\.(?:machines|messages|old-\d+|test|spec)(?![a-z]
 const COPY_SUFFIX = /\s*\(\d+\)$|[ -]+copy(?: \d+)?$/i
 
 /**
- * Matches the prefix NAME_USER_FILE_ that the Canvas learning platform gives a submitted file. A late submission has
- * LATE after the name. USER and FILE are numbers. USER is the same for all of a student's files, but FILE is not.
+ * Matches the prefix NAME_USER_FILE_ (or NAME_LATE_USER_FILE_) that the Canvas learning platform gives a submitted
+ * file. USER and FILE are numeric ids. Only NAME and USER identify the student.
  */
 const CANVAS_PREFIX = /^(.+?)(?:_late)?(_\d+)_\d+_$/i
 

@@ -17,7 +17,7 @@ interface StudentSolutions {
   readonly folders: readonly string[]
 }
 
-/** A student's solutions, plus the files that were probably meant as solutions. */
+/** A student's solutions, plus their misnamed files. */
 export interface Student extends StudentSolutions {
   /** The student's files that are named after an exercise but have the wrong extension, such as pay-once.ts.txt. */
   readonly misnamed: readonly SubmittedFile[]
@@ -78,9 +78,7 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
   }
 }
 
-/**
- * Whether a folder holds the work of several students, as shown by two solutions to one exercise under different names.
- */
+/** Whether a folder holds the work of several students, as shown by two students' solutions to the same exercise. */
 const holdsSeveralStudents = ({ students, hasAnonymousSolution }: StudentsInFolder): boolean => {
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
   return !hasAnonymousSolution && new Set(solved).size < solved.length

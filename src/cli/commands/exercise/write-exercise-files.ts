@@ -30,9 +30,8 @@ export const writeExerciseFiles = async (
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // If another folder has newer work, the tutor asks which folder to use, unless `folder` is first in the list of
-  // recent folders. Without a terminal, the learner has had no chance to choose. So put the other folder first, and the
-  // tutor will still ask.
+  // The learner was not asked which folder to use, because there is no terminal. Record the folder with newer work as
+  // the most recent one, so that the tutor still asks later.
   await recordRecentExerciseFolders(
     configDir,
     [...(newerFileElsewhere === null ? [] : [dirname(newerFileElsewhere)]), folder].map(canonicalFolderPath),

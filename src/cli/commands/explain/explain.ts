@@ -35,7 +35,7 @@ const unknownTermError = (query: string, course: Course): UsageError => {
  * The courses in which to look for the page that teaches a term. If `--lessons` gives a custom course in `folder`, the
  * bundled course is searched second, because the custom course inherits the bundled glossary.
  */
-const coursePagesOf = (course: Course, folder: string | null): readonly CourseToSearch[] => [
+const coursesToSearch = (course: Course, folder: string | null): readonly CourseToSearch[] => [
   { pages: allPagesOf(course), folder },
   ...(folder === null ? [] : [{ pages: allPagesOf(openCompiledCourse(contentFolder)), folder: null }]),
 ]
@@ -98,7 +98,7 @@ export const explainTerm = async (query: string, json: boolean, context: Command
   }
   const [best, ...others] = findGlossaryEntries(query, glossary)
   if (best === undefined) throw unknownTermError(query, course)
-  const courses = coursePagesOf(course, context.courseFolder)
+  const courses = coursesToSearch(course, context.courseFolder)
   if (best.page !== undefined && !courses.some(({ pages }) => findReferencedPage(best, pages)))
     context.warn(`there is no page ${quoted(best.page)}; correct the entry ${best.id} of glossary.yaml`)
   const result: LookupResult = {

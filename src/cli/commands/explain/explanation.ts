@@ -72,7 +72,6 @@ export const explanationOf = (
   }
 }
 
-/** The name of a finding, such as `stale-read`, and what it means. */
 export interface FindingDefinition {
   readonly name: string
   readonly definition: string

@@ -94,7 +94,8 @@ export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEn
       .sort((a, b) => a.rank - b.rank)
       .map(({ entry }) => entry)
   const exact = entriesWith(name => name === query || (compactForm !== '' && compactFormOf(name) === compactForm))
-  // Stemming an abbreviation gives false matches (CAS is not the plural of CA), so a very short stem is not used.
+  // Stemming an abbreviation gives false matches (CAS is not the plural of CA), so with a very short stem, exact
+  // matches exclude all others.
   if (exact.length > 0 && stemOf(compactForm).length <= 2) return exact
   const inflected = entriesWith(name => isSameTerm(query, name))
   return [...new Set([...exact, ...inflected, ...entriesWith(name => hasAllStems(name, stems))])]

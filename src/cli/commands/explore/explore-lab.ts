@@ -31,7 +31,7 @@ export interface ExploreCommandOptions {
   readonly maxFaults: number
   /** The maximum number of steps in one run. A step is one event, such as a request, a delivery or a timeout. */
   readonly maxSteps: number
-  /** Whether messages arrive promptly, before any timer fires (`--prompt`). */
+  /** Whether every message arrives before any timer fires (`--prompt`). */
   readonly deliversBeforeTimers: boolean
   /**
    * Whether to also count the orders in which the events can interleave (`--count`). The count assumes that there are
@@ -45,8 +45,8 @@ export interface ExploreReport {
   readonly lab: string
   readonly finding: FindingName
   /**
-   * Whether there was no search, because the user gave one particular run. That run was only cut down to the steps that
-   * cause `finding`.
+   * Whether the search was skipped because the arguments, such as a run code, describe one particular run. That run was
+   * only cut down to the steps that cause `finding`.
    */
   readonly wasOnlyShrunk: boolean
   readonly exploredStates: number
@@ -55,7 +55,9 @@ export interface ExploreReport {
    * counterexample, it is the number in the longest run explored.
    */
   readonly depth: number
-  /** Whether the search was exhaustive: within the bounds there is no counterexample, or none shorter than `found`. */
+  /**
+   * Whether the search was exhaustive within its bounds. If so, `found` is a shortest counterexample, or none exists.
+   */
   readonly complete: boolean
   /**
    * The result of `--count`. `orders` is the number of ways in which the events of a fault-free run can interleave, and
@@ -87,9 +89,9 @@ const requireOneOf = <Name extends string>(word: string, names: readonly Name[],
 const MAX_STATES = 8_000_000
 
 /**
- * Decides between searching and shrinking. A search tries the interleavings of the returned client `requests`. These
- * are null if the user described one particular run, which can only be shrunk. That is the case for a run code, a timed
- * command, or a command that is not a request.
+ * Prepares the input for searching or shrinking. A search tries the interleavings of the clients' `requests`.
+ * `requests` is null if the user described one particular run, which can only be shrunk. That is the case for a run
+ * code, a timed command, or a command that is not a request.
  */
 const explorationInputOf = ({ lab, seed, settings, commands, endUs }: ResolvedRun, shrinkOnly: boolean) => {
   const requests = shrinkOnly ? null : requestsToInterleave(lab, commands)

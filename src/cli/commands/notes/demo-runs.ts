@@ -20,7 +20,7 @@ import {
 /** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
 export interface DemoRun {
   readonly running: RunningLab
-  /** What was done, for the printed caption: "let time run" becomes "Here we let time run." */
+  /** The actions that produced the run, as phrases for the printed caption, such as "let time run". */
   readonly actionPhrases: readonly string[]
 }
 
@@ -46,7 +46,7 @@ interface KeyPress {
 }
 
 /**
- * Describes the knob settings and key presses with the labels of the tutor's footer. Keys pressed at the same time
+ * Describes the knob settings and key presses, naming each as the tutor's footer does. Keys pressed at the same time
  * share one timestamp.
  */
 const describeActions = (
@@ -92,8 +92,8 @@ export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Runni
     changedKnobLetters,
     presses.toSorted((a, b) => a.atUs - b.atUs),
   )
-  // `script` holds the commands that a restart replays, and so far these are the goal's solution. A later page may
-  // continue this run and restart it, so put the page's own script back.
+  // A later page may continue this run and restart it. The restart must replay the page's own `script`, not the
+  // solution's commands that `opening` was created with.
   const running = withSession({ ...opening, script: pageRun.script }, session)
   return { running, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_RUN] }
 }
@@ -136,7 +136,7 @@ const playKeys = (keys: readonly string[], from: RunningLab): DemoRun => {
   let running = from
   for (const key of keys.slice(0, keys.findLastIndex(candidate => candidate !== 'space') + 1)) {
     const { lab, nowUs, settings } = running.session
-    // A learner would pause the run to press the next key. Imitate that by playing only half of the remaining time.
+    // Space plays only half of the remaining time, to leave some for the keys that follow.
     if (key === 'space') running = playUntil(running, (nowUs + lab.untilUs) / 2)
     else running = key === 'u' ? restartLab(running, settings) : onLabKey(running, key).running
     presses.push({ letter: key, atUs: nowUs })

@@ -78,8 +78,8 @@ const initialPictureBlocks = (context: PageContext, views?: readonly ViewName[])
 
 /**
  * The blocks for a prediction's options, and for the stage before the run starts. The panels that show the run are
- * normally still empty then, so only static diagrams are included. All panels are included if some commands have
- * already run, or if the page shows the `logs` view.
+ * normally still empty then, so only static diagrams are included. All panels are included if the page opens after some
+ * of the prediction's commands, or shows the `logs` view.
  */
 const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context: PageContext): readonly Block[] => {
   const { views } = currentPageOf(context.state)
@@ -144,7 +144,7 @@ const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[
 
 const titleOf = ({ title, optional }: Page): string => (optional ? `${title} (optional)` : title)
 
-/** A page's "More" section (its further reading). A puzzle's is left out, because it discusses the solution. */
+/** A page's "More" section. It is left out on a puzzle's page, where it discusses the solution. */
 const moreOf = ({ more, task }: Page): readonly string[] =>
   more.length === 0 || task.kind === 'puzzle' ? [] : [renderMarkdownHeading(4, 'More'), renderMarkdown(more)]
 

@@ -25,8 +25,8 @@ const textOf = (lines: readonly Line[], theme: Theme): string =>
     .replace(/^\n+|\n+$/g, '')
 
 /**
- * Renders each panel of the stage as plain text, for printed notes. `views` are the views that the page asks for. The
- * story is left out if nothing has happened yet, and is titled as an excerpt if it does not fit.
+ * Renders each panel of the stage as plain text, for `netsplit notes`. `views` are the entries of the page's `show:`
+ * list. The story is left out if nothing has happened yet, and is titled as an excerpt if it does not fit.
  */
 export const renderPanelsAsText = (
   running: RunningLab,

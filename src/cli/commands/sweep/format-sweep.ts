@@ -13,7 +13,10 @@ import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { barText } from '../../../tui/stage/charts.ts'
 import { formatTable } from '../../format-table.ts'
 
-/** The result of running a lab with many seeds, for `netsplit sweep LAB --format json`. Fields are only ever added. */
+/**
+ * The result of running a lab with many seeds. `netsplit sweep LAB --format json` prints it, so existing fields must
+ * not change.
+ */
 export interface LabSweepReport {
   readonly lab: string
   /** The seed of the first run. Later runs count up from it. */

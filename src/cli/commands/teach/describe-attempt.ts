@@ -48,8 +48,8 @@ const mistakesOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Go
 
 /**
  * Describes a goal's typical wrong attempts, as listed by the lab's author, for the instructor. Each text says what the
- * learner does and why it fails. An attempt that presses the same keyboard keys as the solution, but with other timing,
- * is called "The right keys at the wrong time".
+ * learner does and why it fails. If only the timing differs from the solution, the text begins "The right keys at the
+ * wrong time".
  */
 export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   const inputsWithoutTiming = (run: RunRecipe): string =>

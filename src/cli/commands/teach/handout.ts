@@ -8,10 +8,10 @@ import { underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import { plainParagraphsOf } from './page-notes.ts'
 import {
   activityTitle,
+  exampleGoToInput,
   formatFileNames,
   goToInputFor,
   pasteableCommand,
-  sampleGoToText,
   type WorkshopContext,
 } from './workshop-context.ts'
 
@@ -107,7 +107,7 @@ const tasksOf = (activity: Exclude<Activity, { kind: 'break' }>, workshop: Works
 /** The participants' handout as paragraphs of plain text. It has the tasks, but no tips or answers. */
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
   const { title, launchCommand, learnArgument, plan, handedOutFiles } = workshop
-  const example = sampleGoToText(plan)
+  const example = exampleGoToInput(plan)
   return [
     underlinedHeading(`Handout: ${title}`, '='),
     wrapParagraph(

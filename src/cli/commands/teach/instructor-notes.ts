@@ -7,10 +7,10 @@ import { instructorNotesForPage } from './page-notes.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './problem-notes.ts'
 import {
   activityTitle,
+  exampleGoToInput,
   formatFileNames,
   goToInputFor,
   pasteableCommand,
-  sampleGoToText,
   type WorkshopContext,
 } from './workshop-context.ts'
 
@@ -28,7 +28,7 @@ const GUIDANCE_BY_ACTIVITY = {
     'Everybody answers alone and shows DONE. Ask which question was hardest, and go through it. On the projector, enter skips a question. Once you have answered one, the number of any option explains it.',
 } as const
 
-const contingencyAdvice = ({ place, meaning }: ReturnType<typeof sampleGoToText>): Record<string, string> => ({
+const contingencyAdvice = ({ place, meaning }: ReturnType<typeof exampleGoToInput>): Record<string, string> => ({
   'All agree':
     'If the first vote is unanimous, skip the discussion. Ask one person for their reason, and the room for the best case for another answer. Do not say whether they are right. Then everybody votes again and runs it. If everybody was wrong, step through the run together.',
   'Catch up': `Every page in these notes has a number such as ${place}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
@@ -129,7 +129,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       .filter(([kind]) => kinds.includes(kind))
       .map(formatNote),
     underlinedHeading('When something comes up'),
-    ...Object.entries(contingencyAdvice(sampleGoToText(plan))).map(formatNote),
+    ...Object.entries(contingencyAdvice(exampleGoToInput(plan))).map(formatNote),
     pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
     underlinedHeading('0:00  Welcome'),
     formatNote([

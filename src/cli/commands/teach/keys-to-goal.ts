@@ -3,7 +3,7 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import type { Goal, Lab } from '../../../lab/definition/lab.ts'
 import { adviceForGoal } from '../../../lab/tasks/advice.ts'
-import { runAfterEarlierGoals } from '../../../tui/lesson/expected-run.ts'
+import { runWithEarlierGoalsSolved } from '../../../tui/lesson/expected-run.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { openPage } from '../../../tui/lesson/lesson-state.ts'
 import { onLabKey, onRunControlKey } from '../../../tui/stage/lab-keys.ts'
@@ -28,7 +28,13 @@ const stepUntil = (from: RunningLab, storyText: string): RunningLab => {
  */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const pageIndex = lesson.pages.indexOf(page)
-  let { running } = openPage(lesson, lab, pageIndex, foldProgress([]), runAfterEarlierGoals(lesson, lab, pageIndex))
+  let { running } = openPage(
+    lesson,
+    lab,
+    pageIndex,
+    foldProgress([]),
+    runWithEarlierGoalsSolved(lesson, lab, pageIndex),
+  )
   const steps: string[] = []
   for (let step = 0; step < MAX_STEPS; step++) {
     const advice = adviceForGoal(goal, running.session, page.keys)

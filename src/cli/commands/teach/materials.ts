@@ -43,13 +43,16 @@ const UNSAFE_IN_FILE_NAME = /^-|["\u201c-\u201e$`%!&^\\/<>|:*?\p{Cc}]/gu
 const quotePortably = (word: string): string => (/^(\.\/|[a-z])[\w./:-]*$/i.test(word) ? word : `"${word}"`)
 
 interface MaterialsRequest {
-  /** The argument of `netsplit teach`: the id of a track, route or lesson, or a path. */
+  /**
+   * The argument of `netsplit teach`: the id of a track, route or lesson, or the path of a lesson, folder or workshop
+   * file.
+   */
   readonly name: string
   /** The value of `--lessons`; null for the bundled course. */
   readonly folder: string | null
   /**
-   * What the workshop covers, in the notation of `formatSelection`: `1c.3-5` is lesson 1 cut down to its core pages
-   * (those for a short workshop), and all of lessons 3 to 5. Undefined if nothing is left out.
+   * What the workshop covers, as a dot-separated list from `formatSelection`. `1c.3-5` is the core pages of lesson 1,
+   * and all of lessons 3 to 5. Undefined if nothing is left out.
    */
   readonly selection: string | undefined
   /**
@@ -86,9 +89,8 @@ export const workshopMaterialsOf = (
   }
 
   const argumentFor = (path: string): string => {
-    // A lesson uses its course's glossary and misconceptions, so participants get the whole course folder. The folders
-    // inside it keep their names, so this works only if the track's and the lesson's folder names are safe in every
-    // shell.
+    // A lesson uses its course's glossary and misconceptions, so participants get the whole course folder. The inner
+    // folders' names appear unchanged in the command, so if they are unsafe in a shell, only the lesson is handed out.
     const courseFolder = join(path, '..', '..')
     const inner = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')

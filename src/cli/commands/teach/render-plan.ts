@@ -53,8 +53,8 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
   const { leftOut, selection } = plan
   if (selection !== undefined) return describeSelection(plan)
   if (leftOut.length === 0) return []
-  // Everything after the first omitted lesson is left out too, however short it is, because it builds on that lesson.
-  // So the activities up to that lesson are named, and the rest only counted.
+  // Once a lesson is left out, so are all later activities, because they build on it. Those later activities are only
+  // counted, not named.
   const end = leftOut.findIndex(({ kind }) => kind === 'lesson') + 1 || leftOut.length
   const tooLong = leftOut.slice(0, end).map(activity => `${activityTitle(activity)} (${activity.minutes} min)`)
   const later = ['lesson', 'puzzle', 'exercise'].flatMap(kind => {

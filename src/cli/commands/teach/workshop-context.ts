@@ -44,7 +44,7 @@ export const goToInputFor = (activity: Activity): string =>
  * An example of what to type after the @ ("go to") key. `place` is the input, such as "2.5", and `meaning` explains it,
  * as in "lesson 2, page 5".
  */
-export const sampleGoToText = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
+export const exampleGoToInput = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
   const lesson = slots.find((slot): slot is PagesActivity & WorkshopSlot => 'pages' in slot)
   if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }
   const page = lesson.pages.slice(0, 5).at(-1)?.position

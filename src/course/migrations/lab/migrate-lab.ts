@@ -42,9 +42,8 @@ const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // Work out which nodes stand for each place (a named set of nodes) in the new `links`. Suppose that alice is `at` n1,
-  // and both are in the same place. Alice inherits the links of n1, and has a low-latency connection to n1. A `links`
-  // entry for traffic within the place would override that connection, so alice is not listed.
+  // The nodes that replace each place's name in the new `links`. A client that is `at` a node of the same place is left
+  // out. It already uses that node's links, and listing it could override the fast link between the two.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -66,8 +65,8 @@ const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
  * Builds the `cards` templates that reproduce the legacy cards. A card gets a line for each data key that the lab uses,
  * and a line for each fact that `show` lists for the node's role.
  *
- * A legacy card hid a line whose value was missing. The current format hides the line for a missing `x` if the lab's
- * `words` map "no x" to '', so such an entry is added for every key and fact.
+ * A legacy card hid a line whose value was missing. To do the same, the lab's text replacements (`words`) get an entry
+ * from "no x" to '' for every key and fact `x`.
  */
 const migrateCards = (lab: LegacyLab): object => {
   const scripts = [

@@ -27,7 +27,7 @@ interface Context {
 export const expandNodePatterns = (patterns: readonly string[]): readonly string[] =>
   patterns.flatMap(pattern => pattern.split(/\s*,\s*/)).flatMap(name => expandNodeRange(name) ?? name)
 
-/** The nodes of a legacy lab, one for each id that its patterns expand to. */
+/** The nodes of a legacy lab, with ranges such as `n1..n3` expanded. */
 export const legacyNodesOf = (lab: LegacyLab): readonly (LegacyLab['nodes'][string] & { readonly id: string })[] =>
   Object.entries(lab.nodes).flatMap(([pattern, node]) => expandNodePatterns([pattern]).map(id => ({ ...node, id })))
 
@@ -69,8 +69,8 @@ const migrateConfig = (
 }
 
 /**
- * The nodes that run a removed protocol, except for `resolver`. A resolver matters only if another node is configured
- * to query it, and `migrateConfig` reports that case.
+ * The nodes that run a removed protocol other than `resolver`. That removed protocol matters only if another node
+ * queries it, and `migrateConfig` reports that case.
  */
 const nodesWithRemovedProtocol = (lab: LegacyLab): readonly { id: string; role: string; feature: string }[] =>
   legacyNodesOf(lab).flatMap(({ id, role }) => {
@@ -137,8 +137,8 @@ const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, st
   }))
 
 /**
- * Migrates the key bindings, and drops each binding whose script selects a dropped knob value. The removed feature is
- * recorded in `removedFeatureByInput` under the key's letter.
+ * Migrates the key bindings, and drops each binding whose script selects a dropped knob value. The feature that this
+ * value needs is recorded in `removedFeatureByInput` under the key's letter.
  */
 const migrateKeyBindings = ({ lab, log }: Context, removedFeatureByInput: Record<string, string>): object =>
   mapValues(lab.keys ?? {}, (key, letter) => {

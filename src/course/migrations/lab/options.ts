@@ -2,10 +2,7 @@ import type { Json } from '../../../kernel/json.ts'
 import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
 import { protocolsByName } from '../../../protocols/registry.ts'
 
-/**
- * The options of one protocol that legacy labs may set but that do not exist in the current format, grouped by how the
- * migration treats them.
- */
+/** The removed or renamed options of one protocol, grouped by how the migration treats them. */
 interface RemovedOptions {
   /**
    * Options that have become constants, each with the constant's value. A lab that sets another value still runs: it
@@ -13,8 +10,8 @@ interface RemovedOptions {
    */
   readonly nowConstant?: ProtocolConfig
   /**
-   * Options that enabled a removed feature, each with the only value that still works. A lab or knob value that sets
-   * any other value cannot be run.
+   * Options that enabled a removed feature, each with the only value that still works. A config with any other value
+   * cannot be run.
    */
   readonly onlySupportedValues?: ProtocolConfig
   /** Options that had no effect unless a removed feature was enabled. They are dropped silently. */

@@ -15,8 +15,8 @@ export interface OriginalKnob {
  */
 export interface UnsupportedInputs {
   /**
-   * The name of the removed feature that each dropped input needs. A knob value is keyed as `knob=value`, such as
-   * `pool=kept`, and a key binding by its letter, such as `k`.
+   * The removed feature that each unsupported knob value or key binding relied on. A knob value is keyed as
+   * `knob=value`, such as `pool=kept`, and a key binding by its letter, such as `k`.
    */
   readonly removedFeatureByInput: Readonly<Record<string, string>>
   /**
@@ -34,8 +34,9 @@ const timeOf = ({ when }: ScheduledCommand): number =>
   when.type === 'at' ? when.atUs : when.type === 'soon' ? 0 : Number.MAX_SAFE_INTEGER
 
 /**
- * Explains why a run of a legacy lab no longer works, or returns undefined if it uses no dropped knob value or key
- * binding. Pressing a knob's key selects its next value, so a run can reach a dropped value without naming it.
+ * Explains why a run of a legacy lab no longer works, or returns undefined if it uses no knob value or key binding that
+ * the migration dropped. Pressing a knob's key selects its next value, so a run can reach a dropped value without
+ * naming it.
  */
 export const whyLegacyRunIsUnsupported = (
   { removedFeatureByInput, originalKnobs }: UnsupportedInputs,

@@ -20,8 +20,8 @@ const SETTING = /(?<=^(?:\S+=\S+\s+)*)([\w-]+)=([\w-]+)/g
 export const LEGACY_PAGE_HEADING = new RegExp(`^## (${PAGE_KINDS.join('|')})((?: [a-z0-9-]+)*): (\\S.*)$`, 'm')
 
 /**
- * A page in the legacy format: a heading such as `## goal lose-data: Lose a write`, an optional line `> lab: ...`, and
- * prose.
+ * A page in the legacy format: a heading such as `## goal lose-data: Lose a write`, an optional start script after `>
+ * lab:`, and prose.
  */
 interface LegacyPage extends Pick<Page, 'title' | 'start' | 'blocks' | 'line'> {
   /** The first word of the heading, such as `goal`, `predict` or `explain`. */
@@ -69,7 +69,7 @@ const setupOf = (knobs: object = {}): string =>
 /** What the learner does on a page, such as predicting or reaching a goal, and what the page needs for that. */
 interface MigratedTask {
   readonly task: PageTask
-  /** Text to append to the page's prose. */
+  /** Paragraphs to append to the page's prose. */
   readonly blocks?: readonly Block[]
   /**
    * How many screen rows the goals or the prediction's options take up. If the page has to be split, these rows are
@@ -133,8 +133,8 @@ const keyboardKeyCandidatesOf = (
       command.verb === 'key' ? command.key : command.verb === 'set' ? (knobs[command.knob]?.key ?? []) : [],
     ),
     ...Object.keys(run.knobs ?? {}).flatMap(name => knobs[name]?.key ?? []),
-    // Any word of a tip may name a key. Skip "a", "A" and "I", which are ordinary English words. Words that the lab
-    // does not bind are dropped later.
+    // A tip may say which key to press, so each of its words is a candidate, except the English words "a", "A" and "I".
+    // Words that the lab does not bind are dropped later.
     ...`${tips}`.split(/[\s,.;:()]+/).filter(word => !/^[aAI]$/.test(word)),
   ]
 }
@@ -161,7 +161,7 @@ const migrateTask = (page: LegacyPage, lab: MigratedLab): MigratedTask => {
 }
 
 /**
- * Chooses the keyboard keys that a migrated page offers in its footer. Legacy pages did not list their keys, so this
+ * Chooses which of the lab's keys a migrated page offers in its footer. Legacy pages did not list their keys, so this
  * picks the keys that the page's prose mentions or that its task uses.
  */
 const keyboardKeysToOffer = (
@@ -176,7 +176,7 @@ const keyboardKeysToOffer = (
   const letters = [...Object.keys(legacyLab.keys ?? {}).filter(works), ...knobKeys]
   const mentioned = page.text.match(/(?<=\*\*|`)\w(?=\*\*|`)/g) ?? []
   const wanted = [...new Set([...keyboardKeyCandidates, ...mentioned])].filter(key => letters.includes(key))
-  // If nothing suggests a key for a goal, offer the lab's first five, which is the limit for a page.
+  // A goal page with no `wanted` keys gets the lab's first five, the most that a page may offer.
   return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, 5) : wanted
 }
 

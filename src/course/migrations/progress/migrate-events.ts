@@ -31,8 +31,8 @@ const goalOrQuestionIdOf = (event: ProgressEvent): string =>
  */
 export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
   if (!isLegacyEvent(event) || !('lesson' in event)) return event
-  // One legacy lesson was replaced by a lesson with different goals and questions. Only the events that mark it as
-  // started (`position`) or finished carry over.
+  // One legacy lesson was replaced by a lesson with different goals and questions. Only the events for opening a page
+  // (`position`) and for finishing the lesson carry over.
   if (event.lesson === RETIRED_LESSON && (event.kind === 'lesson-finished' || event.kind === 'position'))
     return { ...event, lesson: RETIRED_LESSON_SUCCESSOR }
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
@@ -47,8 +47,8 @@ export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
  * The current id of the page that a `position` event refers to. Such an event is saved whenever the learner opens a
  * page.
  *
- * Legacy page ids are translated here rather than in `migrateEvent`, because `position` events are also used to measure
- * reading times. The time spent on an old page does not apply to its replacement.
+ * `migrateEvent` leaves legacy page ids alone, so that the time spent reading an old page is not attributed to its
+ * replacement.
  */
 export const pageToReopen = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page

@@ -3,8 +3,8 @@
  * by the id of a current page. Each value lists the legacy pages that redirect to that current page, separated by
  * spaces. A legacy page is named by the first words of its id, so `quiz` matches `quiz-anything`.
  *
- * A legacy page redirects to the current page with the same task or subject. If there is none, it has the same target
- * as the legacy page before it. Redirects to the start of a lesson are not listed.
+ * A legacy page redirects to the current page with the same task or subject. A page without such a match redirects to
+ * wherever its predecessor does. Redirects to the start of a lesson are not listed.
  */
 export const OLD_PAGE_REDIRECTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {

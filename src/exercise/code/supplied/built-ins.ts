@@ -26,7 +26,7 @@ export const watchHandledRejections = (onHandled: (error: unknown) => void): voi
 export const sealAndSnapshotBuiltIns = (): (() => void) => {
   type Properties = Record<PropertyKey, unknown>
   const globals = Object.getOwnPropertyNames(globalThis).map(name => Reflect.get(globalThis, name))
-  // The prototypes of typed arrays and of array iterators have no global name.
+  // Also include the prototypes of typed arrays and of array iterators, which have no global name.
   const hidden = [Object.getPrototypeOf(Int8Array), Object.getPrototypeOf([].values())]
   const objects: Properties[] = [...globals, ...hidden]
     .flatMap(value => [value, value?.prototype])

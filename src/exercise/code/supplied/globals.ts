@@ -32,7 +32,7 @@ export const installSimulatedTime = ({ currentRuntime, define }: RealmHost): voi
   })
 }
 
-/** Makes date formatting default to simulated time, disables `Atomics.wait`, and hides garbage collection. */
+/** Makes date formatting default to simulated time, and disables `Atomics.wait`, weak references and finalisers. */
 export const makeIntlAtomicsAndGcDeterministic = ({ currentRuntime, define }: RealmHost): void => {
   const formats = Intl.DateTimeFormat.prototype
   const { formatToParts } = formats

@@ -4,7 +4,7 @@ import type { Simulation } from '../simulation.ts'
 
 /**
  * Records the faults of a run in two forms. `occurrences` is for the exercise's rules to check. `deterministicFaults`
- * is for repeating the run, and replaces each fault that strikes by chance with the exact strikes that it made.
+ * is for repeating the run, and pins each random fault to the messages or actions that it hit.
  */
 export class FaultLog {
   /** One entry for each injected fault, with its start and end. The exercise's checks read it as `Run.faults`. */
@@ -12,7 +12,7 @@ export class FaultLog {
   /**
    * Faults that reproduce this run, and that shrinking can remove one at a time:
    * - A fault with a fixed time is always listed, unchanged.
-   * - A fault with a `when` trigger is listed unchanged once the trigger has fired.
+   * - A fault that waits for a `world.note` is listed unchanged once that note has occurred.
    * - A random fault becomes one fault for each message or action that it struck.
    */
   readonly deterministicFaults: ScenarioFault[]
@@ -23,7 +23,9 @@ export class FaultLog {
     this.deterministicFaults = faults.filter(fault => !isTriggeredFault(fault))
   }
 
-  /** Logs a fault that starts now and ends by itself, such as a delay. Keeps the run going for at least `forMs`. */
+  /**
+   * Logs a fault that starts now and ends by itself after `forMs`, such as a delay. The run lasts at least until then.
+   */
   addAndExtendRun(fault: Fault, forMs: number): void {
     this.#simulation.extendScenarioUntil(this.add(fault, forMs).endMs)
   }

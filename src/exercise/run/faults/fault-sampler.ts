@@ -10,9 +10,8 @@ import type { FaultLog } from './fault-log.ts'
 type InScenario<Kind> = ScenarioFault & Kind
 
 /**
- * Each message fault has an ordinal, which selects its stream of random numbers. Most faults are numbered in the
- * scenario's order. A fault that waits for a note gets this offset plus its `when.turn` instead, so that the two ranges
- * never collide. Faults with the same `when.turn` share a stream.
+ * The first ordinal for faults that a `world.note` triggers. An ordinal is a number that is mixed into a fault's random
+ * draws. The other message faults count from 1, so the two ranges never collide.
  */
 const FIRST_TRIGGERED_ORDINAL = 1_000_000
 
@@ -37,15 +36,15 @@ export class FaultSampler {
   readonly #simulation: Simulation
   readonly #log: FaultLog
   /**
-   * The message faults, each paired with the ordinal that selects its random numbers. The key is the id of the one
-   * message that the fault targets, or '' if the fault may strike any message. A replayed scenario has a separate fault
-   * for each affected message, and there can be thousands, so a linear search would be slow.
+   * The message faults, each paired with a number that seeds its random draws. The key is the id of the one message
+   * that the fault targets, or '' for any message. A scenario that repeats an earlier run may target thousands of
+   * single messages, so a linear search would be slow.
    */
   readonly #messageFaults = new Map<string, (readonly [number, InScenario<MessageFault>])[]>()
   readonly #afterActionFaults: readonly InScenario<MachineFault>[]
   /**
-   * How often each kind of message or machine action has occurred so far. The counts are kept separately for each
-   * origin, such as a client request, so that removing one request does not renumber the messages of the others.
+   * How often each kind of message or machine action has occurred so far, counted separately for each `correlationId`.
+   * `#nextInjectionPointId` builds its ids from these counts.
    */
   readonly #injectionPointCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
@@ -102,8 +101,8 @@ export class FaultSampler {
       if (!this.#tryStrike(fault, Infinity, injectionPointHash, ordinal)) continue
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, ordinal))
-      // Record this strike, so that a replay can repeat it without relying on chance. A fault with a `when` trigger
-      // needs no such record, because `NoteTriggeredFaults` has already added the whole fault to the list.
+      // Pin the fault to this message, so that a replay can repeat it without relying on chance. `NoteTriggeredFaults`
+      // has already logged any fault that has a `when` trigger.
       if (fault.when === undefined) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.lateMs += byMs
       this.#log.addAndExtendRun({ ...fault, from: [from], to: [to], type, byMs }, Math.max(byMs, fate.lateMs))
@@ -134,8 +133,8 @@ export class FaultSampler {
   }
 
   /**
-   * Returns the id of the current message or machine action, such as a disk sync. An id means, for example, "the second
-   * 'charge' call from shop to bank that request 3 led to".
+   * Returns the id for a message that is being sent, or an action such as a disk sync. An id means, for example, "the
+   * second 'charge' call from shop to bank that request 3 led to".
    *
    * Messages are counted per request. If shrinking removes request 2, the messages of request 3 therefore keep their
    * ids, and with them their random faults and latencies.
@@ -148,9 +147,8 @@ export class FaultSampler {
   }
 
   /**
-   * Whether the fault may strike the given message or action at the current time. A fault is in force from `atMs` to
-   * `untilMs`, which defaults to the time at which the exercise's faults stop (`stormMs`). No fault strikes during the
-   * final requests that end a run.
+   * Whether the fault targets the given message or action, and is in force now. It is in force from `atMs` to `untilMs`
+   * (default: `stormMs`, the time at which random faults stop), but never during the final requests that end a run.
    */
   #isDue(fault: InScenario<Aimed>, injectionPointId: string, type: string): boolean {
     if ((fault.injectionPointId ?? injectionPointId) !== injectionPointId || (fault.type ?? type) !== type) return false
@@ -158,8 +156,8 @@ export class FaultSampler {
     return !isInFinalPhase && nowMs >= (fault.atMs ?? 0) && nowMs < (fault.untilMs ?? this.#exercise.stormMs)
   }
 
-  // Decides whether a fault that is due strikes. It strikes with probability `chance`, and at most `times` times in a
-  // run. A fault with an `injectionPointId` repeats one strike from an earlier run, so it always strikes.
+  // Decides whether a fault that is in force takes effect this time. It does so with probability `chance`, and at most
+  // `times` times in a run. A fault that is pinned to one message or action (`injectionPointId`) always does.
   #tryStrike(fault: InScenario<Aimed>, defaultTimes: number, injectionPointHash: Word64, ordinal: number): boolean {
     if (fault.injectionPointId !== undefined) return true
     const strikeCount = this.#strikeCounts.get(fault) ?? 0

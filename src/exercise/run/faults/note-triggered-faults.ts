@@ -9,8 +9,7 @@ type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
 /**
  * Replaces the placeholders `$0`, `$1` and so on, which the exercise's author writes in a fault in place of machine
- * names. `machines` starts with the machine that the triggering note is about, followed by its peers. An index beyond
- * the end wraps around.
+ * names. Each is an index into `machines`. An index beyond the end wraps around.
  */
 const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]): Fault =>
   JSON.parse(
@@ -22,15 +21,15 @@ const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]):
  * solution's timing. A fault's `when` field names the type of `world.note`, and `$0` stands for the machine that the
  * note is about.
  *
- * The faults take turns, in the order of `when.turn`: crash the first leader, say, and then cut off the second. Each
- * turn waits for a new note, and all faults of that turn strike together. The turn numbers may have gaps, because
- * shrinking a failing scenario removes faults.
+ * Faults with the same `when.turn` form a wave, and strike together. The waves follow in order, each after a new note:
+ * crash the first leader, say, and then cut off the second. The numbers may have gaps, because shrinking a failing
+ * scenario removes faults.
  */
 export class NoteTriggeredFaults {
   #waiting: readonly NoteTriggeredFault[]
   /**
-   * Functions that end the current faults which have `when.untilNextTurn`. They are called when the faults of the next
-   * turn strike.
+   * Functions that end the active faults marked `when.untilNextTurn`. They are called when the next wave of faults
+   * strikes.
    */
   #endOnNextWave: (() => void)[] = []
   readonly #exercise: Exercise
@@ -55,9 +54,9 @@ export class NoteTriggeredFaults {
   }
 
   /**
-   * Called for each `world.note` about `machine`, such as "elected". Starts the faults of the next turn (`when.turn`)
-   * if they are waiting for this type of note. A note is ignored if it comes before that turn's `atMs`, or once the
-   * exercise's faults have stopped (`stormMs`).
+   * Called for each `world.note` about `machine`, such as "elected". Starts the next faults in line if they are waiting
+   * for this type of note. A note counts only between their `atMs` and the exercise's cut-off for faults (`stormMs`),
+   * and never during the final requests.
    */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation

@@ -23,24 +23,28 @@ const EPOCH_MS = Date.UTC(2030, 0, 1)
  * `setTimeout` and `Date.now` delegate to them.
  */
 export const createMachineRuntime = (
-  code: MachineProcess,
+  machineProcess: MachineProcess,
   timers: MachineTimers,
   random: SeededRandom,
   recorder: Recorder | null,
 ): MachineRuntime => ({
-  isSolution: code.isSolution,
-  dateMs: () => EPOCH_MS + Math.floor(code.wallClockUs / 1000),
-  uptimeMs: () => code.uptimeMs(),
+  isSolution: machineProcess.isSolution,
+  dateMs: () => EPOCH_MS + Math.floor(machineProcess.wallClockUs / 1000),
+  uptimeMs: () => machineProcess.uptimeMs(),
   random: () => random.next(),
-  // These two functions may report an error, and find the solution's line in a stack trace that holds only a few
-  // frames. Use `bind`, because an arrow function would add a frame.
+  // An error from these two functions is located by a stack trace of only a few frames. Use `bind`, because an arrow
+  // function would add a frame.
   startTimer: timers.start.bind(timers),
-  halt: code.halt.bind(code),
+  halt: machineProcess.halt.bind(machineProcess),
   stopTimer: id => timers.stop(id),
   log: values => {
-    code.spend('logs')
-    recorder?.beforeAction(code)
-    recorder?.recordSentence(code.id, `prints: ${formatLogValues(code.realm.monitor, values)}`, code.line())
+    machineProcess.spend('logs')
+    recorder?.beforeAction(machineProcess)
+    recorder?.recordSentence(
+      machineProcess.id,
+      `prints: ${formatLogValues(machineProcess.realm.monitor, values)}`,
+      machineProcess.line(),
+    )
   },
 })
 
@@ -49,17 +53,17 @@ export const createMachineRuntime = (
  * code is not type-checked.
  */
 export const createMachineApi = (
-  code: MachineProcess,
+  machineProcess: MachineProcess,
   peers: readonly string[],
   messaging: MachineMessaging,
   timers: MachineTimers,
   disk: MachineDisk,
   recorder: Recorder | null,
 ): Machine => {
-  const { id, realm } = code
+  const { id, realm } = machineProcess
   const { wrapInRealm, parse } = realm.intrinsics
   const checkArguments = (isValid: boolean, usage: string): void => {
-    if (!isValid) code.halt(`The arguments are wrong; write machine.${usage}.`)
+    if (!isValid) machineProcess.halt(`The arguments are wrong; write machine.${usage}.`)
   }
   return {
     id,
@@ -71,7 +75,7 @@ export const createMachineApi = (
     },
     on: wrapInRealm((type: string, handle: Data) => {
       checkArguments(typeof type === 'string' && typeof handle === 'function', 'on(type, (body, from) => answer)')
-      messaging.handlers.set(type, { handle, line: code.line() })
+      messaging.handlers.set(type, { handle, line: machineProcess.line() })
     }),
     call: wrapInRealm((to: string, type: string, body?: unknown, options: { timeoutMs?: number } = {}): Data => {
       const hasValidOptions =
@@ -82,7 +86,7 @@ export const createMachineApi = (
     send: wrapInRealm((to: string, type: string, body?: unknown) => void messaging.send('send', to, type, body)),
     refuse: wrapInRealm((errorCode, details) => {
       checkArguments(typeof errorCode === 'string', "refuse('code', details)")
-      return messaging.createError(errorCode, details, `${id} refuses with "${errorCode}"`, code.line())
+      return messaging.createError(errorCode, details, `${id} refuses with "${errorCode}"`, machineProcess.line())
     }),
     sleep: wrapInRealm(ms => new realm.intrinsics.Promise<void>(resolve => timers.start(ms, resolve, false))),
     every: wrapInRealm((ms, action) => {
@@ -91,7 +95,7 @@ export const createMachineApi = (
     }),
     show: wrapInRealm(text => recorder?.recordCard(id, formatLogValues(realm.monitor, [text]))),
     inspect: wrapInRealm(state => {
-      code.inspectCallback = state
+      machineProcess.inspectCallback = state
     }),
   }
 }
@@ -99,9 +103,8 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * Returns a hint to append to the error about a malformed reply, or ''. If the replying machine made a call at the same
- * instant as it sent the reply, it cannot have waited for that call's result. It has then probably forgotten an
- * `await`.
+ * Returns a hint about a missing `await`, or '', for the error about a malformed reply. A machine that replied at the
+ * same instant as it made a call cannot have waited for that call's result.
  */
 const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): string => {
   const unawaited = calls.find(
@@ -118,7 +121,7 @@ const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): stri
  */
 export type ScenarioInputHandlers = Map<string, (body: unknown) => unknown>
 
-/** The parts of a run that the exercise's own machines, such as clients, can reach, and the solution cannot. */
+/** The parts of a run that the solution cannot reach, but the machines written by the exercise's author can. */
 interface WorldAccess {
   readonly solutionFile: string
   readonly setup: unknown
@@ -128,17 +131,17 @@ interface WorldAccess {
 }
 
 /**
- * Creates `world`, the privileged API that only the exercise's own machines get (the `World` of `netsplit.d.ts`, not
+ * Creates `world`, the privileged API for machines that do not run the solution (the `World` of `netsplit.d.ts`, not
  * the simulator's). Through it, a machine receives the scenario's requests, records what happened for the correctness
  * checks (`note`), and rejects malformed messages from the solution (`complain`, `expect`).
  */
 export const createWorldApi = (
-  code: MachineProcess,
+  machineProcess: MachineProcess,
   messaging: MachineMessaging,
   handlers: ScenarioInputHandlers,
   access: WorldAccess,
 ): World => {
-  const { id, realm } = code
+  const { id, realm } = machineProcess
   const { solutionFile, simulation, network, notes } = access
   const complain = (message: string): never =>
     realm.monitor.halt({ file: solutionFile, line: messaging.lastReceived?.line ?? null }, toShortLine(message))
@@ -150,7 +153,7 @@ export const createWorldApi = (
     },
     now: () => simulation.nowMs,
     on: (type, handler) => void handlers.set(type, handler),
-    note: (type, data = {}) => notes.add(id, type, JSON.parse(code.serialize(data, 'The note', type))),
+    note: (type, data = {}) => notes.add(id, type, JSON.parse(machineProcess.serialize(data, 'The note', type))),
     complain,
     expect: (value: Data, fields) => {
       for (const [name, types] of Object.entries(fields)) {

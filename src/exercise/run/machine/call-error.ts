@@ -43,8 +43,8 @@ export const callErrorReportOf = (error: unknown): CallErrorReport | undefined =
 
 /**
  * Describes and locates an exception in a machine's code. The AggregateError of `Promise.any` has no line and no useful
- * message. In its place, this reports the first wrapped error that is not a timeout or refusal, since that error may be
- * a bug.
+ * message. In its place, this reports the first wrapped error that may be a bug, as opposed to a call's timeout or
+ * error reply.
  */
 const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeError => {
   const location = realm.locationOf(error, file)

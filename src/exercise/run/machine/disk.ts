@@ -8,11 +8,10 @@ import type { MachineProcess } from './machine-process.ts'
 /** The disk of one machine. The simulator decides which of its contents survive a crash. */
 export class MachineDisk {
   /**
-   * The pending syncs, oldest first, with one entry for each `synced` event to come. The simulator answers all syncs
-   * requested during one event with a single `synced` event, so they share an entry. Each event has a new `outbox`,
-   * which therefore identifies the event.
+   * The pending syncs, oldest first, with one entry for each `synced` event to come. Syncs requested during the same
+   * event (recognised by its `outbox`) share an entry, because the simulator answers them together.
    *
-   * `correlationId` names what led to the sync, such as a client request, and is restored when the sync finishes.
+   * `correlationId` names what led to the sync, such as a client request. `finishSync` restores it in the `Simulation`.
    */
   readonly #syncs: { readonly outbox: unknown; readonly correlationId: string; readonly waiting: (() => void)[] }[] = []
   readonly #contents: DiskContents

@@ -70,11 +70,11 @@ export class MachineProcess {
   }
 
   /**
-   * The line of the solution that is running. Null if this machine does not run the solution. Also null in unrecorded
-   * runs, because stack traces are slow.
+   * The line of the solution that is running. Null if this machine does not run the solution. Also null unless the run
+   * is recorded for replay, because stack traces are slow.
    *
-   * `typeOrKey` is a message type or a disk key. A line that mentions it is preferred: for `charge`, the result is the
-   * line of `retry('charge')` rather than a line inside `retry`.
+   * `typeOrKey` is a message type or a disk key. A line that mentions it, such as `retry('charge')`, is preferred to a
+   * line inside the helper `retry`.
    */
   line(typeOrKey?: string): number | null {
     return this.#lineFinder === null

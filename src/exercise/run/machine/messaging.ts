@@ -24,8 +24,8 @@ export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
   /**
-   * The message that arrived last. If the exercise's own code reports a malformed message, the error points at the line
-   * that sent this one.
+   * The message that arrived last. `world.expect` and `world.complain` assume that it is the malformed one, and cite
+   * the line that sent it.
    */
   lastReceived: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
@@ -95,8 +95,8 @@ export class MachineMessaging {
   }
 
   /**
-   * Creates the error for a call that has just timed out or been refused. `line` is a line of this machine's source
-   * file.
+   * Creates the error for a call that has just timed out or been refused. `line` is where this machine made or refused
+   * the call.
    */
   createError(code: string, details: unknown, text: string, line: number | null): CallError {
     const { realm, module } = this.#code
@@ -114,7 +114,7 @@ export class MachineMessaging {
     else this.#pendingCalls.get(packet.call)?.(packet)
   }
 
-  /** Retries the messages that arrived before their handler was registered. Returns whether there were any. */
+  /** Redelivers the messages that arrived before their handler was registered. Returns whether there were any. */
   retryEarlyMessages(): boolean {
     if (this.#earlyMessages.length === 0) return false
     for (const packet of this.#earlyMessages.splice(0)) this.#handle(packet)
@@ -146,14 +146,14 @@ export class MachineMessaging {
     const { code = 'timeout', details } = report === undefined ? {} : (error as Partial<CallError>)
     if (report === undefined) this.#reportThrown(error)
     // The handler has made a call that timed out, and has not caught the error. That call may still have taken effect,
-    // so send no reply: a refusal would claim that nothing had happened.
+    // so send no reply: an error reply would claim that nothing had happened.
     else if (code === 'timeout') this.#recorder?.recordSentence(id, `leaves ${packet.type} unanswered`, report.line)
     else this.#reply(packet, 'refusal', { code, details }, report.line)
   }
 
   /**
-   * Reports an exception that a handler has thrown. If it is a TypeError and a call has only just been sent, the report
-   * suggests a missing `await`.
+   * Reports an exception that a handler has thrown. A TypeError at the same instant as a call may come from an
+   * unawaited promise, so the report then suggests `await`.
    */
   #reportThrown(error: unknown): void {
     const { realm, module } = this.#code

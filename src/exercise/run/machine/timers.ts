@@ -11,7 +11,7 @@ const MAX_PENDING_TIMERS = 5000
 interface Timer {
   readonly action: () => unknown
   /**
-   * Identifies what caused the timer to be set, such as a client request. The timer's action runs under the same id.
+   * Identifies what caused the timer to be set, such as a client request. Whatever the action sends inherits this id.
    */
   readonly correlationId: string
   readonly everyMs: number | null
@@ -45,7 +45,6 @@ export class MachineTimers {
     if (this.#pending.delete(id)) this.#code.outbox.cancelTimer(`${id}`)
   }
 
-  /** Runs the timer's action. Called when the simulator delivers a `timer` event. */
   fire(id: number): void {
     const { action, correlationId, everyMs } = this.#pending.get(id)!
     this.#simulation.correlationId = correlationId

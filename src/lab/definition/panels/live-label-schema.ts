@@ -15,8 +15,8 @@ const choice = z.union([
 ])
 
 /**
- * The schema of a live label: a text template in a panel that is re-evaluated as the run plays. A label may have a
- * colour (`tint`) and a condition (`when`). From a list of labels, the first whose condition holds is shown.
+ * The schema of a live label: a panel's text template, re-evaluated as the run plays. A label may have a colour
+ * (`tint`) and a condition (`when`). From a list of labels, the first whose condition holds is shown.
  */
 export const liveLabelSchema = z.union([...choice.options, z.array(choice).min(1)], {
   error: 'write a string, {text, when, tint}, or a list of these',

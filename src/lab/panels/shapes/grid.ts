@@ -8,7 +8,7 @@ export interface GridCell extends Label {
   readonly tentative?: boolean | undefined
   /**
    * A second line of text. If the panel is short of rows, it is appended to the first line. An empty text still
-   * reserves the space.
+   * reserves the second line.
    */
   readonly detail?: Label | undefined
 }
@@ -24,7 +24,7 @@ export interface GridRow {
    * reserved, so that nothing moves when a box appears. If undefined, no space is reserved.
    */
   readonly framed?: boolean | undefined
-  /** A request to the next row and its response, drawn as two labelled arrows between the rows. */
+  /** A request from this row's node to the next row's, and the response, drawn as two labelled arrows. */
   readonly exchange?: { readonly down: GridCell; readonly up: GridCell } | undefined
 }
 

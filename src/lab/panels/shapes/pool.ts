@@ -9,7 +9,9 @@ export interface PoolWorker {
   readonly status: Label
 }
 
-/** A service's thread pool and its request queue. Each worker has a row, with a bar for how long it has waited. */
+/**
+ * A service's thread pool and its request queue. Each worker has a row, with a bar for how long it has awaited a reply.
+ */
 export interface PoolShape {
   readonly kind: 'pool'
   readonly callers: readonly Label[]

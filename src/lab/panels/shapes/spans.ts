@@ -82,7 +82,7 @@ export interface OrderAxis {
 /** A Gantt chart: rows of time spans (bars) and point marks above a shared axis. */
 export interface SpansShape {
   readonly kind: 'spans'
-  /** A `TimeAxis` draws durations to scale. An `OrderAxis` makes each bar as wide as its text. */
+  /** A `TimeAxis` draws durations to scale. An `OrderAxis` shows only the order of the bars. */
   readonly axis: TimeAxis | OrderAxis
   readonly rows: readonly SpanRow[]
   /** Vertical lines that are ruled through all rows, such as a deadline. */
@@ -93,7 +93,7 @@ export interface SpansShape {
   readonly isDense?: boolean | undefined
   /** The number of rows to keep room for, so that the height stays the same as rows are added. */
   readonly reservedRows?: number | undefined
-  /** How many earlier bars or marks are left out of `rows`. The panel shows only this count. */
+  /** The number of earlier bars or marks that are left out of `rows`. The panel displays this number. */
   readonly earlier?: number | undefined
 }
 

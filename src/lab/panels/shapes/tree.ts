@@ -10,7 +10,7 @@ export interface TreeNode {
    * whole route from the root can be faded or highlighted.
    */
   readonly label: Label
-  /** The label on the line that leads to this box, such as the answer to the parent's question. */
+  /** The label on the line that leads to this box, such as `yes` in a decision tree. */
   readonly edge?: Label | undefined
   readonly notes: readonly Label[]
 }

@@ -186,9 +186,8 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
       const note = effects.find(effect => effect.type === 'note' && effect.text === NOTES.delivers)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
-      // The protocol does not check the payee: a merchant hands over the goods, and adds a `delivers` note to the
-      // trace, for any payment that it sees confirmed. The panel marks a delivery only if the payment was to this
-      // merchant.
+      // A merchant hands over the goods, and adds a `delivers` note to the trace, for any confirmed payment, whoever
+      // its payee (`value`) is. The panel marks a delivery only if the payee is this merchant.
       const isPaidToMerchant = merchant?.blocks.some(({ payments }) =>
         payments.some(({ op, value }) => op === merchant.fulfilledPayments.at(-1) && value === note.node),
       )

@@ -32,7 +32,8 @@ const format = (amount: number, unit: ChartUnit = 'count'): string => formatQuan
 
 /**
  * Returns a function that computes the coloured parts of a gauge's bar from the run. A gauge that declares no `parts`
- * gets a single unnamed part. The result is null while that part has no value, like a latency before the first reply.
+ * gets a single unnamed part. The function returns null while that part has no value, like a latency before the first
+ * reply.
  */
 const compileParts = (
   definition: GaugeDefinition,

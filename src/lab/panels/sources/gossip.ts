@@ -10,8 +10,8 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Label } from '../label.ts'
 
 /**
- * A message from a node that has the update being gossiped. The panel's `knows` condition decides whether a node has
- * the update.
+ * A message whose sender has the update being gossiped. The panel's `knows` condition decides whether a node has the
+ * update.
  */
 interface GossipMessage {
   readonly from: NodeId

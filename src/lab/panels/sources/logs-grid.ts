@@ -42,7 +42,6 @@ export interface ClusterLogs {
   readonly termColours: readonly TermColour[]
   /** The latest vote that was refused because the candidate's log was behind. The grid's caption explains it. */
   readonly refusedVote?: { readonly voter: string; readonly candidate: string } | undefined
-  /** The text to show for an entry, such as `x=1`. */
   entryText(entry: LogEntryDetails): string
 }
 
@@ -50,7 +49,7 @@ interface LogCaption extends Label {
   readonly index: number
 }
 
-/** Only the latest commits and terms are kept, because a panel's state must be bounded. */
+/** Only the latest committed entries and terms are kept, because a panel's state must be bounded. */
 const MAX_COMMITS = 64
 const MAX_TERMS = 64
 /** The grid is a window of at most this many log indexes. The renderer shows as many of them as fit. */
@@ -186,7 +185,7 @@ const headOf = ({ logs }: ClusterLogs, { node, role, term, isCutOff, tint }: Nod
 
 /**
  * Builds a grid of Raft logs aligned by index, with a colour for each term. Its caption explains the first of these
- * that applies: a lost commit, a refused vote, a conflicting entry, or the progress of replication.
+ * that applies: an overwritten committed entry, a refused vote, a conflicting entry, or the progress of replication.
  */
 export const createLogsGrid = (cluster: ClusterLogs): GridShape => {
   const { logs, commits } = cluster

@@ -22,10 +22,7 @@ export interface QuorumOperation {
    * coordinator that asks itself counts as replying immediately.
    */
   readonly quorumMembers: readonly NodeId[]
-  /**
-   * The value that each node held for the key just after the request arrived there. The panel shows these values only
-   * for reads.
-   */
+  /** The value that each node held for the key just after it was asked. The panel shows these values only for reads. */
   readonly storedValues: { readonly [node: string]: Json }
   /**
    * For each asked node that is unreachable, the reason, such as `down` or `cut off`. It is updated whenever the
@@ -34,11 +31,11 @@ export interface QuorumOperation {
   readonly unreachableReasons: { readonly [node: string]: string }
   /** The nodes that got this write from a repair instead of from its coordinator. */
   readonly repaired: readonly NodeId[]
-  /** Once the coordinator has replied to the client, further replies from replicas do not count. */
+  /** Once this is true, further replies from replicas do not count towards the quorum. */
   readonly hasRepliedToClient: boolean
 }
 
-/** Only the latest operations are kept, because a panel's state must be bounded. */
+/** Only the latest operations are kept, because a panel's state goes into every snapshot. */
 const MAX_OPERATIONS = 32
 
 const heldBy = (run: RunView, node: NodeId, key: string): Json => run.details(node).quorum?.storedValue(key) ?? null
@@ -49,7 +46,9 @@ export const unreachableReason = (run: RunView, coordinator: NodeId, node: NodeI
   return run.isCut(coordinator, node) || run.isCut(node, coordinator) ? 'cut off' : undefined
 }
 
-/** The operation after an event at its coordinator. If the event delivers a reply, `replier` is the sender. */
+/**
+ * Returns `operation`, updated for an event at its coordinator. If the event delivers a reply, `replier` is the sender.
+ */
 const afterCoordinatorEvent = (
   operation: QuorumOperation,
   { effects }: TraceEvent,

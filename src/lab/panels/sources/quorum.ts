@@ -15,8 +15,8 @@ import { formatStoredValue } from '../value-text.ts'
 import { observeQuorumOperations, type QuorumOperation, unreachableReason } from './quorum-operations.ts'
 
 /**
- * What the quorum panel draws: the latest write of one key and the reads after it, each in its own column. An undefined
- * write or read has not been requested yet. Its column is empty, and headed "next write" or "next read".
+ * The inputs for drawing the quorum panel: the latest write of one key and the reads after it. An undefined write or
+ * read has not been requested yet, and gets a placeholder column headed "next write" or "next read".
  */
 interface QuorumContext extends PanelPageContext {
   readonly run: RunView
@@ -62,8 +62,8 @@ const createContext = (
 }
 
 /**
- * The label of a stored value. Unless `colourOf` assigns a colour, the value of the key's latest write is cyan, and any
- * other value is magenta.
+ * The label of a stored value. Unless the lab or the page gives it a colour, the value of `context.write` is cyan, and
+ * any other value is magenta.
  */
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): Label => {
   const text = run.lab.words[formatStoredValue(value)] || formatStoredValue(value)

@@ -48,9 +48,9 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
   REPLY_PURPOSES[message.info.purpose] === info.purpose
 
 /**
- * Whether a message is part of this trace. Most messages name their client request in `info.op`, but some do not, such
- * as an acknowledgement that covers several requests. Such a message belongs to the trace if it is listed in
- * `inFlight`, or if it answers one of the trace's calls.
+ * Whether a message is part of this request's trace. Most messages name their client request in `info.op`, but some do
+ * not, such as an acknowledgement that covers several requests. Such a message belongs if it answers one of the trace's
+ * calls, or was accepted when sent and is still `inFlight`.
  */
 const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord): boolean =>
   message.info.op === undefined
@@ -58,11 +58,11 @@ const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord
     : message.info.op === op
 
 /**
- * Adds a sent message to the trace, as a reply or as a new call. A reply does not name its call, so it is matched with
- * the oldest unanswered call between the same two nodes.
+ * Adds a sent message to a request's trace, as a reply or as a new call. A reply does not name its call, so it is
+ * matched with the oldest unanswered call between the same two nodes.
  *
- * A `control` message from the client is assumed to be a connection handshake, and counts as a call. A `control`
- * message from any other node does not start a call.
+ * A message with the purpose `control` starts a call only if the client sent it. It is then assumed to be a connection
+ * handshake.
  */
 const withSentMessage = (trace: RequestTrace, message: MessageRecord, maxCalls: number): RequestTrace => {
   const { calls } = trace

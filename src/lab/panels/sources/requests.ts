@@ -29,11 +29,11 @@ interface RequestsContext extends PanelPageContext {
 /** How many of the latest requests are drawn. Earlier ones are only counted. */
 const MAX_REQUESTS = 100
 /**
- * How many of the latest operations are searched for a finding to keep in view, such as a stale read. The panel pins
- * that operation and the one that proves it wrong, so that neither bar is left out when space is short.
+ * How many of the latest operations are searched for an anomalous one, such as a stale read. The panel keeps its bar in
+ * view when space is short, along with the bar of its `contradictingOp`.
  */
 const PINNING_WINDOW_SIZE = 3
-/** The screen columns available to the panel's title and the remark beside it (`Picture.aside`) together. */
+/** The maximum combined length of the panel's title and its `oldValueRemark`, in characters. */
 const HEADING_COLUMNS = 42
 
 const DEFAULT_LABELS: { readonly [kind in Operation['kind']]?: string } = {
@@ -208,10 +208,10 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
 }
 
 /**
- * A remark such as `old value: A`, which explains a read of a value that was written before the requests that the panel
- * shows (`ops`). Without it, the learner might see only a write of B, and wonder where A came from.
+ * Returns a `Picture.aside` such as `old value: A`, which explains a read of a value written before the requests that
+ * the panel shows (`ops`). Without it, the learner might see only a write of B, and wonder where A came from.
  *
- * Returns undefined if there is no such read, or if the remark does not fit beside `title`.
+ * Returns undefined if there is no such read, or if the text does not fit beside `title`.
  */
 const oldValueRemark = (ops: History, title: string, run: RunView): string | undefined => {
   const writes = ops.filter(op => !isRead(op))

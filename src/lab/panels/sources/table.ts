@@ -72,7 +72,7 @@ const compileFrames = (
   }
 }
 
-/** Creates the data source of a table from the lab file, whose cells are templates filled in from the run. */
+/** Creates the data source of a table panel, whose cells are text templates that are filled in from the run. */
 export const createTableDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const { title, corner, cellWidth = DEFAULT_CELL_WIDTH } = definition
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])

@@ -18,9 +18,8 @@ type Definition = PanelDefinitionOf<'timeline'>
 type RowDefinition = Definition['rows'][number]
 
 /**
- * The recorded past of one series in the timeline. A series is a row's bars, one of a row's kinds of mark, or a
- * vertical line. An entry with a label starts a bar or sets a mark. An entry without a label only ends the previous
- * bar.
+ * The recorded past of one series in the timeline. Each `bar`, mark and vertical line in the lab file is a series. An
+ * entry with a label starts a bar or sets a mark. An entry without a label only ends the previous bar.
  */
 interface SeriesHistory {
   readonly entries: readonly { readonly atUs: number; readonly label: Label | undefined }[]
@@ -57,8 +56,8 @@ const MAX_HISTORY_ENTRIES = 300
  */
 const MIN_BAR_US = 10
 /**
- * Limits how far the axis grows once nothing changes, so that idle time does not squeeze the bars. If the last change
- * came 2 s after the start of the axis, the axis stops growing at about 3 s.
+ * The axis grows to about this multiple of the time from its start to the last change, so that idle time does not
+ * squeeze the bars.
  */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: Label = { text: '' }
@@ -74,8 +73,8 @@ const append = (
 })
 
 /**
- * Evaluates a label while an event is recorded. The run does not know which lesson page will show it, so the label can
- * get a colour from the lab file, but not a page's highlighting.
+ * Evaluates a label for storing in a `SeriesHistory`. The run does not know which lesson page will show it, so the page
+ * context is a dummy that has only the lab file's colours.
  */
 const labelAtRecordingTime = (labelOf: LiveLabel, run: RunView): Label | undefined =>
   labelOf(run, { setupEndUs: 0, colourOf: name => lookup(run.lab.definition.colours ?? {}, name) })

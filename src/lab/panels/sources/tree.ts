@@ -8,11 +8,11 @@ import { compileLiveLabel } from '../live-label.ts'
 import type { TreeNode } from '../shapes/tree.ts'
 
 /**
- * Creates the data source of a panel that draws a tree from the lab file, such as a decision tree, and shows which of
- * its nodes apply to the run.
+ * Creates the data source of a panel that draws a tree from the lab file, such as a decision tree, and shows which
+ * boxes the run has reached.
  *
- * A tree node applies if it is a root or one of its parents applies, provided that its `when` condition, if any, holds.
- * Nodes that apply and have a condition are highlighted. Nodes that do not apply are dimmed.
+ * A box is reached if it is a root or has a reached parent, provided that its `when` condition, if any, holds. Reached
+ * boxes with a condition are highlighted. Unreached boxes are dimmed.
  */
 export const createTreeDataSource: PanelDataSourceFactory<PanelDefinitionOf<'tree'>> = (definition, lab, path) => {
   const nodes = definition.nodes.map(({ id, from = [], label, edge, notes = [], when }, index) => {

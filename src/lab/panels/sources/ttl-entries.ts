@@ -25,7 +25,7 @@ const MAX_FORMER_ENTRIES = 20
 
 /**
  * Returns what the TTL panel knows about a node's cache or name registry after an event at that node. The result holds
- * the node's current entries, and those in `before` that it has since dropped or lost.
+ * the node's current entries, and those in `before` that it has since removed, or lost in a crash.
  */
 export const trackTtlEntries = (
   before: readonly TrackedTtlEntry[],
@@ -41,8 +41,8 @@ export const trackTtlEntries = (
   const status = cause.type === 'start' ? 'lost' : 'removed'
   const former = before
     .filter(({ name }) => !present.some(entry => entry.name === name))
-    // After a restart, the panel shows which entries the crash destroyed. It forgets those that the node had already
-    // dropped before the crash.
+    // After a restart, the panel shows which entries were lost in the crash, and forgets those that were removed
+    // earlier.
     .filter(entry => cause.type !== 'start' || entry.status !== 'removed')
     .map((entry): TrackedTtlEntry => (entry.status === 'present' ? { ...entry, status } : entry))
   return [...present, ...former.slice(-MAX_FORMER_ENTRIES)].sort((a, b) => (a.name < b.name ? -1 : 1))

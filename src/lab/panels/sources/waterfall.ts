@@ -18,8 +18,8 @@ import { requireClients } from './requests.ts'
 type Definition = PanelDefinitionOf<'waterfall'>
 
 /**
- * A request's trace, with what is needed to draw it. `endUs` is when the request ended, or now if it is still open.
- * `name` and `callNames` are the lab file's labels for the request and for its calls.
+ * A request's distributed trace, with what is needed to draw it. `endUs` is when the request ended, or now if it is
+ * still open. `name` and `callNames` are the lab file's labels for the request and for its calls.
  */
 interface TracedRequest extends RequestTrace {
   readonly operation: Operation
@@ -39,8 +39,7 @@ const MIN_PHASE_FRACTION = 0.03
 /** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
 /**
- * The axis gets a break (`//`) only if a request lasts more than this many times as long as the period that must be
- * drawn to scale. `axisOf` chooses that period.
+ * The axis gets a break (`//`) only if a request lasts more than this many times as long as the axis before the break.
  */
 const AXIS_BREAK_RATIO = 1.5
 
@@ -174,27 +173,27 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * The length of time, from a request's start, that must be drawn to scale. Normally it lasts until the request and all
- * its calls have ended.
+ * How much of the axis this request needs before any break (`//`). Normally that is until the request and all its calls
+ * have ended.
  *
  * A long sequence of calls is an exception. The panel draws only the first few calls, and their bars would be tiny if
  * the whole request were to scale. The result then covers only the calls that are drawn.
  */
-const durationToScaleUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
+const minUnbrokenAxisUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const rowsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
   const hasOmittedSequentialCalls = omittedCallCount > 0 && calls.at(-1)?.message.sentUs !== calls[0]?.message.sentUs
   return hasOmittedSequentialCalls ? rowsUs : Math.max(rowsUs, endUs - invokedUs)
 }
 
 /**
- * The time axis, on which every request starts at 0. It is drawn to scale far enough to cover `deadlineUs`, where the
- * lab file may put a vertical line, and each request's `durationToScaleUs`. If a request lasts much longer than that,
- * the axis has a break (`//`) and skips to the request's end.
+ * The time axis, on which every request starts at 0. It covers at least `deadlineUs`, where the lab file may put a
+ * vertical line, and each request's `minUnbrokenAxisUs`. If a request lasts much longer, the axis then has a break
+ * (`//`) and skips to the request's end.
  *
  * `minUs` is the minimum length of an axis without a break. If all requests end within `minUs`, there is never a break.
  */
 const axisOf = (requests: readonly TracedRequest[], deadlineUs: number, minUs: number): TimeAxis => {
-  const toScaleUs = Math.max(deadlineUs, ...requests.map(durationToScaleUs))
+  const toScaleUs = Math.max(deadlineUs, ...requests.map(minUnbrokenAxisUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
   const unitUs = requests.map(repeatedCallDurationUs).find(Boolean)
   if (totalUs > Math.max(minUs, AXIS_BREAK_RATIO * toScaleUs))

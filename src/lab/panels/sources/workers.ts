@@ -15,9 +15,8 @@ const poolShape = (pool: WorkerPoolDetails, node: NodeId, run: RunView, { colour
     target ? workers.filter(task => task?.wait?.target === target).length : 0
   const rows = workers.map(task => ({ task, groupSize: waitingFor(task?.wait?.target) }))
   const hasBulkhead = bulkhead > 0 && bulkhead < workers.length
-  // The bulkhead limits how many workers may wait for one service, and is drawn as a line below that many workers.
-  // Workers are interchangeable, so the largest group waiting for one service is listed first. It then visibly fills
-  // the space above the line.
+  // The bulkhead limits how many workers may wait for one service, and is drawn as a line across the list of workers.
+  // List the largest waiting group first, so that it visibly grows towards that line.
   if (hasBulkhead) rows.sort((a, b) => b.groupSize - a.groupSize)
   const width = Math.max(0, ...targets.map(target => `waits for ${target}`.length))
   return {

@@ -12,23 +12,23 @@ import { labelChip, labelSpan } from './label.ts'
 /** Each branch takes four rows: the labels above its tree nodes, the nodes, the labels below them, and its caption. */
 const BRANCH_ROWS = 4
 /**
- * How long a sequence of tree nodes must be to be replaced by a count such as `9 more`. The first threshold is tried
- * first, and the second only if the tree is still too wide.
+ * A chain of at least 8 tree nodes is replaced by a count such as `9 more`. If the tree is still too wide, so is a
+ * chain of at least 4.
  */
 const FOLD_THRESHOLDS = [8, 4]
-/** The fewest tree nodes before the first fork or label that are worth replacing by a count such as `7 earlier`. */
+/** The tree nodes nearest the root are replaced by a count such as `7 earlier` only if at least this many can go. */
 const MIN_FOLDED_ANCESTORS = 4
 
 /**
- * A column of the diagram. It shows the tree nodes at one depth, in full or as small squares. A `count` column stands
- * for several depths, and says how many: `9 more`.
+ * A column of the diagram. It shows the tree nodes at one depth, in full or as small squares. A `count` column replaces
+ * several columns with their number: `9 more`.
  */
 interface TreeColumn {
   /**
    * The distance from the tree's root, or -1 for a column that counts hidden ancestors with a text like `7 earlier`.
    */
   readonly depth: number
-  /** Whether the column has a labelled node, a fork or a branch's tip, and so is never replaced by `9 more`. */
+  /** Whether the column has a labelled node, a fork or a branch's tip, and so is never replaced by a count. */
   readonly mustStayVisible: boolean
   readonly form: 'root' | 'full' | 'small' | 'count'
   readonly text: string
@@ -82,8 +82,8 @@ const fitColumns = (branches: readonly TreeBranch[], width: number): readonly Tr
     columns.splice(0, MIN_FOLDED_ANCESTORS)
     while (isTooWide() && !columns[0]!.mustStayVisible) columns.shift()
   }
-  // Draw every node as a one-character square (`■`), not only the nodes near the root. If the nodes at a branch's tip
-  // stayed wide, that part of the branch would look longer than it is.
+  // Shrink all nodes to one-character squares (`■`). With mixed sizes, some parts of a branch would look longer than
+  // they are.
   if (isTooWide())
     for (const [index, column] of columns.entries())
       if (column.form === 'full') columns[index] = { ...column, form: 'small', width: 2 }

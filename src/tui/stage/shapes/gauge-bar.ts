@@ -31,13 +31,13 @@ const cellCounts = (exact: readonly number[]): readonly number[] => {
   return counts.map((count, index) => (index === largest && count > 0 ? Math.max(1, count - excess) : count))
 }
 
-/** The columns that the bar's segments can fill: all but the column of the limit's marker. */
+/** The columns that the bar's parts can fill: all but the column of the limit's marker. */
 const fillableWidth = ({ limit }: Gauge, width: number): number => Math.max(0, limit ? width - 1 : width)
 
 const exactCells = (gauge: Gauge, width: number): readonly number[] =>
   gauge.parts.map(({ amount }) => (Math.max(0, amount) / scaleOf(gauge)) * fillableWidth(gauge, width))
 
-/** The column at which each segment of a gauge's stacked bar begins, or undefined for an empty segment. */
+/** The column at which each part of a gauge's stacked bar begins, or undefined for an empty part. */
 export const gaugePartStartColumns = (gauge: Gauge, width: number): readonly (number | undefined)[] =>
   cellCounts(exactCells(gauge, width)).map((count, index, counts) => {
     if (count === 0) return undefined
@@ -53,13 +53,13 @@ export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, 
   const counts = cellCounts(exact)
   const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): Span[] => {
     const fill = gaugeFillOf(name === undefined ? 0 : names.indexOf(name), unicode)
-    // Only the last part may be drawn narrower than a cell, because any other would leave a gap after it.
+    // Only the last part may use a partial block character, because the rest of that cell stays blank.
     const isLast = index === counts.findLastIndex(count => count > 0)
     const isSliver = unicode && isLast && fill === glyph.block && exact[index]! < 1
     const cells = isSliver ? barText(exact[index]!, 1, 1, theme) : fill.repeat(counts[index]!)
     return [...cells].map(text => ({ text, style: tint }))
   })
-  // Named segments are filled with patterns. A shaded remainder would look like one more segment, so it gets dots.
+  // Named parts are filled with patterns. A shaded remainder would look like one more part, so it gets dots.
   const unfilledGlyph = names.length > 0 ? glyph.dot : glyph.shade
   const end = gauge.limit ? gaugeLimitColumn(gauge, width) : length
   const bar = Array.from({ length }, (_, x): Span => filled[x] ?? { text: x < end ? unfilledGlyph : ' ', style: 'dim' })

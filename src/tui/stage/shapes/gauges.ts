@@ -49,8 +49,8 @@ const layoutOf = (gauges: readonly Gauge[], available: number): Layout => {
 }
 
 /**
- * The legend's entries, one for each distinct name among the bars' segments. An entry keeps its segment's `amountText`,
- * unless several segments share the name.
+ * The legend's entries, one for each distinct name among the gauges' parts. An entry shows an `amountText` only if a
+ * single part has that name.
  */
 const legendOf = (gauges: readonly Gauge[]): readonly NamedPart[] => {
   const byName = new Map<string, NamedPart>()
@@ -83,11 +83,11 @@ const legendLines = (legend: readonly NamedPart[], width: number, unicode: boole
 }
 
 /**
- * Labels the segments of a gauge's bar, with one label per row and a line from each label up to its segment. The
- * rightmost segment comes first, so that no line crosses a label. Empty segments are listed last, without a line.
- * Returns undefined if a label does not fit.
+ * Labels the parts of a gauge's bar, with one label per row and a line from each label up to its part. The rightmost
+ * part comes first, so that no line crosses a label. Empty parts are listed last, without a line. Returns undefined if
+ * a label does not fit.
  */
-const segmentCallouts = (
+const partCallouts = (
   gauge: Gauge,
   { width, barLeft, barWidth }: Layout,
   { glyph }: Theme,
@@ -139,8 +139,8 @@ const isUrgent = ({ label, value, note }: Gauge): boolean =>
   [label, value, note].some(text => text?.tint === 'bad' || text?.tint === 'highlight')
 
 /**
- * The gauges that fit, in their original order. Gauges that have a text tinted `bad` or `highlight` are kept in
- * preference to others. If some gauges are left out, one row is reserved for saying how many.
+ * The gauges that fit, in their original order. Urgent gauges (`isUrgent`) are kept in preference to others. If some
+ * gauges are left out, one row is reserved for saying how many.
  */
 const selectGauges = (gauges: readonly Gauge[], layout: Layout, rows: number): readonly Gauge[] => {
   if (rowCount(gauges, layout) <= rows) return gauges
@@ -169,7 +169,7 @@ const drawGauges = (gauges: readonly Gauge[], layout: Layout, height: number, th
   const lastNamed = shown.findLast(hasNamedParts)
   const usesPointers =
     lastNamed?.hasPointers && lastNamed.parts.length === legendRows.length && gauges.filter(hasNamedParts).length === 1
-  const pointers = usesPointers ? segmentCallouts(lastNamed, layout, theme) : undefined
+  const pointers = usesPointers ? partCallouts(lastNamed, layout, theme) : undefined
   const lines: Line[] = []
   for (const [index, gauge] of shown.entries()) {
     const { note } = gauge

@@ -61,7 +61,7 @@ const PADDING = 2
 const WIDE_GAP = 3
 const MIN_WIDTH_FOR_WIDE_GAP = 70
 /**
- * A row's `note` goes beside the row if this many columns are free there, or if the note fits there unwrapped.
+ * A row's remark (`note`) goes beside the row if this many columns are free there, or if it fits there unwrapped.
  * Otherwise it goes below the row.
  */
 const MIN_NOTE_WIDTH = 10
@@ -151,7 +151,10 @@ const visibleRange = (shape: GridShape, widths: readonly number[], room: number)
   return [first, last]
 }
 
-/** Adds a note to a row: beside it at x = `right` if there is room, or else below it at x = `left`. */
+/**
+ * Adds a remark to a row. It starts beside the row at column `right` if there is room, or else below the row at column
+ * `left`.
+ */
 const withNote = (row: PlacedRow, note: Label | undefined, left: number, right: number, width: number): PlacedRow => {
   if (note === undefined || note.text === '') return row
   const beside = width - right >= Math.min(MIN_NOTE_WIDTH, widthOf([note]))

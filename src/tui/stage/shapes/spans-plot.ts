@@ -46,8 +46,8 @@ export class SpansPlot extends Canvas {
 }
 
 /**
- * One layer of bars (time intervals) within a chart's row. Bars that overlap in time go into further subrows below, as
- * long as there is room. Only the first subrow has the row's label and its marks (symbols for single moments).
+ * One line of bars within a chart's row. A row whose bars overlap in time is split into several subrows, if there is
+ * room. Only the first has the row's label and its marks (symbols for single moments).
  */
 export interface SpanSubrow {
   readonly label: Label
@@ -58,9 +58,8 @@ export interface SpanSubrow {
 const fitsText = ({ left, right, lines }: BarBox): boolean => maxTextWidth(lines) + 2 <= right - left
 
 /**
- * The text of an unfinished bar, followed by the bar's `note` right-aligned. This puts the note inside the bar instead
- * of next to it. Undefined if the two do not fit. Also undefined unless the note is dim, because inside the bar it
- * would lose its own colour.
+ * The text of a bar with `isOpen`, followed by its remark (`note`) right-aligned inside the bar. Undefined if the two
+ * do not fit. Also undefined unless the remark is dim, because inside the bar it would lose its own colour.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: BarBox): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
@@ -94,10 +93,10 @@ const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void 
 }
 
 /**
- * Draws a subrow's bars and marks (symbols for single moments) in the `height` screen lines that start at `top`.
+ * Draws one line of a chart's bars, with its symbols for single moments, in the `height` screen lines from `top`.
  *
- * Labels outside the bars compete for the free space. The bars' notes are placed first, and then any texts that are too
- * long for their bars. In both groups, later bars go before earlier ones.
+ * Labels outside the bars compete for space. The bars' remarks (`note`) are placed first, and then any bar's own `text`
+ * that does not fit inside it. In both groups, later bars go first.
  */
 export const drawSpanSubrow = (
   plot: SpansPlot,
@@ -112,7 +111,8 @@ export const drawSpanSubrow = (
     const text = sanitizeLine(label?.text ?? '')
     if (text === '') return false
     const columnLeftOfBar = left - stringWidth(text) - 1
-    // A label that has to start left of its bar gets an arrow, or it would seem to belong to a neighbour.
+    // If the plot's edge pushes a label left of its bar, an arrow points at the bar, or the label would seem to belong
+    // to a neighbour.
     const isShifted = rowBelowBars > y && plot.clampColumn(left, text) < left && columnLeftOfBar >= 0
     const candidatePlaces: readonly (readonly [number, number, string])[] = [
       [right + 1, y, text],

@@ -25,12 +25,11 @@ export interface SpansScale {
   columnOf(atUs: number): number | undefined
 }
 
-/** The share of the width that is drawn to scale, on an axis with a break. The break comes after `TimeAxis.toUs`. */
+/** The share of the width that is drawn to scale, if the axis skips a period after `TimeAxis.toUs`. */
 const SHARE_BEFORE_BREAK = 0.65
 /**
- * The smallest share of its width that the plot may shrink to when the scale is rounded down. Rounding gives the
- * duration `TimeAxis.unitUs` a whole number of columns, so that all bars of that duration look equally long. If
- * rounding would shrink the plot further, the exact scale is used.
+ * The scale is rounded down so that `TimeAxis.unitUs` is a whole number of columns, which makes all bars of that
+ * duration equally long. The rounding is skipped if it would shrink the plot below this share of its width.
  */
 const MIN_SHARE_AFTER_ROUNDING = 0.7
 
@@ -117,9 +116,7 @@ const packLeft = (
   return { boxes: new Map(boxes), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
 }
 
-/**
- * A low estimate of a bar's width in columns. `ordinalScale` uses it to cap the number of bars that it tries to fit.
- */
+/** A low estimate of a bar's width in columns, which caps the number of bars that `ordinalScale` tries to fit. */
 const ESTIMATED_MIN_BAR_COLUMNS = 5
 
 /**

@@ -117,9 +117,8 @@ const drawBreak = (
 }
 
 /**
- * Draws the `PrecedenceLine` in `shape.gap`, which shows that one bar ended before another began. The line is dashed,
- * and runs from the upper of the two bars down to the axis. Its text goes on the axis, but is omitted on a time axis,
- * whose ticks take that space.
+ * Draws `shape.gap`, a dashed line which shows that one bar ended before another began. The line runs from the upper of
+ * the two bars down to the axis. Its text goes on the axis, unless time ticks take that space.
  */
 const drawPrecedenceLine = (
   plot: SpansPlot,
@@ -247,9 +246,7 @@ const describeSpans = ({ axis, rows, rules = [], earlier = 0 }: SpansShape): rea
   ].map(text => line(sanitizeLine(text)))
 }
 
-/**
- * The most screen lines that the panel demands for its bars. Its minimum height also includes the header and the axis.
- */
+/** The cap on the screen lines for bars that count towards the panel's minimum height. */
 const MAX_REQUIRED_BAR_LINES = 6
 
 /** Draws time intervals (spans) as bars, and instants as symbols, on an axis that shows either time or only order. */
