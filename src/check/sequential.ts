@@ -314,22 +314,24 @@ const createViolationTest = (
 }
 
 /**
- * Makes every response slightly earlier, so that it precedes invocations with the same timestamp.
+ * Narrows the operations' intervals by less than a microsecond, so that each response precedes its client's next
+ * invocation even if the two have the same timestamp.
  *
  * Suppose that a client's write returns at time 5, and the client invokes a read at time 5. Program order puts the
- * write first, but linearizability would treat the two as concurrent. After the shift it too puts the write first, so a
+ * write first, but linearizability would treat the two as concurrent. After narrowing it too puts the write first, so a
  * linearizable history is certain to be sequentially consistent.
  */
-const withResponsesFirst = (history: History): History =>
-  history.map(op =>
-    op.returnedUs === null ? op : { ...op, returnedUs: Math.max(op.invokedUs, op.returnedUs - RESPONSE_SHIFT_US) },
-  )
-
-/**
- * How much earlier `withResponsesFirst` makes each response. Times are integers, so a response overtakes only
- * invocations with the same time.
- */
-const RESPONSE_SHIFT_US = 0.5
+const withTiesInProgramOrder = (history: History): History => {
+  // An operation that takes no time cannot return earlier, so its client's next invocations are delayed instead.
+  const instantOpCounts = new Map<string, number>()
+  return history.map(op => {
+    const clientAndTime = `${op.client} ${op.invokedUs}`
+    const count = instantOpCounts.get(clientAndTime) ?? 0
+    if (op.returnedUs === op.invokedUs) instantOpCounts.set(clientAndTime, count + 1)
+    const invokedUs = op.invokedUs + (0.5 * count) / (count + 1)
+    return { ...op, invokedUs, returnedUs: op.returnedUs === null ? null : Math.max(invokedUs, op.returnedUs - 0.5) }
+  })
+}
 
 const DEFAULT_BUDGET = 200_000
 /**
@@ -357,7 +359,7 @@ export function* checkSequentialInterruptibly(
   const unknown = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
   const quickOptions = { ...options, budget: Math.min(budget, defaultBudgetFor(history)), evidence: false }
   const linearizable = yield* runSubtask(
-    checkLinearizableInterruptibly(withResponsesFirst(history), model, quickOptions),
+    checkLinearizableInterruptibly(withTiesInProgramOrder(history), model, quickOptions),
     unknown,
   )
   steps = linearizable.steps

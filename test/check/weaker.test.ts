@@ -49,6 +49,11 @@ describe('sequential consistency', () => {
     expect(checkSequential(beside, register).answer).toBe('holds')
   })
 
+  test("an operation that takes no time still precedes its client's next one", () => {
+    const history = [op('a', 'write', 1, [5, 5]), op('a', 'read', null, [5, 9], { id: 'a#6' })]
+    expect(checkSequential(history, register).answer).toBe('violated')
+  })
+
   test('is not a property of single keys', () => {
     const both = programs('a: w x 1, w y 1, r y 2\nb: w y 2, w x 2, r x 1')
     for (const key of ['x', 'y']) {
@@ -74,10 +79,10 @@ describe('sequential consistency', () => {
     )
   })
 
-  test('agrees with the definition on small random histories', () => {
+  test.each([0, 1])('agrees with the definition on small random histories, with pauses from %i', minPause => {
     const counts = { holds: 0, violated: 0 }
     fc.assert(
-      fc.property(randomHistory('register', 3, 3, 1), history => {
+      fc.property(randomHistory('register', 3, 3, minPause), history => {
         const expected = sequentialByDefinition(history, register, register.init()) ? 'holds' : 'violated'
         counts[expected] += 1
         expect(checkSequential(history, register).answer).toBe(expected)
