@@ -60,7 +60,7 @@ export interface ExpiringEntry {
   /** The cached value, if the entry belongs to a cache. */
   readonly value?: string
   readonly ttlUs: number
-  /** When the entry expires, on the node's monotonic clock. Null while it has no expiry time. */
+  /** When the entry expires, on the node's own clock. Null while it has no expiry time. */
   readonly untilUs: number | null
   /** Whether the entry stays in use after it has expired, until a periodic clean-up removes it. */
   readonly isEvictedLazily?: boolean

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { labOf } from '../../../src/course/loading/lab-runner.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
+import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { Session } from '../../../src/lab/session/session.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { plainText } from '../../../src/tui/line.ts'
@@ -54,6 +55,12 @@ describe('ttl', () => {
     expect(read(end, 'list')).toContain('t3: expired')
     expect(read(end.seek({ us: 35.6e6 }), 'list')).toContain('t3: 0 s left')
     expect(read(end.seek({ us: 30.5e6 }), 'list')).toMatch(/t2: 15 s left.*\nt3: 5 s left/)
+  })
+
+  it("counts down by the node's own clock, even if that is wrong", () => {
+    const commands = parseScript('clock(office stepMs=-60000)@1', taxis.names)
+    const skewed = Session.create(taxis, { commands }).advanceTo(20.6e6)
+    expect(read(skewed, 'list')).toBe(read(start, 'list'))
   })
 
   it('follows an entry through a crash', () => {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
-import { monotonicClockUs } from '../../../sim/clock.ts'
+import { wallClockUs } from '../../../sim/clock.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
@@ -50,7 +50,7 @@ const gaugeReading = (
   if (run.status(node) === 'down')
     return empty({ text: 'unavailable', tint: 'bad' }, `${displayName(run, node)} is down`)
   if (entry.status === 'lost') return empty({ text: 'lost', tint: 'bad' }, 'gone with the crash')
-  const nowUs = monotonicClockUs(run.world.nodes[node]!.clock, run.nowUs)
+  const nowUs = wallClockUs(run.world.nodes[node]!.clock, run.nowUs)
   const leftUs = entry.untilUs === null ? entry.ttlUs : entry.untilUs - nowUs
   // With lazy eviction, an expired entry stays in use until the next periodic clean-up.
   if (leftUs <= 0 && entry.status === 'present' && entry.isEvictedLazily)
