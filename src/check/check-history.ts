@@ -23,11 +23,14 @@ export interface CheckRequest extends HistoryParsingOptions {
   readonly model?: ModelName
   readonly consistency?: RequestedConsistency
   /**
-   * How many search steps to take before giving up with the verdict `unknown`. With Infinity, the search goes on until
-   * the caller stops it. The causal and session checks ignore the budget.
+   * How many search steps to take before giving up with the verdict `unknown`. With Infinity, only the caller or the
+   * memory limit stops the search early. The causal and session checks ignore the budget.
    */
   readonly budget?: number
-  /** How many search steps to take between two yields. At each yield, the caller can check its deadline. */
+  /**
+   * How many search steps to take between two yields, or how many search states to generate in the search for a
+   * sequential order. At each yield, the caller can check its deadline.
+   */
   readonly yieldEvery?: number
 }
 

@@ -38,6 +38,7 @@ export interface StateTransition {
   readonly effectId: string
   /** For a read: the state that it returned. A cas that swaps a value for itself counts as a read. */
   readonly observedState?: ObjectState
+  /** For an `add` to a set: the element, as canonical JSON. */
   readonly addedElement?: string
 }
 

@@ -8,6 +8,7 @@ export interface Subhistory {
   /** The object's key, or its keys joined by commas: `x,y`. */
   readonly key: string
   readonly model: ObjectModel
+  /** The object's state before the first operation, from `model.init`. */
   readonly initial: string
   readonly operations: History
 }

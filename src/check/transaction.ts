@@ -12,8 +12,8 @@ export interface TransactionAccess {
   readonly key: string
   readonly value: Json
   /**
-   * The amount of an increment. Set only if the transaction has no response, so that the new value is unknown and
-   * `value` is null.
+   * The amount of an increment. Set only if the transaction failed or has no response, so that the new value is unknown
+   * and `value` is null.
    */
   readonly adds?: number
 }

@@ -72,8 +72,8 @@ export const createCommandContext = (
 }
 
 /**
- * Throws UsageError if there is no terminal to draw on. The message offers `alternative` as something that works
- * without a terminal.
+ * Throws UsageError if there is no terminal to draw on. Unless the only obstacle is that TERM is "dumb", the message
+ * offers `alternative` as something that works without a terminal.
  */
 export const requireTerminal = (command: string, io: Io, alternative = 'try netsplit list or netsplit run'): void => {
   if (!io.interactive) throw new UsageError(`netsplit ${command} ${describeMissingTerminal(io, alternative)}`)

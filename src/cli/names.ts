@@ -56,7 +56,7 @@ export const requireLearnTarget = (noun: string, argument: string, course: Cours
 export const trackAndLessonIds = ({ index }: Course): readonly string[] =>
   index.tracks.flatMap(track => [track.id, ...track.lessons.map(({ id }) => id)])
 
-/** Every name by which a lab can be opened, including those of the lessons' puzzles. */
+/** The names of the labs that `netsplit lab --list` shows, and those of the lessons' puzzles. */
 export const loadLabNames = async (course: Course): Promise<readonly string[]> => {
   const { listLabs } = await import('../course/labs/labs.ts')
   const puzzles = course.index.tracks.flatMap(({ lessons }) => lessons.filter(({ hasPuzzle }) => hasPuzzle))

@@ -3,7 +3,10 @@ import { configDirectory } from '../progress/config-directory.ts'
 import { readProgress } from '../progress/read-progress.ts'
 import type { CommandContext } from './context.ts'
 
-/** One row of `netsplit list --json`. This format is stable: fields may be added, but never changed. */
+/**
+ * One row of `netsplit list --json`, which also adds the lesson's `pages`. This format is stable: fields may be added,
+ * but never changed.
+ */
 export interface LessonRow {
   readonly id: string
   readonly track: string
@@ -18,7 +21,7 @@ export interface LessonRow {
   readonly status: LessonStatus
   /** The lesson's learning outcomes: what the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
-  /** 1 if the lesson ends with a puzzle, otherwise 0. */
+  /** 1 if the lesson has a puzzle, otherwise 0. */
   readonly puzzles: number
 }
 

@@ -27,7 +27,7 @@ export const YARGS_ERROR_TEMPLATES = {
 
 /**
  * Turns a yargs validation error into one sentence that includes a remedy. `message` should be one of
- * `YARGS_ERROR_TEMPLATES` with its values filled in. Any other message is quoted as it is.
+ * `YARGS_ERROR_TEMPLATES` with its values filled in. Any other message is quoted, and shortened if it is long.
  */
 export const describeYargsError = (message: string, argv: readonly string[]): string => {
   const definition = findCommand(argv)

@@ -55,7 +55,7 @@ export const decodeTextOrThrow = (bytes: Buffer): string => {
   return text
 }
 
-/** The code of a failed system call (`ENOSPC`), or '' for anything else. */
+/** An error's `code`, such as `ENOSPC` for a failed system call; '' if it has none. */
 export const systemErrorCode = (error: unknown): string =>
   error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : ''
 

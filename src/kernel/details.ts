@@ -54,7 +54,7 @@ export interface NodeDetails {
   readonly siblings?: readonly string[]
 }
 
-/** An entry with a time to live (TTL), such as a service registration, a cached reply or a lease. */
+/** An entry with a time to live (TTL), such as a service registration or a cached reply. */
 export interface ExpiringEntry {
   readonly name: string
   /** The cached value, if the entry belongs to a cache. */

@@ -46,7 +46,8 @@ export interface TimerRange {
 
 /**
  * The means by which a protocol's event handler (`Protocol.on`) acts on the world. Effects take place in the order in
- * which they are requested. Every argument is copied or frozen, so it never aliases the node's state.
+ * which they are requested, except that an fsync starts at the end of the event. Every argument is copied or frozen, so
+ * it never aliases the node's state.
  */
 export interface Outbox<Message, Timer extends string> {
   send(to: NodeId, message: Message): void

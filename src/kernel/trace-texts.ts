@@ -21,8 +21,11 @@ export const NOTES = {
 /** The fact labels that code outside the protocols looks for. */
 export const FACT_LABELS = { cpu: 'cpu', queue: 'queue' } as const
 
-/** How the label of a reply begins: `ok 5`, or `no: ` and the reason. */
+/** The prefixes of a reply's label, as in `ok 5`, or `no: ` followed by the reason for the failure. */
 export const REPLY_PREFIXES = { ok: 'ok ', fail: 'no: ' } as const
 
-/** How the reason for a failure begins if other nodes did not answer. Their names follow. */
+/**
+ * The prefix of a failure's reason if other nodes did not answer. Their names follow it, and
+ * `course/incidents/evidence.ts` extracts them for an incident's logs.
+ */
 export const NO_ANSWER_PREFIX = 'nothing from '

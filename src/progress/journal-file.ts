@@ -86,8 +86,8 @@ export class JournalFile {
   }
 
   /**
-   * Discards all progress by appending a `reset` record. The record's `epochs` field lists every known `#writerId`.
-   * Readers ignore all events with a listed id, so a process that is still running takes a new id.
+   * Discards all progress by appending a `reset` record. The record's `epochs` field lists the writer ids of all events
+   * that still count. Readers ignore all events with a listed id, so a process that is still running takes a new id.
    *
    * The list is built from the records in memory. Call `append` first, to read what other processes have written since
    * the last read.

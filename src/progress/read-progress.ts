@@ -10,7 +10,7 @@ export interface StoredProgress extends Journal {
   readonly events: readonly StoredEvent[]
   /** A warning for the learner if a progress file is damaged or unreadable; null otherwise. */
   readonly notice: string | null
-  /** Whether a legacy `progress.json` was found. Its events are included in `events`. */
+  /** Whether a legacy `progress.json` was found and could be read. Its events are included in `events`. */
   readonly hasLegacyFile: boolean
 }
 

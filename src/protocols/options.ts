@@ -5,8 +5,8 @@ import { joinWithOr } from '../kernel/join-words.ts'
 import type { Json } from '../kernel/json.ts'
 
 /**
- * One option of a protocol. An option that holds a duration has the unit in its name, as in `heartbeatMs`, and is
- * measured on the node's own clock.
+ * One option of a protocol, or one property of a link. An option that holds a duration has the unit in its name, as in
+ * `heartbeatMs`. A protocol measures durations on its node's own clock.
  */
 export interface ProtocolOption<Value extends Json> {
   readonly default: Value

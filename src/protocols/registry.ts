@@ -25,7 +25,7 @@ import { logShipping } from './log-shipping/log-shipping.ts'
 import { logShippingOptions } from './log-shipping/log-shipping-state.ts'
 import { discoveryClient } from './naming/discovery-client.ts'
 import { discoveryClientOptions } from './naming/discovery-client-options.ts'
-import { namedServiceInstance, namedServiceInstanceOptions } from './naming/instance.ts'
+import { serviceInstance, serviceInstanceOptions } from './naming/instance.ts'
 import { nameRegistry, nameRegistryOptions } from './naming/name-registry.ts'
 import { companyService } from './operations/company-service.ts'
 import { companyServiceOptions } from './operations/company-service-config.ts'
@@ -152,7 +152,7 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByN
     'Finds a service by its name and calls it. Also a load balancer.',
     discoveryClientOptions,
   ),
-  entry(namedServiceInstance, 'server', 'One instance of a service at an address.', namedServiceInstanceOptions),
+  entry(serviceInstance, 'server', 'One instance of a service at an address.', serviceInstanceOptions),
   entry(nameRegistry, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
   entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),
   entry(pbft, 'server', 'A replicated log that works although some replicas lie.', pbftOptions),

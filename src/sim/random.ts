@@ -2,8 +2,9 @@ import { fnv1a64, type Word64 } from './fnv.ts'
 import { philox4x32 } from './philox.ts'
 
 /**
- * The id of the stream of random numbers for each purpose. An id is an input of the generator, so changing or reusing
- * one would make saved run codes replay differently.
+ * The id of the stream of random numbers for each purpose. Workloads and generated questions define further ids of
+ * their own. An id is an input of the generator, so changing or reusing one would make saved run codes replay
+ * differently.
  */
 export const RANDOM_STREAMS = {
   latency: 1,
@@ -43,11 +44,11 @@ export const sampleRandomBits = (
 
 /**
  * A uniform random number strictly between 0 and 1, with 52 random bits. It depends only on the seed, its purpose
- * (`stream`, from `RANDOM_STREAMS`), the link, node or message that it is for (`substream`, from `randomSubstreamOf`),
- * and a counter (`ordinal`).
+ * (`stream`, such as one of `RANDOM_STREAMS`), the link, node or message that it is for (`substream`, from
+ * `randomSubstreamOf`), and a counter (`ordinal`).
  *
  * There is no shared generator state, so injecting a fault does not shift unrelated random numbers. For example, the
- * k-th message from n1 to n2 always gets the same latency.
+ * latency of the k-th message from n1 to n2 always comes from the same random number.
  */
 export const sampleUniform = (seed: number, stream: number, substream: Word64, ordinal: number): number => {
   sampleRandomBits(seed, stream, substream, ordinal, words)

@@ -142,7 +142,7 @@ export type SimAction =
     }
   /** Makes the node Byzantine, with the named strategy; null makes it honest again. */
   | { readonly act: 'byzantine'; readonly node: NodeId; readonly strategy: string | null }
-  /** Changes the node's config, as a knob does. Its protocol gets a `configured` event. */
+  /** Changes the node's config, as a knob does. Unless the node is down, its protocol gets a `configured` event. */
   | { readonly act: 'configure'; readonly node: NodeId; readonly config: Json }
   /** Has the node invoke a client operation. */
   | { readonly act: 'request'; readonly node: NodeId; readonly request: Omit<ClientRequest, 'id'> }

@@ -130,8 +130,7 @@ const twins: ByzantineStrategy = {
 }
 
 /**
- * The group that an honest node belongs to, `group-a` or `group-b`. In the `twins` strategy, a Byzantine node runs one
- * copy of itself for each group. Undefined for a fellow Byzantine node, which talks to both copies.
+ * The audience that `node` belongs to (see `audienceOf`). Undefined for a colluding node, which talks to both twins.
  */
 const audienceUnlessColluder = (context: ByzantineContext, node: NodeId): Json | undefined =>
   context.colluders.includes(node) ? undefined : audienceOf(context, node)

@@ -41,8 +41,8 @@ export type KeyAction =
   // Goes on to the next exercise of a series, or to the next item on a workshop's agenda.
   | 'next-part'
   | 'solution'
-  // Lets the learner choose a finding, such as a stale read, and varies the current run's seed and faults until that
-  // finding occurs.
+  // Lets the learner choose a finding, such as a stale read, and varies the current run's seed and faults in search of
+  // that finding.
   | 'search-for-finding'
 
 /** A key that was pressed, with its action from `keymap` if it has one. */
@@ -59,7 +59,7 @@ export interface KeyBinding {
   readonly keys: readonly string[]
   readonly action: KeyAction
   readonly scope: KeyScope
-  /** Shown on the help screen (`?`) and in the README. */
+  /** Shown in the help menu (`?`) and in the search results. */
   readonly description: string
 }
 
@@ -71,8 +71,8 @@ const bind = (scope: KeyScope, keys: string, action: KeyAction, description: str
 })
 
 /**
- * The fixed key bindings. Behaviour, help and documentation all come from this table. A lab may bind any letter that is
- * not in `reservedKeys`.
+ * The fixed key bindings. The keys' actions, the help menu and the search results for keys come from this table. A lab
+ * may bind any letter that is not in `reservedKeys`.
  */
 export const keymap: readonly KeyBinding[] = [
   bind('everywhere', '?', 'help', 'this list'),

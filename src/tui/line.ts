@@ -1,7 +1,9 @@
 import type { Style, Theme } from './theme.ts'
 import { isNarrowCodeUnit, stringWidth } from './width.ts'
 
-/** A piece of text in one style. It contains no newlines or control characters. */
+/**
+ * A piece of text in one style. It contains no control characters. Only the input of `wrapText` may contain newlines.
+ */
 export interface Span {
   readonly text: string
   readonly style?: Style

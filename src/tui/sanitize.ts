@@ -17,7 +17,10 @@ const SEQUENCES = new RegExp(
   'g',
 )
 
-/** Matches DEL, all C0 and C1 controls except newline, and the format characters that no terminal displays. */
+/**
+ * Matches DEL, all C0 and C1 controls except newline, and the format characters U+FEFF and U+FFF9 to U+FFFB, which no
+ * terminal displays.
+ */
 const CONTROLS = /(?!\n)\p{Cc}|[\ufeff\ufff9-\ufffb]/gu
 
 /** Controls that reorder what a reader sees (Unicode Bidirectional Algorithm; "Trojan Source", 2021). */

@@ -41,8 +41,8 @@ const YELLOW = 33
 const AMBER = '38;5;136'
 
 /**
- * The SGR (ANSI style) codes of each tone. The colours come from the terminal's own palette of sixteen, so that they
- * work on both light and dark backgrounds.
+ * The SGR (ANSI style) codes of each tone. Apart from yellow (see `AMBER`), the colours come from the terminal's own
+ * palette of sixteen, so that they work on both light and dark backgrounds.
  */
 const COLOUR_CODES: Readonly<Record<Tone, readonly number[]>> = {
   plain: [],

@@ -95,6 +95,7 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
 const spaceBetween = (before: Span | undefined, after: Span | undefined): Span =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 
+/** Wraps text after `prefix`, and indents the later rows by the prefix's width. */
 export const wrapHanging = (prefix: Line, text: Line, columns: number): Line[] => {
   const indent = lineWidth(prefix)
   return wrapText(text, columns - indent, columns).map((row, index) => [

@@ -3,7 +3,7 @@ export interface ExerciseOptions {
   readonly id?: string | undefined
   /** The folder for the learner's exercise files, from `--dir`. */
   readonly folder?: string | undefined
-  /** A solution file to judge for the exercise `id`, instead of that exercise's usual file. */
+  /** A solution file to judge instead of the usual one, for the exercise `id` and any later stages of its project. */
   readonly file?: string | undefined
   readonly seed?: number | undefined
   /** The number of runs on which the solution is judged. By default the exercise decides. */

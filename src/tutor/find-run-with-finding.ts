@@ -19,7 +19,7 @@ const MAX_EXHAUSTIVE_SEARCH_STATES = 3_000_000
 
 /** The time limits of the search for a run in which a finding, such as a stale read, occurs. */
 export interface SearchTimeouts {
-  /** The limit for the first phase, which repeats the learner's run with other seeds. */
+  /** The limit for the first phase, which repeats one run with many seeds. */
   readonly seedSweepMs: number
   /** The limit for the exhaustive search, which follows if no seed produces the finding. */
   readonly exhaustiveSearchMs: number
@@ -33,9 +33,9 @@ const notFound = (why: string): FindingSearchProgress => ({ status: '', run: nul
 /**
  * Looks for a run that shows `task.finding`, and yields its progress and then the result.
  *
- * It first tries the run on the screen with other seeds, on the worker threads of `pool`. It then searches the lab's
- * runs with at most two faults. Both phases have a time limit, and the second is skipped if the lab has clients that
- * never stop.
+ * It first repeats the run of `task.seedSweep` with many seeds, on the worker threads of `pool`. It then searches the
+ * lab's runs with at most two faults. Both phases have a time limit, and the second is skipped if the lab has clients
+ * that never stop.
  */
 export async function* findRunWithFinding(
   task: FindingSearchTask,

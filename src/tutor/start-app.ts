@@ -1,5 +1,5 @@
 import { allLessons } from '../course/catalogue/course.ts'
-import { galleryRun } from '../course/catalogue/gallery.ts'
+import { galleryDemoInputs } from '../course/catalogue/gallery.ts'
 import { findLab } from '../course/labs/labs.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import { EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
@@ -36,7 +36,10 @@ import { loadTrackRecap, resolveQuestion } from './resolve-question.ts'
  * files.
  */
 export type AppStart = {
-  /** True with `--fresh`. Saved progress is then ignored, and neither progress nor the user's preferences are saved. */
+  /**
+   * True with `--fresh` or `--projector`. Saved progress is then ignored, and neither progress nor the user's settings
+   * are saved.
+   */
   readonly fresh?: boolean
   readonly role?: WorkshopRole
 } & (
@@ -201,7 +204,8 @@ const diskPersistence = (
 }
 
 /**
- * The persistence for `--fresh`. It keeps progress only until the program ends, and does not save the user's settings.
+ * The persistence for `--fresh` and `--projector`. It keeps progress only until the program ends, and does not save the
+ * user's settings.
  */
 const inMemoryPersistence = (): Pick<AppPorts, 'record' | 'saveSettings'> => {
   const events: StoredEvent[] = []
@@ -236,7 +240,7 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
         return { type: 'lesson-loaded', ...lessonWithLab(course, id), shouldOpen, page, route }
       }
       case 'open-gallery-run':
-        return { type: 'gallery-run-opened', entry: effect.entry, ...galleryRun(course, effect.entry) }
+        return { type: 'gallery-run-opened', entry: effect.entry, ...galleryDemoInputs(course, effect.entry) }
       case 'open-lab': {
         const lab = findLab(course, effect.name)
         return { type: 'lab-opened', lab, run: { seed: lab.seed } }

@@ -18,8 +18,8 @@ interface ReadModifyWrite {
 
 interface LostUpdateState {
   /**
-   * The value that each client last read from each key, keyed like `alice x`. An entry is removed when the client next
-   * tries to write that key.
+   * The value that each client last read from each key, keyed like `alice x`. An entry is removed when any operation of
+   * that client on that key ends, other than a successful read.
    */
   readonly lastReads: ReadonlyMap<string, string>
   readonly updates: readonly ReadModifyWrite[]

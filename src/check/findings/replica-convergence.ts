@@ -45,12 +45,13 @@ export interface Convergence {
    * other than heartbeats.
    */
   readonly converged: boolean
+  /** The keys whose committed copies differ between the servers that are up. */
   readonly differing: readonly string[]
 }
 
 /**
- * Checks whether the servers that are up have converged: their copies of every key are equal, and no message in flight
- * could still change a copy.
+ * Checks whether the servers that are up have converged: their committed copies of every key are equal, and no message
+ * between servers is in flight, other than heartbeats.
  */
 export const convergenceOf = (context: RunContext): Convergence => {
   const differing = keysOnLiveServers(context).filter(key => !copiesAgree(committedLiveCopiesOf(key, context)))

@@ -1,6 +1,9 @@
 import { toPrintable } from '../format.ts'
 
-/** A history file that cannot be parsed or checked. The message is `file:line: reason`. */
+/**
+ * A history file that cannot be parsed or checked. The message is `file:line: reason`, or `file: reason` without a
+ * line.
+ */
 export class BadHistory extends Error {
   override readonly name = 'BadHistory'
   readonly file: string

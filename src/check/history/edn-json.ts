@@ -20,8 +20,9 @@ export const ednToName = (value: Edn): string =>
     : canonicalJson(ednToJson(value))
 
 /**
- * An EDN value as JSON. Keywords keep their colon, except as keys of a map; sets become sorted lists; tags are dropped.
- * If `value` itself is a list or a set, `convertItem` can take over the conversion of its items.
+ * An EDN value as JSON. Sets become sorted lists, and tags are dropped. Keywords keep their colon, except as keys of a
+ * map. If two keys would then collide, all keys of that map keep their EDN spelling. If `value` itself is a list or a
+ * set, `convertItem` can take over the conversion of its items.
  */
 export const ednToJson = (value: Edn, convertItem?: (item: Edn) => Json): Json => {
   switch (value.is) {

@@ -21,7 +21,10 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
     this.#convertPlainly = convertPlainly
   }
 
-  /** Converts a value, or returns its EDN source text if another value is known to convert to the same result. */
+  /**
+   * Converts a value, or returns its EDN source text if another value is known to convert to the same result. A value
+   * that converts to null, or to its own source text as a number does, is always converted plainly.
+   */
   convert(value: Edn): PlainResult | string {
     const converted = this.#convertPlainly(value)
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)

@@ -68,9 +68,9 @@ const signatureOf = (steps: readonly MicroOperation[]): string =>
 
 /**
  * The steps of a transaction. They are taken from its `:ok` completion if the completion lists them, and otherwise from
- * its invocation.
- * @throws BadHistory if a step is not a read or a write of a register, or if the invocation and the completion have
- * different steps.
+ * its invocation. A failed transaction that was invoked with nil has none.
+ * @throws BadHistory if a step is not a read or a write of a register, or if the invocation and the completion do not
+ * read and write the same keys.
  */
 export const microOperationsOf = (pair: EntryPair, file: string): readonly MicroOperation[] => {
   const { invocation, completion } = pair

@@ -13,7 +13,10 @@ import {
 import { casInput, isCasMismatch, type ObjectState } from '../model.ts'
 import type { Subhistory } from '../subhistory.ts'
 
-/** Whether an operation may have overwritten the value of a register or a key. */
+/**
+ * Whether an operation is a write, a put or a cas that may have overwritten the value of a register or a key. False for
+ * a transaction, even if it writes.
+ */
 export const isOverwrite = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 

@@ -17,7 +17,10 @@ export interface Lookahead {
    * overwritten before the next read, so the search treats all such states as one.
    */
   readonly unreadableState: ObjectState
-  /** Replaces `state` with the placeholder `unreadableState` if no remaining read can observe it. */
+  /**
+   * Returns `unreadableState` if no remaining read can observe `state`, and otherwise `state` itself. In a history
+   * without blind writes, it always returns `state`.
+   */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
    * Whether the search can give up on `state`, because some remaining read cannot return its recorded value in any

@@ -30,8 +30,9 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
  * the operations in order of invocation, with every register starting in the state `start`. A write without a response
  * takes effect only when a read needs it.
  *
- * If every response is legal, that order is a linearization. If a response is illegal and no operations overlap, no
- * other order is possible, so the history is not linearizable.
+ * If every response is legal, that order is a linearization. An illegal response proves that the history is not
+ * linearizable if no other order is possible: no operations have overlapped so far, and every write to that register so
+ * far has a response.
  *
  * Returns an empty list if the history is linearizable, and undefined if only a search can tell. Otherwise it returns
  * the operation with the illegal response, followed by the last writer of that register if there is one.

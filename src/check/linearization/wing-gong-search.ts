@@ -28,8 +28,8 @@ export interface PartialLinearization {
    */
   readonly indeterminateCounts: readonly number[]
   /**
-   * Whether the last operation linearized is a write or an append that nothing has read. If so, the search does not try
-   * a blind write next.
+   * Whether the last operation linearized is a write or an append that went ahead of the operation that responds next,
+   * and that nothing has read. If so, the search does not try a blind write next.
    *
    * For example, `write(1)` followed at once by `write(2)` needs no branch of its own. The branch with only `write(2)`
    * reaches the same state, and may count `write(1)` as overwritten (see `skippableMask`).

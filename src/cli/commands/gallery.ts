@@ -21,9 +21,9 @@ export const galleryCommand = defineCommand({
       const rows = gallery.map(({ id, title }) => [id, sanitizeLine(title)])
       return context.stdout.write(`${formatTable(rows, ['left', 'left'], '').join('\n')}\n`)
     }
-    const { galleryRun } = await import('../../course/catalogue/gallery.ts')
+    const { galleryDemoInputs } = await import('../../course/catalogue/gallery.ts')
     const { formatRunCode } = await import('../../lab/session/run-code.ts')
-    const { lab, run } = galleryRun(course, chosen)
+    const { lab, run } = galleryDemoInputs(course, chosen)
     context.stdout.write(`${formatRunCode(lab, run)}\n`)
   },
 })

@@ -46,7 +46,7 @@ const LAB_KIND_HEADINGS = [
   ['system', 'Real systems'],
 ] as const
 
-/** The output of `netsplit lab --list`: the labs that `lab` and `run` accept by name. */
+/** The output of `netsplit lab --list`: the labs' names and titles, grouped by kind. */
 export const formatLabList = (labs: readonly LabListing[]): string => {
   const lines = LAB_KIND_HEADINGS.flatMap(([kind, heading]) => {
     const rows = labs.filter(lab => lab.kind === kind)

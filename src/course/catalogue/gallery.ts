@@ -5,10 +5,10 @@ import type { Course } from '../loading/load.ts'
 import type { GalleryEntry } from './course.ts'
 
 /**
- * The lab and run of a demo in `netsplit gallery`. The run is the solution of a goal, so `netsplit lesson check`
- * verifies that the demo still works. Throws if the lesson has no such goal.
+ * The lab of a demo in `netsplit gallery`, and the inputs of its run. They come from the solution of a goal, so
+ * `netsplit lesson check` verifies that the demo still works. Throws if the lesson has no such goal.
  */
-export const galleryRun = (
+export const galleryDemoInputs = (
   course: Course,
   { lesson, goal }: GalleryEntry,
 ): { readonly lab: Lab; readonly run: Omit<RunCode, 'lab' | 'hash' | 'atUs'> } => {

@@ -62,7 +62,7 @@ export interface SampleSolution extends TextFile {
 export const LEARNER_PROGRAM = 'solution'
 
 /**
- * The id that is reported in place of a broken rule's id if the learner's code throws, hangs or misuses the API. The
- * value appears in saved progress and in exercise files.
+ * The id that is reported in place of a broken rule's id if the learner's code does not compile, throws, hangs or
+ * misuses the API. The value appears in saved progress and in exercise files.
  */
 export const CODE_ERROR_RULE = 'slip'

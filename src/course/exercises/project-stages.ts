@@ -6,7 +6,8 @@ import { exerciseSchema } from './exercise-schema.ts'
 /**
  * Parses the exercise.yaml of an exercise that continues `previous`, so that the learner extends the same program.
  * Omitted YAML keys are inherited from `previous`, except those that describe a single exercise, such as `title` and
- * `task`. Tables such as `rules` are merged entry by entry. The learner's `file` is always inherited.
+ * `task`. `rules`, `ruleTips`, `outline` and `story` are merged entry by entry. The learner's `file` is always
+ * inherited.
  */
 export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
   const { id, mapPositions, files, earlierProjectStages, title, about, task, tips, reasons, starter, ...inherited } =

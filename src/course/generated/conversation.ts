@@ -53,7 +53,7 @@ export interface WritePair {
   readonly second: LaneEvent
   /**
    * The display names of the nodes along the chain of messages from the first write to the second, including both
-   * writers. Empty if the writes are concurrent.
+   * writers. It has a single name if one node made both writes, and is empty if the writes are concurrent.
    */
   readonly path: readonly string[]
 }

@@ -1,14 +1,14 @@
 import { randomSubstreamOf, sampleUniform } from '../../sim/random.ts'
 
 /**
- * The id of the stream of random numbers for questions and incidents. No simulation uses this stream (see
- * `RANDOM_STREAMS`), so its numbers are independent of those in any run.
+ * The id of the stream of random numbers that `SeededRandom` uses. It is not among the simulator's `RANDOM_STREAMS`, so
+ * its numbers are independent of the simulator's.
  */
 const RANDOM_STREAM = 1000
 
 /**
- * A deterministic random number generator for questions and incidents. Its k-th number is a pure function of (seed,
- * name, k), so different names give independent sequences for one seed.
+ * A deterministic random number generator for questions, incidents and exercises. Its k-th number is a pure function of
+ * (seed, name, k), so different names give independent sequences for one seed.
  */
 export class SeededRandom {
   readonly #seed: number

@@ -30,7 +30,7 @@ export interface ReadQuestionSetup {
 
 /**
  * Calculates, without simulating, whether the read returns the old value 1 or the new value 2. The newest value among
- * the fastest `r` replies wins. Returns null if two replies, or the write and the read, arrive less than
+ * the fastest `r` replies wins. Returns null if two arrivals whose order could decide the answer are less than
  * `MIN_ARRIVAL_GAP_MS` apart.
  */
 export const expectedReadValue = (setup: ReadQuestionSetup): 1 | 2 | null => {

@@ -35,6 +35,7 @@ export interface IncidentCause {
    * Two hints that the learner can ask for while diagnosing the incident. The second gives away more than the first.
    */
   readonly hints: readonly [string, string]
+  /** Two questions for an instructor to ask the learners. */
   readonly questions: readonly [string, string]
   /** The id of the lesson that teaches this kind of failure. */
   readonly lesson: string

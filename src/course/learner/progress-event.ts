@@ -20,9 +20,9 @@ export type NewProgressEvent =
        * Where the question was asked; absent if it was asked within a lesson. The value is one of:
        *
        * - a quiz topic, such as `cap`.
-       * - a numbered set of questions on a topic, such as `cap#2`.
+       * - a numbered round of a topic, such as `cap#2`.
        * - `review`.
-       * - `retry`, for a question that was asked again straight after a wrong answer.
+       * - `retry`, for a second try at the mistakes straight after a quiz.
        */
       readonly quiz?: string
     }
@@ -68,7 +68,10 @@ export type NewProgressEvent =
    * three-line summary for sharing.
    */
   | { readonly kind: 'incident-solved'; readonly lesson: string; readonly incident: string; readonly result: string }
-  /** `goal` is the id of a goal or puzzle, and `level` says which of its tips was opened, from 1. */
+  /**
+   * `goal` is the id of a goal or puzzle, and `level` says which of its tips was opened, from 1. For a puzzle, a level
+   * beyond the last tip means that the learner watched the solution.
+   */
   | { readonly kind: 'tip-used'; readonly lesson: string; readonly goal: string; readonly level: number }
   | { readonly kind: 'page-read'; readonly lesson: string; readonly page: string }
   | { readonly kind: 'lesson-finished'; readonly lesson: string }
@@ -79,7 +82,7 @@ export type NewProgressEvent =
       readonly kind: 'position'
       readonly lesson: string
       readonly page: string
-      /** Whether only a selection of the lesson's pages was shown. If so, the full lesson does not resume at `page`. */
+      /** Whether the lesson was shortened (`Lesson.isShortened`). If so, the full lesson does not resume at `page`. */
       readonly excerpt?: boolean
       readonly route?: string
     }

@@ -63,7 +63,7 @@ export interface LessonProgress {
    */
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
   readonly answers: ReadonlyMap<string, AnswerState>
-  /** How many tips the learner has opened for each goal, keyed by goal id. */
+  /** The highest `level` of the `tip-used` events for each goal or puzzle, keyed by its id. */
   readonly tipsOpened: ReadonlyMap<string, number>
   /**
    * The solved incidents, keyed by id. Each entry is the spoiler-free summary (`formatIncidentResult`) from the first

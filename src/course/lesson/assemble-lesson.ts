@@ -31,8 +31,8 @@ export interface LessonParts {
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
   /**
-   * How a page setting's line begins in `lesson.md`, such as `start:` for `start`. Used to find that line for an error
-   * message.
+   * The prefix of a page setting's line in `lesson.md`, such as `start:` for `start`. Used to find that line for an
+   * error message.
    */
   settingPrefix(setting: string): string
 }

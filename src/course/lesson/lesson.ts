@@ -13,8 +13,9 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizItem[]
   /**
-   * Whether a route or workshop skips some pages of this lesson's main path. Reading the shortened lesson does not mark
-   * it as finished, and the learner's place in it is saved separately.
+   * Whether this copy, made by `excerptOf` for a route or a short workshop, skips some pages of the main path. Reading
+   * the shortened lesson does not mark it as finished, and the learner's place in it is saved separately. The `pages`
+   * list of a workshop file skips pages without setting this flag.
    */
   readonly isShortened?: boolean
   /**

@@ -4,8 +4,9 @@ import { locateTokens, type MarkdownLocation, parseInlines } from './markdown-in
 import type { Block, Inline } from './prose.ts'
 
 /**
- * The limit on a page's Markdown, in characters. The parser, marked, can take quadratic time: at worst half a second at
- * this length, and half a minute at 50,000 characters.
+ * The limit on a page's Markdown, in characters. It applies separately to the main text and the "More" section. The
+ * parser, marked, can take quadratic time: at worst half a second at this length, and half a minute at 50,000
+ * characters.
  */
 const MAX_TEXT_LENGTH = 5000
 

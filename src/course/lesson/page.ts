@@ -26,7 +26,7 @@ export type PageTask =
  * - `bars`: the lab's charts.
  * - `tradeoff`: latency plotted against stale reads.
  * - `logs`: the story, sorted by each machine's own clock.
- * - `ids`: the story, grouped by request.
+ * - `ids`: together with `logs`, groups the lines by request instead.
  * - `causes`: the story, marking the lines that may have led to the current line.
  */
 export const STAGE_VIEWS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
@@ -60,7 +60,7 @@ export interface Page {
    */
   readonly at: string | null
   /**
-   * Whether routine messages, such as heartbeats, are shown too. An author turns this on by adding `chatter` to the
+   * Whether background traffic, such as heartbeats, is shown too. An author turns this on by adding `chatter` to the
    * page's `show:` setting.
    */
   readonly showsBackgroundTraffic: boolean

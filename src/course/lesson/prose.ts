@@ -1,7 +1,7 @@
 import type { CategoricalColour } from '../../lab/panels/label.ts'
 
 /**
- * A stretch of a lesson's prose in one style. Two of the styles are written as Markdown links:
+ * A stretch of a lesson's prose in one style. Two of the styles are links:
  * - `term` opens a glossary entry (the field `term`) or a real system in the atlas (the field `system`).
  * - `highlight` points out something on the stage (the field `highlight`).
  */

@@ -33,6 +33,10 @@ export interface CoursePartResult {
 export interface UiConstraints {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
+  /**
+   * Finds the pages that do not fit the screen, and also other problems that show only when a page is opened, such as a
+   * link to the stage with nothing to highlight.
+   */
   readonly findOverflowingPages: (
     lesson: Lesson,
     lab: Lab,
@@ -180,8 +184,8 @@ const mistypedClaimReferenceErrors = ({ pages }: Lesson, { claims }: Lab, file: 
   })
 
 /**
- * Reports a placeholder such as `{{lost.percent}}` if the claim `lost` has no `expect` condition. The placeholder
- * counts the runs that meet that condition, so the lesson would show a meaningless 0.
+ * Reports a placeholder such as `{{lost.percent}}` if the claim `lost` has neither an `expect` condition nor a finding
+ * to count. No run could then be counted, so the lesson would show a meaningless 0.
  */
 const missingExpectErrors = ({ file, text }: LessonFiles['lesson'], { claims }: Lab): readonly ContentError[] =>
   text

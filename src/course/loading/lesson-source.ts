@@ -21,7 +21,7 @@ export interface LessonSource {
   /** Parses the lesson's Markdown, which starts on line `firstLine` of `file`, into pages. */
   parsePages(text: string, file: string, firstLine: number): readonly Page[]
   /**
-   * How a page setting's line begins in `lesson.md`, so that an error can point at that line. For `start`, it is
+   * The prefix of a page setting's line in `lesson.md`, used to point an error at that line. For `start`, it is
    * `start:`, or `> lab:` in the legacy format.
    */
   settingPrefix(setting: string): string

@@ -10,7 +10,9 @@ import type { ShippedLegacyLab } from '../migrations/shipped-labs.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { ContentError } from './content-error.ts'
 
-/** A lab for playing freely with one protocol. It belongs to no lesson, and is defined in `lessons/labs/NAME.yaml`. */
+/**
+ * A lab for playing freely with one protocol. It belongs to no lesson, and is defined in a course's `labs/NAME.yaml`.
+ */
 export interface SandboxLab {
   readonly name: string
   readonly about: string

@@ -24,9 +24,11 @@ const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
- * Watches a course folder and the subfolders of the `initial` course, and reloads the course with `read` after each
- * change. It watches folders rather than files, because many editors save by replacing the file. The watchers do not
- * keep the process alive.
+ * Creates a `CourseWatcher` for a course folder and its subfolders, which reloads the course with `read` after each
+ * change. `initial` says which subfolders to watch until the first reload.
+ *
+ * It watches folders rather than files, because many editors save by replacing the file. The watchers do not keep the
+ * process alive.
  */
 export const watchLessons =
   (folder: string, initial: Course, read: () => Course): CourseWatcher =>

@@ -15,11 +15,13 @@ export type QuestionSource =
 
 export type HandWrittenQuestionSource = Extract<QuestionSource, { kind: 'hand-written' }>
 
-/** What a quiz can be about: a track, a lesson, the whole course, or an endless supply of generated questions. */
+/**
+ * What a quiz can be about: a track, a lesson, a route, the whole course, or an endless supply of generated questions.
+ */
 export interface QuizTopic {
   /**
-   * The argument of `netsplit quiz` that selects this topic: a track (`fallacies`), a lesson (`cap/cp-or-ap`) or
-   * `everything`. For questions generated from simulator runs, it is `runs` (all kinds) or names one kind, as in
+   * The argument of `netsplit quiz` that selects this topic: a track (`fallacies`), a lesson (`cap/cp-or-ap`), a route
+   * or `everything`. For questions generated from simulator runs, it is `runs` (all kinds) or names one kind, as in
    * `runs/linearizable`.
    */
   readonly id: string
@@ -33,7 +35,10 @@ export interface QuizTopic {
   readonly hasRounds?: boolean
 }
 
-/** A quiz with more questions than this is asked in rounds of this many, one round per sitting. */
+/**
+ * A quiz on a track or the whole course is asked in rounds of this many questions if it has more, one round per
+ * sitting. The quiz of a lesson or a route has no rounds.
+ */
 export const QUESTIONS_PER_ROUND = 10
 
 const questionCount = (sets: readonly QuestionSet[]): number => sets.reduce((sum, set) => sum + set.quizItems.length, 0)

@@ -42,9 +42,9 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
 /**
  * Summarises a track's own `quiz.yaml` for the course index:
  * - `quizItems`: the ids of all its questions.
- * - `whichLessonQuestions`: the ids of the questions whose right answer is the title of a lesson. `pickQuizRound` gives
- *   these about half of each round.
- * - `taughtOn`: the page that explains each question.
+ * - `whichLessonQuestions`: the ids of the questions whose right answer is the title of the lesson that teaches them.
+ *   `pickQuizRound` gives these about half of each round.
+ * - `taughtOn`: the page that explains each question that names one.
  */
 export const trackQuizSummaryOf = (
   track: string,

@@ -8,7 +8,7 @@ export interface ScheduledQuestion {
   readonly item: string
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
-  /** Whether the learner was sure of a wrong answer on the day that they last answered the question. */
+  /** Whether the learner was sure of their first wrong answer on the day that they last answered the question. */
   readonly wasConfidentlyWrong: boolean
 }
 

@@ -13,8 +13,9 @@ export interface FirstAttemptMistake {
   /** The text of the wrong answer, or of the wrong part of an answer with several parts. */
   readonly wrongAnswer: string
   /**
-   * The right answer with its explanation. For a question with several right options, it is only the explanation of the
-   * option that the learner wrongly chose or left out.
+   * The right answer with its explanation. For a `multiple` question, it is only the explanation of the option that the
+   * learner wrongly chose or left out. For an `order` question, it is only the step that belongs at the first wrong
+   * position.
    */
   readonly correction: string
 }

@@ -14,7 +14,7 @@ import type { TextFile } from '../loading/read-content-file.ts'
 import { factLabelsIn, nameReferencesOf } from './name-references.ts'
 import { slowDiskWarnings } from './slow-disk-warnings.ts'
 import { findUnknownNames } from './unknown-names.ts'
-import { findUnknownNodes } from './unknown-nodes.ts'
+import { unknownNodeWarnings } from './unknown-nodes.ts'
 
 const warning = (at: ConstructorParameters<typeof ContentError>[0], sentence: string): ContentError =>
   new ContentError(at, `warning: ${sentence}`)
@@ -42,7 +42,7 @@ export const labWarnings = (
   const references = [...inLab.map(reference => ({ ...reference, at: yaml.locate(reference.path) })), ...inPages]
   const pageRuns = pages.flatMap(({ start }) => (start ? parseKnobsAndScript(start, lab.names) : []))
   return [
-    ...[...findUnknownNodes(lab), ...slowDiskWarnings(lab)].map(({ path, message }) =>
+    ...[...unknownNodeWarnings(lab), ...slowDiskWarnings(lab)].map(({ path, message }) =>
       warning(yaml.locate(path), message),
     ),
     ...findUnknownNames(lab, references, pageRuns).map(({ at, message }) => warning(at, message)),

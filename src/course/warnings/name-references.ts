@@ -6,8 +6,8 @@ import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
 /**
- * The name of a fact, data key or story event in a lab file. No protocol declares these names, so their spelling can be
- * checked only by simulating the lab.
+ * The name of a fact, data key or story event in a lab file. Protocols do not declare all these names, so their
+ * spelling is checked by simulating the lab.
  */
 export interface NameReference {
   /**

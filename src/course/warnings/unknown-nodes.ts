@@ -71,7 +71,7 @@ const destinationsOf = (lab: Lab): readonly string[] => [
 ]
 
 /** Reports each protocol option in a lab file that names a node or address that the lab does not have. */
-export const findUnknownNodes = (lab: Lab): readonly LabError[] => {
+export const unknownNodeWarnings = (lab: Lab): readonly LabError[] => {
   const known = destinationsOf(lab)
   return optionSettingsOf(lab).flatMap(setting => {
     const entries = setting.roles.flatMap(role => protocolsOfRole(role, lab.definition, protocolsByName))

@@ -56,7 +56,7 @@ const exercisesOf = (course: ChosenCourse, wanted: readonly ExerciseSummary[]): 
 
 /**
  * Everything that a workshop on `course` could do if time were unlimited. Each lesson is followed by its puzzle and its
- * exercises. Exercises that follow no lesson come first. Page times measured in `pastWorkshop` replace the estimates.
+ * exercises. Exercises whose `after` is '' come first. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
   const exercisesAfter = (id: string): readonly Activity[] =>

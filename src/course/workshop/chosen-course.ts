@@ -49,12 +49,12 @@ export interface ChosenCourse extends Course {
    */
   readonly title?: string
   /**
-   * The exercises that a workshop file or a selection such as `fallacies:1-3` lists. Each exercise's `after` is the id
-   * of the lesson that it follows in the workshop, or '' if it comes before all lessons.
+   * The exercises that a workshop file or a selection such as `fallacies:1-3` lists, or all the exercises of a course
+   * without lessons. Each exercise's `after` is the id of the lesson that it follows in the workshop, or '' if it comes
+   * before all lessons.
    *
-   * This field is also a flag. If it is defined, even as an empty list, the user has specified the exact pages and
-   * exercises, through a workshop file, a selection or a route. A workshop plan then follows that content rather than
-   * choosing for itself.
+   * This field is also a flag. If it is defined, even as an empty list (as for a route), the exact pages and exercises
+   * are already specified. A workshop plan then follows that content rather than choosing for itself.
    */
   readonly prescribedExercises?: readonly ExerciseSummary[]
   /**

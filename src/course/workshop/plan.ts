@@ -25,7 +25,10 @@ export interface WorkshopPlan {
   readonly minutes: number
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly slots: readonly WorkshopSlot[]
-  /** The activities for which there is no time. If a lesson fits only in part, this includes its remaining pages. */
+  /**
+   * The activities for which there is no time. If the user has listed the exact pages and a lesson fits only in part,
+   * this includes its remaining pages. A lesson that `selectBreadthFirst` has shortened is not included.
+   */
   readonly leftOut: readonly Activity[]
   readonly spareMinutes: number
   /**

@@ -7,8 +7,8 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * Which pages of a lesson a workshop includes: the core pages (the author's short version), plus the pages up to
- * `upToPage`. If neither is specified, the workshop includes the whole lesson and its puzzle.
+ * The pages of a lesson that a workshop includes: the core pages (the author's short version), the pages up to
+ * `upToPage`, or both. If neither is specified, the workshop includes the whole lesson and its puzzle.
  */
 export interface LessonSelection {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */

@@ -7,9 +7,9 @@ export const ACTIVITY_MINUTES = {
   welcome: 5,
   // For discussing a prediction with a neighbour.
   discussion: 2,
-  // A page with a goal gets at least this long, even if its share of the lesson's estimated time is less.
+  // The lowest estimate for a page with a goal, even if its share of the lesson's estimated time is less.
   goal: 2,
-  // A page with a puzzle gets at least this long.
+  // The lowest estimate for a page with a puzzle.
   puzzle: 6,
   // Added to each exercise, for discussing it afterwards.
   debrief: 5,

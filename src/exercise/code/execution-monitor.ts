@@ -157,7 +157,7 @@ export class ExecutionMonitor {
 
   /**
    * Runs an observer, such as a `machine.inspect` callback, and halts it after `maxSteps` loop iterations and calls. It
-   * uses none of the run's budget, and its errors do not fail the run.
+   * uses none of the run's budget, and leaves the run's `codeError` unchanged. Any exception reaches the caller.
    */
   runUncounted<Result>(maxSteps: number, action: () => Result): { readonly result: Result; readonly steps: number } {
     const [codeError, steps, limit, loop] = [this.codeError, this.steps, this.#stepLimit, this.#suspectLoop]

@@ -8,7 +8,7 @@ export interface JudgeOptions {
   readonly seed: number
   /** How many runs a solution has to survive in total. */
   readonly runs: number
-  /** The scenario that the previous version of the solution failed. The judge tries it first. */
+  /** The scenario that an earlier version of the solution failed most recently. The judge tries it first. */
   readonly lastFailedScenario?: ExerciseScenario | undefined
   /** How many failing runs the verdict may include as replays (default 1). */
   readonly maxReplays?: number

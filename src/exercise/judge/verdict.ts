@@ -24,7 +24,8 @@ export interface Replay extends ExerciseRecording {
 export interface ExerciseVerdict {
   /**
    * `unusable` means that there is no verdict, and `codeError` says why: a file cannot be read or compiled, the
-   * exercise's judge.ts has a mistake, a run is not repeatable, or the judge's process has died.
+   * exercise's judge.ts has a mistake, a run is not repeatable, or the judge's process has died unexpectedly. Code that
+   * hangs or runs out of memory counts as `failed`.
    */
   readonly status: 'judging' | 'passed' | 'failed' | 'unusable'
   /**

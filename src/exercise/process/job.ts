@@ -34,8 +34,8 @@ export interface JobReport extends ExerciseVerdict {
   /** For a `validate` job, the mistakes found in the exercise's files. */
   readonly problems?: readonly CodeError[]
   /**
-   * Whether the process has begun to call the learner's `machine.inspect` callbacks. They may hang, so if the process
-   * dies once this is set, the job is retried without calling them.
+   * Whether the process has begun to read the solution's variables for display, through the learner's `machine.inspect`
+   * callbacks. These may hang, so if the process dies once this is set, the job is retried with `skipsInspect`.
    */
   readonly hasInspected?: boolean
 }

@@ -11,7 +11,10 @@ import { entryTextOf, type RunLogEntry } from './run-log-entry.ts'
 const MAX_ENTRIES = 4000
 const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 
-/** Message bodies are kept in full, latest first, up to `totalChars` in all. The rest are cut to `truncatedChars`. */
+/**
+ * Message bodies are kept in full up to `totalChars` in all. Those in the run's summary take priority, and then the
+ * latest. The rest are cut to `truncatedChars`.
+ */
 const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 
 const MAX_SENTENCE_LENGTH = 120

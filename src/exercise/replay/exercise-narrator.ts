@@ -30,6 +30,7 @@ export const formatRoughDurationMs = (ms: number): string => {
  * A short label for a reply, ignoring its numeric fields:
  * - `{ granted: true, term: 2 }` gives `granted`, or `yes` if the field's name is long
  * - `{ granted: false, term: 2 }` gives `no`
+ * - a bare `true` or `false` gives `yes` or `no`
  * - `{}` gives `OK`
  * - anything else gives `reply`
  */

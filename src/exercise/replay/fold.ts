@@ -57,8 +57,8 @@ const foldRepeats = (segment: readonly RunLogEntry[], foldedStory: FoldedEntries
 }
 
 /**
- * Selects the log entries for the folded story, a short summary of the run. The folded story has requests, faults and
- * changes of variables. It omits background traffic, and replaces repeats with a count.
+ * Selects the log entries for the folded story, a short summary of the run. The folded story has requests, faults,
+ * changes of variables and what the machines do. It omits background traffic, and replaces repeats with a count.
  */
 export const foldEntries = (entries: readonly RunLogEntry[]): FoldedEntries => {
   const foldedStory: FoldedEntries = new Map()

@@ -79,7 +79,8 @@ const liveEntriesOf = (value: object, kind: ContainerKind): readonly [Iterable<P
 
 /**
  * Copies a solution's variables and disk values into plain data of bounded size: primitives, arrays, objects, Maps and
- * Sets. Any part that equals the previous snapshot is shared with it, so comparing references detects changes.
+ * Sets. A part that has neither changed nor moved is shared with the previous snapshot, so comparing references detects
+ * changes.
  */
 export class Snapshotter {
   hasTruncated = false

@@ -38,7 +38,10 @@ export class VariableInspector {
   #isReading = false
   #hasStopped = false
 
-  /** The first problem found with a `machine.inspect` callback, worded for the learner. */
+  /**
+   * A problem with a `machine.inspect` callback, worded for the learner. It is the one that stopped the inspection or,
+   * failing that, the first one found.
+   */
   get problem(): string | null {
     return this.#problem ?? (this.#snapshots.hasTruncated ? INSPECT_PROBLEMS.large : null)
   }

@@ -46,7 +46,7 @@ export interface ReplayStep {
    * receiver, in that order. Null if none of them runs the solution.
    */
   readonly machine: string | null
-  /** The message that the timeline draws as this step's arrow, if it has one. */
+  /** The message that the space-time diagram draws as this step's arrow, if it has one. */
   readonly envelope: RecordedEnvelope | null
   readonly message: MessageBody | null
 }

@@ -41,7 +41,10 @@ export interface ExerciseScenario {
    */
   readonly finalRequests: readonly ScenarioRequest[]
   readonly faults: readonly ScenarioFault[]
-  /** When the run stops waiting for unfinished requests (default: the exercise's `limitMs`). */
+  /**
+   * The longest time that the run waits for its requests to finish, counted from its start and again from the start of
+   * `finalRequests` (default: the exercise's `limitMs`).
+   */
   readonly limitMs?: number
   /** How long the run goes on after its last request and fault (default: the exercise's `settleMs`). */
   readonly settleMs?: number

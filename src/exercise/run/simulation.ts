@@ -53,8 +53,8 @@ export class Simulation {
    */
   correlationId = ''
   /**
-   * Whether the scenario's main requests and faults are over, and only its `finalRequests` remain. No new fault strikes
-   * in this phase.
+   * Whether the scenario's main requests and faults are over, and only its `finalRequests` remain. No message, action
+   * or note triggers a fault in this phase.
    */
   isInFinalPhase = false
   readonly #spec: SimSpec

@@ -25,8 +25,8 @@ const protocolNamesOf = (definition: LabDefinition): readonly string[] => {
 }
 
 /**
- * Strips the parts of a knob that cannot alter a trace. These are the outlines on the map (`zones`), and `restarts:
- * on-screen`, which only makes the user interface start a new run when the learner changes the knob.
+ * Strips two parts of a knob that cannot alter a trace: the outlines on the map (`zones`), and `restarts: on-screen`,
+ * which only makes the user interface start a new run when the learner changes the knob.
  */
 const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition => ({
   ...knob,
@@ -35,11 +35,11 @@ const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition
 })
 
 /**
- * A hash of everything in a lab that can alter a trace. A run code carries the hash, to detect that the lab has changed
- * since the code was made. Prose, goals and claims do not affect it.
+ * A hash of the parts of a lab that can alter a trace. A run code carries the hash, to detect that the lab has changed
+ * since the code was made. A lesson's prose, goals and claims do not affect it, but the labels of keys and knobs do.
  *
  * The hash joins four digests of three characters each:
- * - nodes and workloads;
+ * - nodes, roles, addresses, workloads, `values`, the end time and the deadline;
  * - the revisions of the protocols and the simulator;
  * - the network;
  * - groups, keys, knobs and the script.

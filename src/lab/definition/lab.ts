@@ -128,7 +128,10 @@ export interface Knob {
 export interface LabKey {
   readonly letter: string
   readonly label: string
-  /** The sentence that the story shows when the learner presses `letter`. Null to derive it from `label`. */
+  /**
+   * The sentence that the story shows when the learner presses `letter`. Null to derive it from `label`, and empty for
+   * no sentence.
+   */
   readonly storyText: string | null
   readonly commands: readonly ScheduledCommand[]
 }
@@ -225,8 +228,8 @@ export interface Goal {
    */
   readonly requiredKnobs: readonly string[]
   /**
-   * Whether `lesson check` verifies that two shortcuts fail to reach the goal: setting every knob to the last of its
-   * values, and pressing each offered key once.
+   * Whether `lesson check` verifies that two shortcuts fail to reach the goal: setting every offered knob to the last
+   * of its values, and pressing each offered key once.
    */
   readonly mustResistBruteForce: boolean
   /** The explanation that is shown once the goal is reached. It must be true of every run that reaches the goal. */
@@ -408,8 +411,8 @@ export interface Lab extends FromDefinition {
   readonly puzzle: Puzzle | null
   readonly claims: readonly Claim[]
   /**
-   * A hash of everything that can alter a trace. A run code carries the hash, to detect that the lab has changed since
-   * the code was made.
+   * A hash of the parts of the lab that can alter a trace (`labHash`). A run code carries the hash, to detect that the
+   * lab has changed since the code was made.
    */
   hash(): string
 }

@@ -64,7 +64,7 @@ const checkDisplaySettings = (
 
 /**
  * The object model that the checkers assume if the lab names none: the first of `register`, `kv`, `counter` and `set`
- * that supports all the lab's operations.
+ * that supports all the lab's operations, or `register` if none does.
  */
 const defaultModel = (
   lab: Pick<Lab, 'keys' | 'script' | 'workloads' | 'goals' | 'claims' | 'predictions' | 'puzzle'>,
@@ -89,8 +89,8 @@ const defaultModel = (
 
 /**
  * Turns a definition that has passed `labSchema` into a runnable lab. Looks up the nodes and protocols that the
- * definition names, and parses its commands and conditions. Throws a LabError that locates the first mistake in the lab
- * file.
+ * definition names, and parses its commands and conditions. Throws a LabError with the location of the first mistake
+ * that it finds.
  */
 export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry): Lab => {
   checkReservedNames(definition)

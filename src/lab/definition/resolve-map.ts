@@ -144,7 +144,7 @@ export const resolveMap = (drawing: readonly string[] | undefined, nodes: readon
 }
 
 /**
- * Lists the nodes in each zone, a labelled box drawn on the map. Throws LabError for a node that is unknown or in two
+ * Lists the nodes in each zone, a labelled outline on the map. Throws LabError for a node that is unknown or in two
  * zones.
  */
 export const resolveZones = (

@@ -10,9 +10,9 @@
  *
  * **Time** passes only when a timer fires. A timer set for 150 to 300 ms can fire at any time in that range, at the
  * rate of its node's clock, but never after another timer's latest time. The search takes the earliest possible time,
- * so it can miss a run that needs a timer to fire late. Most protocols set timers but never read their clock
- * (`ignoresClock`). For them the clock stands still, which leaves fewer distinct states. The clock advances only for
- * protocols that read it, such as leases.
+ * so it can miss a run that needs a timer to fire late. A protocol that sets timers but does not depend on its clock's
+ * reading can declare `ignoresClock`. Its clock then stands still, which leaves fewer distinct states. For all other
+ * protocols, such as leases, the clock advances.
  *
  * **Two searches** alternate (state-space-search.ts). The exhaustive search is breadth-first, so it finds the shortest
  * counterexample. The delay-bounded search prefers runs with few delays and faults, and gets deeper (Emmi, Qadeer and
@@ -47,7 +47,7 @@ import type { RequestCommand } from './requests.ts'
 import { createSearchOrigin } from './search-origin.ts'
 import {
   findRunByTryingSeeds,
-  findSeedWithoutHeldMessages,
+  findRunWithoutHeldMessages,
   MAX_SEED_ATTEMPTS,
   shortenIfReproduced,
   withLateRead,
@@ -95,6 +95,7 @@ export interface Exploration {
   readonly found: RunInputs | null
   /** Why the result is not conclusive. Null if the search is complete. */
   readonly incompleteReason: string | null
+  /** The memory that the two searches' tables of states take up. */
   readonly bytes: number
 }
 
@@ -155,7 +156,7 @@ function* reproduce(
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shortenIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
-        if (found !== null) return yield* findSeedWithoutHeldMessages(options, found)
+        if (found !== null) return yield* findRunWithoutHeldMessages(options, found)
       }
     }
     // Further seeds help only if the simulator could not follow `path`. Here it did follow the path, but saw no

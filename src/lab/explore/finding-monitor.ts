@@ -27,7 +27,10 @@ export type ClusterSnapshot = Pick<
   'servers' | 'clients' | 'view' | 'status' | 'faulty' | 'serverMessagesInFlight' | 'initial' | 'invariants'
 >
 
-/** The findings whose detectors inspect the current state of the cluster. The other detectors need only the events. */
+/**
+ * The findings whose detectors inspect the current state of the cluster. The other detectors need only the events, and
+ * at most the state of the node at which an event happens.
+ */
 const FINDINGS_THAT_READ_CLUSTER: readonly FindingName[] = [
   'acked-write-lost',
   'unacked-but-kept',
@@ -77,7 +80,9 @@ export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: Finding
   'refused-at-live-node': { durationField: 'deadlineUs', canBeReportedAtOnce: true },
 }
 
-/** The texts of the protocols' `out.note` calls that detectors react to. kernel/protocol.ts documents them. */
+/**
+ * The texts of the notes (`out.note`) that make a transition relevant to a detector. kernel/protocol.ts documents them.
+ */
 const DETECTOR_NOTES: readonly string[] = [NOTES.applied, NOTES.rolledBack, NOTES.suspect, NOTES.trust, NOTES.decided]
 
 /**

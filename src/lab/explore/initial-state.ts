@@ -12,7 +12,7 @@ interface StateEncoding {
   readonly codec: StateVectorCodec
   /** The clients that make requests, in their order in a state vector. */
   readonly clients: readonly NodeId[]
-  /** Whether any node reads its clock, so that the time is part of a state. */
+  /** Whether any node lacks `ignoresClock`, so that the time is part of a state. */
   readonly isTimed: boolean
   /** The `initialStateId` of the `FindingMonitor`. */
   readonly monitorStart: number

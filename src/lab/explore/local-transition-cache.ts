@@ -67,7 +67,7 @@ export class LocalTransitionCache {
   readonly #views: (NodeView | undefined)[][]
   /**
    * The cached transitions that are computed for the search's start time, indexed by node, local state id and input id.
-   * Most nodes ignore their clock and use these at any time, which saves building a string key.
+   * Nodes that ignore their clock use these at any time, which saves building a string key.
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
   /**
@@ -89,7 +89,10 @@ export class LocalTransitionCache {
     this.#transitionsAtStartTime = this.compiledNodes.map(() => [])
   }
 
-  /** Whether the node's behaviour depends on its clock's reading, and not only on its timers. */
+  /**
+   * Whether the node's behaviour may depend on its clock's reading, and not only on its timers. This is assumed unless
+   * its protocol's `ignoresClock` says otherwise.
+   */
   usesClock(node: number): boolean {
     const { protocol, config } = this.#setupOf(node)
     return protocol.ignoresClock?.(config as object) !== true

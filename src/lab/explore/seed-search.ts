@@ -102,7 +102,7 @@ const holdsBack = ({ do: command }: ScheduledCommand): boolean =>
  * back can be removed from `found`. Returns the run with that seed, or `found` unchanged if the search fails. The
  * generator yields between attempts, so that the caller can pause.
  */
-export function* findSeedWithoutHeldMessages(
+export function* findRunWithoutHeldMessages(
   { lab, finding }: Omit<SearchTarget, 'inputs'>,
   found: RunInputs,
 ): Generator<void, RunInputs, void> {

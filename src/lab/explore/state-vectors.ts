@@ -1,14 +1,17 @@
 import type { TimerRange } from '../../kernel/protocol.ts'
 import type { LocalTransition, LocalTransitionCache } from './local-transition-cache.ts'
 
-/** Where a state vector (see `StateVectorCodec`) holds the time in µs. The time stays 0 if no node reads its clock. */
+/**
+ * The slot of a state vector (see `StateVectorCodec`) that holds the time in µs. The time stays 0 if every node's
+ * protocol declares `ignoresClock`.
+ */
 export const NOW_SLOT = 0
 /**
  * The slot of a state vector that says which links are blocked: 0 for none, or else 1 plus an index into
  * `StateSpace.blockedLinkSets`.
  */
 export const BLOCKED_LINKS_SLOT = 1
-/** Where a state vector (see `StateVectorCodec`) counts the faults injected so far. */
+/** The slot of a state vector (see `StateVectorCodec`) that counts the faults injected so far. */
 export const FAULT_COUNT_SLOT = 2
 /** The slot of a state vector that holds the id of the `FindingMonitor`'s state. */
 export const MONITOR_SLOT = 3
@@ -69,7 +72,7 @@ export class StateVectorCodec {
   constructor(options: {
     readonly localTransitions: LocalTransitionCache
     readonly clientCount: number
-    /** Whether any node reads its clock, which makes the time part of the state. */
+    /** Whether any node lacks `ignoresClock`, which makes the time part of the state. */
     readonly isTimed: boolean
     /** Whether each link delivers in order, at the index `from * nodeCount + to`. */
     readonly isFifo: readonly boolean[]

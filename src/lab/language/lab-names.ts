@@ -6,7 +6,7 @@ export interface NodeNames {
   readonly groups: { readonly [name: string]: readonly NodeId[] }
 }
 
-/** Everything that a lab file defines by name. The parsers check commands and conditions against these names. */
+/** The names from a lab file against which the parsers check commands and conditions. */
 export interface LabNames extends NodeNames {
   /** The keyboard keys that the lab binds to commands or to a knob. */
   readonly keys: readonly string[]

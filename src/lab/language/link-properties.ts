@@ -10,7 +10,7 @@ import type { Distribution, LinkSpec } from '../../sim/spec.ts'
 
 const isNonNegative = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
 
-/** The parameters of each distribution, in the order in which the error message lists them. */
+/** The parameters of each distribution that takes named parameters. */
 const DISTRIBUTION_PARAMETERS: { readonly [shape: string]: readonly string[] } = {
   uniform: ['min', 'max'],
   normal: ['mean', 'sd'],

@@ -47,6 +47,7 @@ export type OperationKindLookup = (
   id: string,
 ) => { readonly kind: OperationKind; readonly nthOfKind: number } | undefined
 
+/** Whether the selector selects the operation with this `id`, such as `alice#3`. */
 export const matchesOperation = (
   selector: OperationSelector,
   id: string,

@@ -9,7 +9,10 @@ export type CountsByName = { [node: string]: number }
  * reads the field of the same name.
  */
 export interface RunCounters {
-  /** Messages sent, by sender. */
+  /**
+   * Messages sent, by sender. No count of sent messages or bytes includes a message that is lost at the moment of
+   * sending, as on a cut link.
+   */
   readonly messages: CountsByName
   /** Bytes sent, by sender. */
   readonly bytes: CountsByName
@@ -21,7 +24,10 @@ export interface RunCounters {
   readonly calls: CountsByName
   /** Writes applied, by server. A protocol reports each with `out.note('applied')`. */
   readonly applied: CountsByName
-  /** How many requests the client has sent so far for each pending operation, by operation id. */
+  /**
+   * The number of request messages that the client has sent for each pending operation, by operation id. Those lost at
+   * the moment of sending are not counted.
+   */
   readonly pendingAttempts: CountsByName
   /** A histogram of attempts: the key `alice 3` counts Alice's completed operations that took three attempts. */
   readonly attempts: CountsByName

@@ -118,8 +118,8 @@ export interface GoalCompletion {
  * The mutable state of a run, with everything derived from it so far. `advanceRun` (scheduler.ts) updates it in place.
  *
  * The contents of `world`, `counters`, `views`, `detectorStates` and `detectorWakeTimesUs` are mutated, so `copyRun`
- * copies those fields. The other fields are replaced rather than mutated when the run changes, so copies can share
- * their values.
+ * copies those fields. The caches `verdicts` and `measureCache` only gain results. They and the other fields are
+ * replaced when the run changes them, so copies can share their values.
  */
 export interface RunState {
   readonly setup: RunSetup
@@ -185,7 +185,11 @@ export interface RunState {
   panelStates: PanelStates
 }
 
-/** Copies a run, so that the copy and the original can advance independently. */
+/**
+ * Copies a run, so that the copy and the original can advance independently. Both share the caches `verdicts` and
+ * `measureCache`. That is safe because a run replaces a cache, rather than clearing it, when its entries become
+ * outdated.
+ */
 export const copyRun = (run: RunState): RunState => ({
   ...run,
   world: copyWorld(run.world),

@@ -102,8 +102,7 @@ export class RunView implements ConditionContext {
   get rateCounts(): RunState['story']['rateCounts'] {
     return this.run.story.rateCounts
   }
-  // How long the cluster gets to repair itself once no fault is active. Only after this time do detectors report lost
-  // writes or divergence.
+  // How long the detectors give the replicas to repair themselves once no fault is active.
   get settlingUs(): number {
     return this.lab.settlingUs
   }

@@ -76,8 +76,9 @@ const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toStri
 /**
  * Formats a run as one line: `netsplit1:lab:seed:knobs:commands:end@position:hash-checksum`. `knobs` lists only the
  * settings that differ from the lab's defaults. `end` is when the run ends and `position` is how far it had been
- * played, both in ms. `hash` identifies the version of the lab, and `checksum` covers all that precedes it. The line
- * has no whitespace, quotes or cmd.exe metacharacters, so it survives chat apps, line wrapping and shell quoting.
+ * played. Both are in ms, and are left out if null. `hash` identifies the version of the lab, and `checksum` covers all
+ * that precedes it. The line has no whitespace, no quotes and none of `|<>&!^`, so it survives chat apps, line wrapping
+ * and shell quoting.
  */
 export const formatRunCode = (
   lab: Lab,

@@ -126,7 +126,7 @@ export class Session extends RunView {
     return this.issueCommand({ do: { verb: 'key', key }, when: { type: 'soon' } })
   }
 
-  /** Removes the last command, and replays the run to the current time without it. */
+  /** Removes the last command that the learner issued, and replays the run to the current time without it. */
   undo(): Session {
     return this.#goTo({ us: this.nowUs }, undoCommand(this.#undoStack))
   }

@@ -22,8 +22,8 @@ export const showsFinding = (lab: Lab, inputs: RunInputs, finding: FindingName):
   runLab(lab, inputs, { findings: [finding], incrementalChecks: false }).findings.some(isConfirmedAtEndOfRun)
 
 /**
- * Shrinks a run's commands until each remaining one is needed to produce the finding, and simplifies their times. After
- * every trial run, it yields the shortest list so far, so that the caller can show progress or stop early.
+ * Shrinks a run's commands until each remaining one is needed to produce the finding, and simplifies their times. It
+ * yields the shortest list so far once per trial run, so that the caller can show progress or stop early.
  *
  * Large chunks of commands are removed first, and then smaller ones. This is delta debugging: Zeller and Hildebrandt,
  * "Simplifying and Isolating Failure-Inducing Input", IEEE Transactions on Software Engineering 28(2), 2002.

@@ -96,9 +96,9 @@ const pointsOf = (lab: Lab, tradeoff: StalenessExperiment, settings: KnobSetting
 const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffPoint[]>>()
 
 /**
- * The points of the lab's chart of latency against stale reads: one for each value of the knob `lab.tradeoff.knob`,
- * with the other knobs at `settings`. They are Monte Carlo estimates for the lab's network without faults; the lab
- * itself is not run. Empty if the lab has no such chart.
+ * The points of the lab's chart of latency against stale reads: one for each value of the knob `lab.tradeoff.knob` that
+ * gives a working quorum store, with the other knobs at `settings`. They are Monte Carlo estimates for the lab's
+ * network without faults; the lab itself is not run. Empty if the lab has no such chart.
  */
 export const tradeoffPoints = (lab: Lab, settings: KnobSettings): readonly TradeoffPoint[] => {
   const { tradeoff } = lab

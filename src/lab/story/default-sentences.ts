@@ -54,7 +54,10 @@ export const FINDING_SENTENCES: { readonly [name in FindingName]: string } = {
   disagreement: '{nodes} decide differently',
 }
 
-/** A phrase for each kind of finding, for tables that summarise many runs. The phrases mention no particular node. */
+/**
+ * A phrase for each kind of finding that mentions no particular node, for the sandbox's sweep and its search for a
+ * finding.
+ */
 export const FINDING_SUMMARIES: { readonly [name in FindingName]: string } = {
   'stale-read': 'somebody reads an old value',
   'new-then-old': 'reads go from new to old',

@@ -35,7 +35,7 @@ const describeClockChange = (clock: string, { stepMs = 0, ratePpm }: Extract<Com
   return `make ${clock} run ${ratePpm === 0 ? 'at normal speed' : ratePpm > 0 ? 'fast' : 'slow'}`
 }
 
-/** Describes a command for the command history, as in `cut n1 n2 | n3 n4 n5`. */
+/** Describes a command for the story and the sandbox's command history, as in `cut n1 n2 | n3 n4 n5`. */
 export const describeCommand = (command: Command): string => {
   switch (command.verb) {
     case 'cut':

@@ -57,8 +57,7 @@ interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
 }
 
 /**
- * Everything that a run records about its past for display: the sentences of its story, and the data for the timeline
- * view and the rate charts. Immutable.
+ * The sentences of a run's story, and the data about its past for the timeline view and the rate charts. Immutable.
  *
  * The sentences stay templates, so that a later event can be merged into an earlier sentence. `storyLinesWithFindings`
  * turns them into text.
@@ -80,8 +79,8 @@ export interface StoryContext {
   /**
    * Looks up a sentence template, preferring the lab's own. An empty template means that the event is not narrated.
    *
-   * `templateName` is a key of `DEFAULT_SENTENCES` (`asks write`), a finding's name, or the text that a protocol logged
-   * with `out.note`. `node` is the node that logged that text, and otherwise null.
+   * `templateName` names an event (`asks write`, `alice asks write`) or a finding, or is the text that a protocol
+   * logged with `out.note`. `node` is the node that logged that text, and otherwise null.
    */
   templateFor(templateName: string, node: NodeId | null): string | undefined
   /** A node's display name: `Alice`, `n1`, `the bank`. */

@@ -92,8 +92,9 @@ const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPre
 
 /**
  * Tells the learner what to do next to reach a goal, or returns null if the goal's solution gives no usable advice.
- * `offeredKeys` are the keyboard keys that the page offers. If a knob differs from the solution, the advice is to set
- * that knob first. A key press or a wait is advised only if simulating the rest of the solution reaches the goal.
+ * `offeredKeys` are the keyboard keys that the page offers. If an offered knob differs from the solution, the advice is
+ * to set that knob first, unless the solution itself presses its key. A key press or a wait is advised only if
+ * simulating the rest of the solution reaches the goal.
  */
 export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonly string[]): GoalAdvice | null => {
   const presses = solutionPressesOf(goal, session)

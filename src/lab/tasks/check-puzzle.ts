@@ -9,7 +9,7 @@ import {
   type KeyPress,
   keyPressesIn,
   puzzleTimeLimitUs,
-  runOfScenario,
+  recipeOfScenario,
 } from './puzzle.ts'
 import { replayUntilCondition } from './replay-until-condition.ts'
 import { attemptGoal, type GoalAttempt, whyGoalIsUnreachable } from './unreachable-goal.ts'
@@ -35,7 +35,7 @@ const failureReason = (goal: Goal, { run }: GoalAttempt): string =>
     ? explainUnmetCondition(goal.when, run)
     : `it is lost at ${run.nowUs / 1000} ms: ${whyGoalIsUnreachable(goal, run)?.replace(/\.$/, '')}`
 
-const runOfAttempt = (
+const recipeOfAttempt = (
   lab: Lab,
   { settings, presses }: PuzzleAttempt,
 ): Pick<RunRecipe, 'settings' | 'commands' | 'untilUs'> => ({
@@ -53,7 +53,7 @@ const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt
     const failure = firstFailingScenario(lab, puzzle, settings)
     return failure && `on the day "${failure.scenario.description}", ${failureReason(failure.scenario.goal, failure)}`
   }
-  const result = attemptGoal(lab, puzzle, runOfAttempt(lab, { settings, presses }))
+  const result = attemptGoal(lab, puzzle, recipeOfAttempt(lab, { settings, presses }))
   return result.isReached ? null : failureReason(puzzle, result)
 }
 
@@ -87,7 +87,10 @@ const distinct = (attempts: readonly PuzzleAttempt[]): readonly PuzzleAttempt[] 
   ...new Map(attempts.map(attempt => [formatAttempt(attempt), attempt])).values(),
 ]
 
-/** Why the solution fails, or depends on its seed or on exact timing; null if it is sound. */
+/**
+ * Why the solution fails, or depends on its seed (in a `hold` puzzle) or on exact timing (in a `break` puzzle); null if
+ * it is sound.
+ */
 const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
   const solution = attemptOf(puzzle.solution)
   const why = whyFails(lab, puzzle, solution)
@@ -114,7 +117,7 @@ const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): r
   if (!why?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
   const scenario = scenarios[why.scenarioIndex]
-  const run = scenario ? runOfScenario(scenario, settings) : runOfAttempt(lab, { settings, presses })
+  const run = scenario ? recipeOfScenario(scenario, settings) : recipeOfAttempt(lab, { settings, presses })
   if (replayUntilCondition(Session.create(lab, run), why.decisiveMoment, run.untilUs) !== null) return []
   return [
     new LabError(
@@ -171,9 +174,9 @@ const naiveAttempts = (
 }
 
 /**
- * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`. The solution must work without luck
- * or tight timing. The wrong attempts listed in the lab file must fail, and so must naive attempts such as doing
- * nothing. Returns the errors, if any.
+ * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`. The solution must work, in a `hold`
+ * puzzle also with the next seed, and in a `break` puzzle also with inexact timing. The wrong attempts listed in the
+ * lab file must fail, and so must naive attempts such as doing nothing. Returns the errors, if any.
  */
 export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly LabError[] => {
   const { puzzle } = lab

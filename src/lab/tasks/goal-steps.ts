@@ -37,7 +37,8 @@ export const goalStepStates = (goal: Goal, context: ConditionContext): readonly 
 
 /**
  * Whether the run has reached a goal: either it recorded the goal earlier, or the goal's condition and knob settings
- * hold now. The second test catches a goal reached by time passing alone, as a run records goals only after events.
+ * hold now. The second test catches a goal reached by time passing alone, as a run records goals only after events and
+ * at its end.
  */
 export const isGoalReached = ({ id, settings, when }: Goal, run: RunView): boolean =>
   run.goals[id] !== undefined ||

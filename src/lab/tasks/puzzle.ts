@@ -37,10 +37,10 @@ export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleM
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
 /**
- * The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings override the
- * learner's.
+ * The recipe for the run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings
+ * override the learner's.
  */
-export const runOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): RunRecipe => ({
+export const recipeOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): RunRecipe => ({
   ...run,
   settings: { ...settings, ...run.settings },
 })
@@ -52,7 +52,7 @@ export const firstFailingScenario = (
   settings: KnobSettings,
 ): (GoalAttempt & { readonly scenario: PuzzleScenario }) | null => {
   for (const scenario of scenarios) {
-    const attempt = attemptGoal(lab, scenario.goal, runOfScenario(scenario, settings))
+    const attempt = attemptGoal(lab, scenario.goal, recipeOfScenario(scenario, settings))
     if (!attempt.isReached) return { ...attempt, scenario }
   }
   return null

@@ -3,9 +3,9 @@ import { conditionHolds } from '../run/condition-holds.ts'
 import type { Session } from '../session/session.ts'
 
 /**
- * Replays the session, and returns it positioned at the first moment at which the condition holds. Returns null if the
- * condition has not held by `untilUs`. The search starts at `lab.openAtMs`, the time from which the learner sees the
- * run.
+ * Replays the session, and returns it positioned where the condition first holds; null if it never does. The condition
+ * is tested after each event and at `untilUs`. The search starts at `lab.openAtMs`, the time from which the learner
+ * sees the run.
  */
 export const replayUntilCondition = (session: Session, condition: Condition, untilUs: number): Session | null => {
   const found = session

@@ -119,7 +119,7 @@ type ApiClientMemory = {
   /** When the CPU will have finished its queued work, in nanoseconds of the node's clock. */
   cpuBusyUntilNs: number
 }
-/** Fires when the client has finished parsing the last reply of the operation whose id follows the colon. */
+/** Fires when the client has finished the CPU work of the operation whose id follows the colon. */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>

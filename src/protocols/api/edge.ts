@@ -84,7 +84,7 @@ const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, o
   const id = `edge/${memory.originRequests}`
   fetching[id] = { cacheKey, waiting: [waiter], isOvertaken: false }
   const old = cacheKey === '' ? undefined : cache[cacheKey]
-  // The edge's request differs from the client's in three ways:
+  // Apart from its `id`, the edge's request for a read differs from the client's in three ways:
   // - `cold` is off, because the connection to the origin stays open and needs no slow start.
   // - `delta` is off, because the edge caches only complete replies and not differences.
   // - `have` is the edge's own cached version, so that the origin can reply 304.

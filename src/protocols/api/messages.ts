@@ -68,7 +68,10 @@ export interface ApiReply {
   readonly version: number
   /** The number of data items that the request asked for; 0 for a write. */
   readonly count: number
-  /** The size on the wire: the headers plus the body, after any compression. */
+  /**
+   * The size on the wire: the headers plus the body, after any compression. Bytes that were already sent in
+   * `ReplyChunk`s are not included.
+   */
   readonly bytes: number
   /**
    * The CPU time that the client needs to decode this reply, that is, to decompress and parse its body. In nanoseconds.

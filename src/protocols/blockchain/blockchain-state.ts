@@ -53,7 +53,7 @@ export type BlockchainMemory = {
   readonly self: NodeId
   readonly peers: readonly NodeId[]
   config: BlockchainConfig
-  /** Payments that are not in a block yet. */
+  /** Payments that are waiting to be put into a block, including those whose block has left the chain. */
   mempool: Payment[]
   /** Blocks whose parents are not known yet. */
   orphans: ChainBlock[]

@@ -1,5 +1,5 @@
 /**
- * The client that all stores share. It performs an operation in one or more attempts: it sends a call, waits
+ * The client that most stores share. It performs an operation in one or more attempts: it sends a call, waits
  * `timeoutMs`, pauses, and retries at the same node or the next (`retry-policy.ts` cites the literature).
  *
  * A client can conclude very little (Saltzer, Reed and Clark, "End-to-End Arguments in System Design", 1984). An `ok`

@@ -80,7 +80,9 @@ type Memory = {
    */
   recentStamps: readonly { readonly valueText: string; readonly stampUs: number }[]
   timeRequests: number
-  /** The last value that lost to a write with a higher timestamp, formatted for display. */
+  /**
+   * The last value that was dropped because the stored write won over it, formatted for display; `nothing` at first.
+   */
   lastDroppedText: string
   pending: PendingWrite[]
 }

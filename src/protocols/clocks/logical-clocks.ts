@@ -100,7 +100,9 @@ const mergeVersion = (memory: Memory, version: Version): void => {
 
 const valuesOf = (versions: readonly Version[]): string[] => [...new Set(versions.map(({ value }) => value))].sort()
 
-/** The wall, Lamport, vector and hybrid timestamps of the node's latest write, for display on its card. */
+/**
+ * The wall, Lamport, vector and hybrid timestamps of the node's latest write, as facts that a lab's panels can show.
+ */
 const lastWriteFacts = ({ lastWriteStamps }: Memory): readonly Fact[] =>
   lastWriteStamps === null
     ? []

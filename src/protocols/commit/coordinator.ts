@@ -58,7 +58,10 @@ type CoordinatorTimer = `votes:${string}` | `repeat:${string}`
 type CoordinatorState = ProtocolState<CoordinatorDisk, CoordinatorMemory>
 type Out = Outbox<TwoPhaseCommitMessage, CoordinatorTimer>
 
-/** Phase one: asks every participant to prepare. */
+/**
+ * Phase one: asks every participant to prepare. A read is refused, and a repeated call gets the recorded decision, if
+ * there is one yet.
+ */
 const startTransaction = (state: CoordinatorState, from: NodeId, call: Call, out: Out): void => {
   const { disk, memory } = state
   const { op, kind, key, input } = call

@@ -48,7 +48,7 @@ interface DataType {
     seenByClient: readonly CrdtChange[],
     knownToReplica: readonly CrdtChange[],
   ): Json | undefined
-  /** A short label for each change, such as `+milk` for an addition to a set or `-milk` for a removal. */
+  /** Short labels for the changes, such as `+milk` for each element added to a set and `-milk` for each one removed. */
   describe?(changes: readonly CrdtChange[]): readonly string[]
 }
 

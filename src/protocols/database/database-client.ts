@@ -91,7 +91,7 @@ const isStep = (step: Json | undefined): step is Step => {
 
 /**
  * Translates a request into transaction steps. Returns null if the database, which stores only numbers, does not
- * support the request. If a write or an `add` has no value, the value is 1.
+ * support the request. Outside a `txn`, a write or an `add` without a value has the value 1.
  */
 const stepsOf = ({ kind, key, input }: ClientRequest): readonly Step[] | null => {
   const stepKindOf = { read: 'r', get: 'r', write: 'w', put: 'w', add: 'add', cas: null, append: null, txn: null }
@@ -179,7 +179,10 @@ const sendCommit = (
   )
 }
 
-/** Reads the next key or, once all keys have been read, computes and commits the writes. */
+/**
+ * Reads the next key. Once all keys have been read, it completes a read-only transaction, or else computes the writes
+ * and commits them, after `workMs` if anything was read.
+ */
 const advance = (memory: Memory, transaction: OpenTransaction, out: Out): void => {
   const { request, steps, seen, attempt, snapshotCommit } = transaction
   const { workMs } = memory.config

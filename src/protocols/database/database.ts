@@ -128,7 +128,8 @@ const latestVersion = (state: Node, key: string): Version => versionsOf(state, k
  * Makes a committed transaction visible, atomically, by adding its deltas to the current values.
  *
  * A local commit yields exactly the value that its client wrote, so the trace reports an overwrite. A peer's delta is
- * added to a value that its client may never have seen, so the trace says that this value survives (`keeps: true`).
+ * added to a value that its client may never have seen, so the trace says that this value survives (`keeps: true`). A
+ * compensation is reported as a rollback, wherever it was committed.
  */
 const applyTransaction = (
   state: Node,

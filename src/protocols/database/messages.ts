@@ -45,7 +45,10 @@ export type DatabaseMessage =
       readonly writes: { readonly [key: string]: number }
     })
   | (TransactionRef & { readonly t: 'committed' })
-  /** Data that the transaction depends on has changed, so it has to retry. */
+  /**
+   * Tells the client to retry its transaction. In reply to `commit`, data that the transaction depends on has changed.
+   * In reply to `read`, the version that its snapshot needs is no longer kept.
+   */
   | (TransactionRef & { readonly t: 'conflict' })
   | { readonly t: 'lock'; readonly op: RequestId; readonly keys: readonly string[] }
   | { readonly t: 'locked' | 'unlock'; readonly op: RequestId }

@@ -10,8 +10,8 @@
  * section 3.1). With `expiry: deadline`, the holder uses the absolute time that the lock service gives, and so relies
  * on synchronised clocks.
  *
- * `add` is a read-modify-write, `write` is a blind write, and `read` needs no lock. The holder performs one operation
- * at a time.
+ * `add` is a read-modify-write, and `write` is a blind write. The holder performs these one at a time. A `read` needs
+ * no lock, and goes to the store at once.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -103,7 +103,7 @@ export type LeaseHolderMemory = {
 }
 /**
  * The timers of a lease holder:
- * - `again` resends an unanswered request.
+ * - `again` resends the current job's unanswered request to the store, or asks for the lock afresh.
  * - `work` fires when the simulated computation (`workMs`) is done, so that the holder can write to the store.
  * - `renew` renews the lease.
  * - `release:<token>` resends a release.

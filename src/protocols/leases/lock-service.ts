@@ -46,7 +46,7 @@ type Lock = { token: number; holder: NodeId | null }
 
 export type LockServiceDisk = {
   locks: { [key: string]: Lock }
-  /** The highest request number from each holder, so that duplicate and older requests are ignored. */
+  /** The highest request number from each holder, so that a duplicate or older `acquire` is ignored. */
   lastRequestNumbers: { [holder: string]: number }
 }
 export type LockServiceMemory = {

@@ -40,9 +40,10 @@ export type LogShippingConfig = ConfigOf<typeof logShippingOptions>
 export type LogShippingDisk = {
   /** For a sender: how many records it has sent, not counting retransmissions. */
   sentCount: number
-  // For a sender: the records that the receiver has not acknowledged.
+  // For a sender: the records that the archive has not acknowledged. They are kept only with `confirm: acknowledged` or
+  // a `retransmitMs` above 0.
   unacknowledged: { [seq: string]: LogRecord }
-  // For a sender: its latest records, in case the receiver asks for them again.
+  // For a sender: its latest records, in case the archive asks for them again.
   recentRecords: LogRecord[]
   /** For an archive: the stored records. The key is the name of their log. */
   logs: { [key: string]: Pick<LogRecord, 'op' | 'body'>[] }

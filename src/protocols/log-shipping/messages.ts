@@ -14,7 +14,7 @@ export type LogShippingMessage =
   /** `again` marks a retransmission. */
   | { readonly t: 'record'; readonly record: LogRecord; readonly again: boolean }
   | { readonly t: 'ack'; readonly seq: number; readonly op: LogRecord['op'] }
-  /** The receiver asks the sender for the records that have not arrived. */
+  /** The archive asks the sender for records that have not arrived. */
   | { readonly t: 'resend'; readonly seqs: readonly number[] }
   /** Tells the archive and the monitor how many log records have been sent in all. */
   | { readonly t: 'sent'; readonly count: number }

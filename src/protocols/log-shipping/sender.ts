@@ -69,7 +69,7 @@ export const resendRecords = (
 
 /**
  * Tells the archive and the monitor how many records this sender has sent, so that they can notice lost ones. Also
- * schedules the next report.
+ * schedules the next report. Does nothing unless both `to` and `reportTo` are set.
  */
 export const broadcastSentCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { to, reportTo } = memory.config

@@ -43,7 +43,7 @@ export type DiscoveryClientMemory = {
      * ignored. The reply to a lookup carries no version, so it is stored as 0.
      */
     readonly version: number
-    /** Hides the addresses on the screen. Set only when a call needs them after they have expired. */
+    /** Hides the addresses on the client's card. Set only when a call needs them after they have expired. */
     readonly expired?: true
   } | null
   /** The id of the latest query to the registry. `isQueryPending` says whether its reply is still outstanding. */

@@ -22,7 +22,8 @@ import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-u
 import { afterMs } from '../shared/timer.ts'
 import { describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
 
-export const namedServiceInstanceOptions = defineOptions({
+/** The options of one instance of a service: which service it is, and with which registry and address it registers. */
+export const serviceInstanceOptions = defineOptions({
   name: textOption({ default: '', doc: "The service that it is an instance of; empty for the node's own name." }),
   address: nodeOption({
     default: '',
@@ -31,7 +32,7 @@ export const namedServiceInstanceOptions = defineOptions({
   registers: nodeOption({ default: '', doc: 'The registry that it registers with; empty for none.' }),
 })
 
-type Config = ConfigOf<typeof namedServiceInstanceOptions>
+type Config = ConfigOf<typeof serviceInstanceOptions>
 /**
  * `connections` holds the ids of the accepted connections. `opened` counts the `open` messages received since the node
  * last started, for display.
@@ -115,7 +116,7 @@ const on = (state: Instance, event: NodeEvent<NamingMessage, 'beat', Partial<Con
       receive(state, event.from, event.message, out)
       break
     case 'configured':
-      memory.config = namedServiceInstanceOptions.withDefaults(event.config)
+      memory.config = serviceInstanceOptions.withDefaults(event.config)
       register(memory, event.now, out)
       break
     case 'request':
@@ -134,13 +135,16 @@ const view = ({ disk, memory }: Instance): NodeView => ({
   facts: [textFact('serves', serviceNameOf(memory)), numberFact('opened', memory.opened)],
 })
 
-/** One instance of a named service, with its own data. It accepts connections, and may register with a registry. */
-export const namedServiceInstance: Protocol<UnreplicatedStore, Memory, NamingMessage, 'beat', Partial<Config>> = {
+/**
+ * One instance of a service that clients find by name. It has its own data, accepts connections, and may register with
+ * a registry.
+ */
+export const serviceInstance: Protocol<UnreplicatedStore, Memory, NamingMessage, 'beat', Partial<Config>> = {
   name: 'instance',
   revision: 3,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { applied: 0, values: {} },
-    memory: { self, config: namedServiceInstanceOptions.withDefaults(config), connections: [], opened: 0 },
+    memory: { self, config: serviceInstanceOptions.withDefaults(config), connections: [], opened: 0 },
   }),
   on,
   view,

@@ -105,7 +105,7 @@ const MIN_HOURS_BETWEEN_PHASES = 12
  * evidence`, the service:
  * - starts to accept both roots on an agreed date;
  * - presents its new certificate once all peers accept the new root;
- * - stops accepting the old root once no peer presents it any more.
+ * - stops accepting the old root once all peers present the new one, and none has presented the old for `quietH` hours.
  */
 const phaseInGradualRotation = (
   config: CompanyServiceConfig,

@@ -17,7 +17,8 @@
  *
  * A company may also make a breaking change: from the hour `newDefaultH`, its service refuses writes, as if some
  * default had become stricter. It does not count these refusals as errors, and services downstream see nothing at all,
- * so every dashboard stays green. When a customer files a ticket, support eventually reverts the change for everyone.
+ * so its dashboard and theirs stay green. When a customer files a ticket, support eventually reverts the change for
+ * everyone.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -62,7 +63,10 @@ const enterRotationPhase = (
   out.note(`now ${phase}`, { trusts: accepts.join('+'), shows: presents })
 }
 
-/** Simulates an hour's work on customers' support tickets. Each is resolved after `replyH` working hours. */
+/**
+ * Simulates an hour's work on customers' support tickets. Each is resolved after `replyH` working hours, which reverts
+ * the company's breaking change.
+ */
 const workOnTickets = ({ memory }: CompanyServiceState, now: number, out: CompanyServiceOutbox): void => {
   const { zoneH, replyH } = memory.config
   // Skip the past hour unless most of it fell within the local working day.

@@ -78,7 +78,10 @@ export type PbftDisk = {
    * new-view message or a stable checkpoint. As primary, the replica gives the next request the number after it.
    */
   lastAssigned: number
-  /** The number of consecutive view changes since a request was last executed. Each doubles the view-change timeout. */
+  /**
+   * The number of consecutive view changes since a request was last executed. Each of the first six doubles the
+   * view-change timeout.
+   */
   viewChangesWithoutProgress: number
 }
 

@@ -37,8 +37,8 @@ export const tryFollowPrimary = (
 }
 
 /**
- * Handles `fenced`, which says that the sender knows a later epoch (a primary's term of office). This node adopts that
- * epoch, and so steps down if it was primary.
+ * Handles `fenced`, with which the sender reports the epoch that it knows. If the `fencing` option is on and that epoch
+ * is later than its own, this node adopts it, and so steps down if it was primary.
  */
 export const receiveFenced = (state: PrimaryBackupState, epoch: Epoch, out: PrimaryBackupOutbox): void => {
   if (!state.memory.config.fencing || compareEpochs(epoch, state.disk.epoch) <= 0) return

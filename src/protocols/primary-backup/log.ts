@@ -14,8 +14,8 @@ import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from 
 /** Trimming keeps at least this many recent entries, so that a backup that lags slightly needs no snapshot. */
 const MIN_RETAINED_ENTRIES = 128
 /**
- * The most entries that the primary retains for the sake of a lagging backup. A backup that lags further may need a
- * snapshot.
+ * How far behind the end of the log a backup may lag and still keep the primary from trimming the entries that it
+ * lacks. A backup that lags further may need a snapshot.
  */
 const MAX_ENTRIES_RETAINED_FOR_BACKUPS = 1024
 

@@ -282,8 +282,8 @@ const replyToClient = ({ self, config }: QuorumMemory, pending: PendingRequest, 
   const { call, from, item, kind } = pending
   pending.phase = 'answered'
   const output = kind === 'read' ? visibleValue(item, config.conflict) : null
-  // The reply carries a causal context: the set of writes that the client has seen. A writer gets the context that it
-  // sent, plus its own write. A reader gets the context of the item that it has read.
+  // Except with last write wins, the reply carries a causal context: the set of writes that the client has seen. A
+  // writer gets the context that it sent, plus its own write. A reader gets the context of the item that it has read.
   const dot = item?.versions[0]?.dot
   const seen = kind === 'read' ? item?.context : dot && withDot(clientContextOf(call), dot)
   const context = config.conflict !== 'lww' && seen !== undefined ? { context: seen } : {}
@@ -309,8 +309,8 @@ const finishRequest = (state: QuorumState, pending: PendingRequest, out: QuorumO
 
 /**
  * Handles the replicas that have not replied to request `id` in time, and suspects them of being down. In a sloppy
- * quorum, the request goes to fallback nodes instead. In a strict quorum with the `hintedHandoff` option, the
- * coordinator keeps each missed write as a hint.
+ * quorum, the request goes to fallback nodes instead, if the client still waits for its reply or a write is to be kept
+ * as a hint. In a strict quorum with the `hintedHandoff` option, the coordinator keeps each missed write as a hint.
  */
 export const handleReplicaTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state

@@ -20,8 +20,8 @@ import { type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 export type StoreRequest = {
   readonly t: 'store'
   /**
-   * Echoed in the acknowledgement: the id of the coordinator's request, `repair` for read repair, or `hint <digest>`
-   * for hinted handoff.
+   * Echoed in the acknowledgement: the id of the coordinator's request, `repair` for read repair after the client has
+   * its reply, or `hint <digest>` for hinted handoff.
    */
   readonly id: string
   /**
@@ -31,7 +31,7 @@ export type StoreRequest = {
   readonly slot: NodeId
   readonly key: string
   readonly item: VersionedItem
-  /** The client's operation; null for read repair and hinted handoff. */
+  /** The client's operation; null for hinted handoff, and for read repair after the client has its reply. */
   readonly op: RequestId | null
 }
 /** Acknowledges a `StoreRequest`, and echoes the fields that identify it. */

@@ -174,7 +174,7 @@ const on = (
   }
 }
 
-/** Formats a write's timestamp, which is on the writer's clock: `at 0.35 s`. */
+/** Formats a write's timestamp, which is on its coordinator's clock: `at 0.35 s`. */
 const formatWriteTime = (us: number): string => `at ${formatUsAsSeconds(us, us < 1e8 ? 2 : 0)} s`
 
 const view = ({ disk, memory }: QuorumState): NodeView => {

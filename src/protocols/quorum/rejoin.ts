@@ -14,8 +14,9 @@ import type { QuorumOutbox, QuorumState } from './state.ts'
 // just before it crashed. The write's coordinator still counts that acknowledgement towards W, and may be the only node
 // that has the write so far. Any node could be that coordinator.
 //
-// So the node keeps waiting while any other node is unreachable. A recovering node gives out no data, so two recovering
-// nodes wait for each other for ever. Losing two disks at once is more than this store can tolerate.
+// So the node keeps waiting while any other node is unreachable. A recovering node ignores requests for a state
+// transfer, so two recovering nodes wait for each other for ever. Losing two disks at once is more than this store can
+// tolerate.
 
 const STATE_TRANSFER_RETRY_MS = 200
 

@@ -90,9 +90,11 @@ const handleWrite = (state: RaftState, from: NodeId, call: Call, now: number, ou
 /**
  * Handles a read at the leader, bypassing the log (Ongaro's dissertation, section 6.4). The reply waits until:
  * - the leader's commitIndex is known to be current, because an entry of its own term is committed;
- * - a majority has acknowledged a round of heartbeats that started after the read arrived or, with the option `reads:
- *   lease`, the lease is valid;
+ * - a majority has acknowledged a round of heartbeats that started after the read arrived;
  * - all entries up to `readIndex` are applied.
+ *
+ * With the option `reads: lease`, a read skips the heartbeats if the lease is valid and the other two conditions
+ * already hold when it arrives.
  */
 const handleRead = (state: RaftState, from: NodeId, call: Call, now: number, out: RaftOutbox): void => {
   const { memory } = state

@@ -21,8 +21,8 @@ import { highestReachedByMajority, majoritySize, type RaftOutbox, type RaftState
 const noEntries: readonly RaftEntry[] = Object.freeze([])
 
 /**
- * Lists `count` log entries, starting at index `from`. The entries are not cloned, because the outbox makes a deep copy
- * of every message.
+ * Lists `count` log entries, starting at index `from`. The entries are frozen, so a message can share them with the
+ * log.
  */
 const sliceLog = ({ disk }: RaftState, from: number, count: number): readonly RaftEntry[] => {
   if (count === 0) return noEntries
@@ -130,7 +130,7 @@ export const propose = (state: RaftState, command: KvCommand | null, now: number
 }
 
 /**
- * Sends AppendEntries to all followers, with any entries that they lack, and schedules the next heartbeat. Figure 2,
+ * Sends every follower its next batch of entries, which may be empty, and schedules the next heartbeat. Figure 2,
  * leaders: "send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods".
  */
 export const sendHeartbeats = (state: RaftState, now: number, out: RaftOutbox): void => {

@@ -54,8 +54,9 @@ export const appendEntry = ({ disk, memory }: RaftState, entry: RaftEntry): void
 }
 
 /**
- * Sends a vote or an acknowledgement once the state that it reports is durable (Raft paper, Figure 2: persistent state
- * is "updated on stable storage before responding to RPCs").
+ * Sends a vote request or a reply once the state that it reports is durable (Raft paper, Figure 2: persistent state is
+ * "updated on stable storage before responding to RPCs"). With `awaitSync` off, or the injected bug `ack-before-sync`,
+ * sends it at once.
  */
 export const sendAfterSync = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, message: RaftMessage): void => {
   if (memory.config.breakRule === 'ack-before-sync') out.send(to, message)

@@ -176,7 +176,10 @@ const uncommittedFacts = ({ disk, memory }: RaftState): readonly Fact[] => {
   return [...latestByKey].map(([key, value]) => textFact(`${key}?`, value))
 }
 
-/** The index of the last entry that came from a client, or 0 if none did. Labs test it with `shows lastCommand=…`. */
+/**
+ * The index of the last entry that came from a client, or 0 if the log holds none, as when compaction has discarded
+ * them all. Labs test it with `shows lastCommand=…`.
+ */
 const lastCommandIndex = ({ log, lastDiscardedIndex }: RaftDisk): number => {
   const offset = log.findLastIndex(({ command }) => command !== null)
   return offset < 0 ? 0 : lastDiscardedIndex + offset + 1

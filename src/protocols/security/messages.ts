@@ -50,7 +50,7 @@ export type SecureRequest = {
   readonly input: Json
   /** The node that the request claims to come from. */
   readonly as: NodeId
-  /** The name of the intended service, so that the request cannot be used at another one. */
+  /** The name of the intended service, so that a signed request cannot be used at another one. */
   readonly to: string
   /** When the request was made, in microseconds on the caller's clock. */
   readonly stampUs: number

@@ -171,8 +171,8 @@ const finishCall = (state: BalancerState, id: string, pending: PendingCall, out:
 
 /**
  * Decides what follows a backend's reply or timeout. The call ends once `successesNeeded` backends have succeeded, or
- * once that is impossible. Until then it waits for the backends that it has asked. If all of those have failed, it is
- * retried on another.
+ * once that is impossible. Until then it waits for the backends that it has asked. With `fanOut: one`, a failed call is
+ * retried up to `retries` times, on another backend if one is available.
  */
 const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCall, out: Out): void => {
   const { config, pool } = state.memory

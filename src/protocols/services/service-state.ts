@@ -26,7 +26,9 @@ export type JobInProgress = {
    */
   readonly firstAttemptNumber: number
   downstreamAttemptCount: number
-  /** The request to a backend that is in flight, or null while the worker is processing or backing off. */
+  /**
+   * The latest request to a backend, even if it has been answered. Null while the worker is processing or backing off.
+   */
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */
   pendingDependencies: readonly NodeId[]
@@ -54,8 +56,8 @@ export type ServiceMemory = {
   retry: RetryState
   dependencyBreakers: BreakersByDependency
   /**
-   * The backend that gets the calls. After a timeout, the next backend takes its place. Unused with the option `byKey`,
-   * which picks a backend for each key.
+   * The backend that gets the calls. After a timeout, the next backend takes its place. The option `byKey` picks a
+   * backend for each key instead, and this one is then only displayed.
    */
   currentBackend: NodeId | null
   // How many requests the service has sent to backends since it started, including retries.

@@ -150,7 +150,7 @@ const receiveDependencyReply = (
 }
 
 /**
- * Finishes the job if the backend's result has arrived and no other service's reply is pending. If only those other
+ * Finishes the job if the backend's result has arrived and no dependency's reply is pending. If only dependencies'
  * replies are missing, cancels the timers that would retry the backend.
  */
 const finishIfComplete = (

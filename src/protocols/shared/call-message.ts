@@ -6,8 +6,8 @@ import { REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from './call.ts'
 
 /**
- * The overhead that is added to the simulated size of every message. It is one rough figure for everything but the
- * payload, such as the IP and TCP headers.
+ * The overhead that `messageInfo` adds to the simulated size of a message. It is one rough figure for everything but
+ * the payload, such as the IP and TCP headers.
  */
 export const MESSAGE_HEADER_BYTES = 60
 

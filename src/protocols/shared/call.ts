@@ -44,7 +44,7 @@ export const callForLocalRequest = ({ id, kind, key, input }: ClientRequest): Ca
 /**
  * The reply to one attempt of a call. `fail` guarantees that the attempt had no effect. `redirect` names the node to
  * try instead, or null if the leader is unknown and any other node may be tried. `context` is the causal context, as in
- * Dynamo, which the client sends back with its next write of the key.
+ * Dynamo, which the client sends back with its later calls on the key.
  */
 export interface CallReply {
   readonly t: 'answer'

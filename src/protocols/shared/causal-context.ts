@@ -1,7 +1,7 @@
 /**
- * The unique id of a write: the `n`-th write made by `node` (Preguiça, Baquero, Almeida, Fonte and Gonçalves, "Dotted
- * Version Vectors: Logical Clocks for Optimistic Replication", 2010). A replica that may have lost its counters takes a
- * new name for `node`, so that no dot is reused.
+ * The id of a write, unique among the writes to one key: the `n`-th write to that key made by `node` (Preguiça,
+ * Baquero, Almeida, Fonte and Gonçalves, "Dotted Version Vectors: Logical Clocks for Optimistic Replication", 2010). A
+ * replica that may have lost its counters takes a new name for `node`, so that no dot is reused.
  */
 export type Dot = { readonly node: string; readonly n: number }
 /**

@@ -24,9 +24,9 @@ export type ItemVersion = {
 }
 
 /**
- * A replica's state for one key (a "data item" in Dynamo): a single version, or concurrent siblings. `context` is a
- * dotted version vector of all the writes to the key that the replica has seen. With last write wins, `context` stays
- * empty.
+ * A replica's state for one key (a "data item" in Dynamo): a single version, or concurrent siblings. `context` is the
+ * causal context, which covers all the writes to the key that the replica has seen. With last write wins, `context`
+ * stays empty.
  */
 export type VersionedItem = { readonly versions: readonly ItemVersion[]; readonly context: CausalContext }
 

@@ -77,7 +77,10 @@ export const createWorkQueue = <JobState>(admissions: AdmissionRecord = emptyAdm
   admissions,
 })
 
-/** Records that the server has refused this attempt of a call, for any reason, so that it refuses duplicates too. */
+/**
+ * Records that the server has refused this attempt of a call, for any reason, so that `enqueueJob` refuses duplicates
+ * too.
+ */
 export const markRefused = (queue: WorkQueue<unknown>, call: Call): void => {
   queue.admissions = withRefusedAttempt(queue.admissions, call)
 }

@@ -83,8 +83,8 @@ type ConnectionMemory = {
   firstSeq: number
   /**
    * When the sender's current wait for the receiver began. It is reset when the sender starts opening a connection,
-   * when the connection opens, when an acknowledgement arrives, and when a message is sent after an idle period. The
-   * sender gives up `giveUpMs` after this time.
+   * when the connection opens, when further messages are acknowledged, and when a message is sent after an idle period.
+   * The sender gives up at the first retransmission timeout that is at least `giveUpMs` after this time.
    */
   lastProgressUs: number
   incoming: { [peer: string]: Incoming }

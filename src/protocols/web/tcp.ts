@@ -16,7 +16,7 @@ import { afterMs } from '../shared/timer.ts'
 import { PACKET_HEADER_BYTES, type Packet, type PacketSegment, type WebMessage } from './packet.ts'
 
 /**
- * The smallest MTU that a node or a link can be given. This limit is the simulation's own, and not that of IPv4 or
+ * The smallest value of the options `mtu` and `linkMtu`. This limit is the simulation's own, and not that of IPv4 or
  * IPv6.
  */
 export const MIN_MTU_BYTES = 100
@@ -57,7 +57,10 @@ export type TcpConnection = {
   readonly via: readonly NodeId[]
   readonly server: NodeId | null
   readonly isClientSide: boolean
-  /** The largest payload that the peer accepts, in bytes. */
+  /**
+   * The maximum segment size: the largest payload that both ends accept, in bytes. Until the handshake, it is this
+   * end's own limit.
+   */
   mss: number
   /** The estimated path MTU, in bytes. */
   pathMtu: number

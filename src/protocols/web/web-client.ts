@@ -11,7 +11,7 @@
  * an encoding that the server names in a 415 response (`negotiates`; content negotiation, RFC 9110, section 12), and
  * whether it sends a new field that old servers do not know (`newField`).
  *
- * Reading the key `ping` sends an ICMP echo instead of an HTTP request.
+ * A `read` of the key `ping`, unlike a `get`, sends an ICMP echo instead of an HTTP request.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'

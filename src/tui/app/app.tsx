@@ -14,7 +14,7 @@ import { TrackRecapScreen } from '../review/track-recap-screen.tsx'
 import { RouteOverviewScreen } from '../route/route-overview-screen.tsx'
 import { SandboxScreen } from '../sandbox/sandbox-screen.tsx'
 import { isTooSmall, MIN_TERMINAL_SIZE } from '../screen/layout.ts'
-import { ShareScreen } from '../share/share-screen.tsx'
+import { ShareDialogue } from '../share/share-dialogue.tsx'
 import { BannerScreen } from '../workshop/banner-screen.tsx'
 import { GoToScreen } from '../workshop/go-to-screen.tsx'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
@@ -37,7 +37,7 @@ const TooSmall = ({ size }: Pick<AppModel, 'size'>): ReactNode => (
 const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
   const screen = currentScreen(model)
   if (isTooSmall(model.size)) return <TooSmall size={model.size} />
-  if (model.sharedRunCode !== null) return <ShareScreen context={model} state={model.sharedRunCode} />
+  if (model.sharedRunCode !== null) return <ShareDialogue context={model} state={model.sharedRunCode} />
   switch (screen.kind) {
     case 'lesson':
       if (model.workshop.banner !== null || requiredUnlockCode(screen.state, model.workshop) !== null)

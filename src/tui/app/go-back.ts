@@ -10,7 +10,7 @@ import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrent
  */
 export const handlesEscape = (screen: AppScreen): boolean => {
   // Escape normally closes an exercise's text view. The exception is the instructions (the `task` view) while the
-  // learner's file is unedited, where `goBack` leaves the exercise.
+  // learner's file is still the starter code, where `goBack` leaves the exercise.
   if (screen.kind === 'exercise')
     return screen.state.view === 'task' ? !screen.state.attempt.isStarter : isTextView(screen.state)
   if (screen.kind === 'incident') return screen.state.step.kind !== 'evidence'
@@ -19,7 +19,8 @@ export const handlesEscape = (screen: AppScreen): boolean => {
 
 /**
  * Goes back one level: collapses the home screen's expanded track, returns from a help text to the help menu, or else
- * leaves the current screen. Unfinished lessons, incidents and sandboxes are kept for resuming.
+ * leaves the current screen. An incident or a sandbox is kept for resuming. So is a lesson, as `lastLesson`, unless it
+ * is left on the last page of a section and outside a route.
  */
 export const goBack = (model: AppModel): AppModel => {
   const screen = currentScreen(model)

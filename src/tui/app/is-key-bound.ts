@@ -16,7 +16,7 @@ const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
  */
 export const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
-  // A page that a workshop has locked accepts only the digits of its unlock code, so no letter or symbol is bound.
+  // A page that a workshop has locked expects the digits of its unlock code, so no letter or symbol counts as bound.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   if (keyActionOf(id, keyScopesOf(screen)) !== undefined) return true
   if (screen.kind === 'quiz')

@@ -110,7 +110,7 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
   // Some pages continue the run in which the earlier pages' goals were reached. Rebuilding that run can take a second
   // or two, so those goals are left unsolved except in three cases:
-  // - A particular page was requested.
+  // - A page was requested by its number, rather than by a route.
   // - The user is in a workshop.
   // - The previous page is skipped, so the learner had no chance to reach its goal.
   const shouldSolveEarlierGoals =

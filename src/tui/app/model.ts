@@ -50,8 +50,9 @@ export interface AppModel extends ScreenContext {
   /** The stack of open screens, with the home screen first and the current one last. */
   readonly screens: readonly [AppScreen, ...AppScreen[]]
   /**
-   * The lesson that the learner visited last. The home screen previews it, and "Continue" resumes it. Null until it is
-   * loaded.
+   * The lesson that the learner left last, or the one that was loaded at start-up for "Continue". The home screen
+   * previews it, and "Continue" resumes it. Null until then, and after the learner reaches the end of a lesson or a
+   * route.
    */
   readonly lastLesson: LessonState | null
   /** The sandboxes that the learner has left, by name, kept so that they can be resumed. */

@@ -28,7 +28,10 @@ export interface AppPorts {
   saveSettings(settings: Settings): Promise<void>
   /** Copies text to the clipboard. Resolves to true only if the copy is known to have worked. */
   copy(text: string): Promise<boolean>
-  /** Writes a run to a file in the requested format, and returns a notice that names the file. */
+  /**
+   * Writes a run to a file in the requested format. Returns a notice that names the file, or says why it could not be
+   * written.
+   */
   exportRun(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
   /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
   sweep(task: SeedSweep, signal: AbortSignal): AsyncIterable<LabRunResults>

@@ -26,7 +26,7 @@ export const experimentResultCell = (result: ExperimentResult): Span => ({
   style: result.tone,
 })
 
-/** Draws an atlas experiment's map, without messages, at the time of the request at `resultIndex`. */
+/** Draws an atlas experiment's map, without messages, at the time of the result at `resultIndex`. */
 export const drawExperimentMap = (
   { session, results }: AtlasExperiment,
   resultIndex: number,

@@ -59,7 +59,8 @@ export const startExercise = (judgingSetup: JudgingSetup, inheritsPreviousFile: 
 
 /**
  * The tips to offer now. These are normally the tips for the rule that the current replay breaks. The exercise's
- * general tips are used if no rule is broken, or if the learner has yet to edit the file for this exercise.
+ * general tips are used if no rule is broken, if that rule has no tips, or if the learner has yet to edit the file for
+ * this exercise.
  */
 export const currentExerciseTips = ({
   judgingSetup,
@@ -147,7 +148,8 @@ export const playReplayWithAddedFault = (state: ExerciseState, sourceCode: strin
 }
 
 /**
- * The progress events to record for a verdict. There is at most one event, and none once the exercise has been passed.
+ * The progress events to record for a verdict. There is at most one event, and none for the starter code or once the
+ * exercise has been passed.
  * - A pass is recorded unless `--runs` made the judge try too few runs.
  * - A failure is recorded if it breaks a different rule from the last recorded failure.
  */

@@ -13,7 +13,7 @@ import { machinesRunningLearnerCode } from './state-panel.ts'
 type PanelSpec = NonNullable<Exercise['panel']>
 
 const MAX_TEXT_LENGTH = 9
-/** The most list items that are laid out. Even the widest screen has room for fewer than this. */
+/** The most list items that are laid out, however wide the screen is. */
 const MAX_LIST_ITEMS = 30
 
 /** Finds the field with this name at any depth, because the learner's code decides how its data is nested. */

@@ -118,7 +118,8 @@ const countRows = (lines: readonly StoryLine[], width: number): number => {
  * - a line that says how many steps are hidden
  * - the last lines of the story
  *
- * The story is returned unchanged if there is no earlier fault to show, or if only one step would be hidden.
+ * The story is returned unchanged if it already fits, if there is no earlier fault to show, or if only one step would
+ * be hidden.
  */
 const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number, rows: number) => {
   const fits = (selection: readonly StoryLine[], maxRows: number): boolean =>

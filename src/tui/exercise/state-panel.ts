@@ -32,8 +32,8 @@ const CELL_WIDTH = { min: 9, ample: 18 }
  */
 const VALUE_ROW_LIMITS = [6, 4, 3, 2, 1]
 /**
- * The panel is sized from this many snapshots of the machines' variables and disks. More samples take longer, but are
- * less likely to miss the largest snapshot.
+ * The panel is sized from at most this many snapshots of the machines' variables and disks. More samples take longer,
+ * but are less likely to miss the largest snapshot.
  */
 const LAYOUT_SAMPLES = 12
 const MAX_SCREEN_READER_VALUE_LENGTH = 200

@@ -47,7 +47,7 @@ export const helpTextScrollAfterKey = (
 
 /**
  * Shows the text that was opened from the help menu: a page's further reading or its lesson's sources. The text scrolls
- * beside the page's stage.
+ * beside the page's stage, if the page has one.
  */
 export const HelpTextScreen = ({
   context,

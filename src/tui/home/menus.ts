@@ -32,7 +32,7 @@ export type MenuState =
   /** The menu of what to do after finishing a route. */
   | { readonly kind: 'route-end'; readonly route: string; readonly highlighted: string }
   | { readonly kind: 'search'; readonly query: string; readonly highlighted: string }
-  /** The help menu (`?`), with everything that can be done on the underlying screen. */
+  /** The help menu (`?`) for the underlying screen. `helpMenu` builds its entries. */
   | {
       readonly kind: 'help'
       readonly highlighted: string
@@ -72,10 +72,12 @@ const searchResultsOf = (context: ScreenContext, query: string, { lesson }: Unde
 /**
  * Builds the help menu for the screen from which `?` was pressed. Where they apply, it offers:
  * - the lesson page's further reading
+ * - in a workshop, the "go to" screen
  * - the real systems to which the page links
  * - the lab's keys that the page does not show
  * - the lesson's citations ("Sources")
  * - the glossary
+ * - on a small screen, the fixed key bindings
  */
 const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScreen): MenuView => {
   const page = lesson === null ? null : currentPageOf(lesson)

@@ -23,8 +23,8 @@ interface Props {
 
 /**
  * Shows one of a puzzle's conditions (`step`), with its progress in the test scenario that is on the stage. The
- * learner's knob settings must meet the condition in every scenario that includes it. The condition is marked as passed
- * or failed only once the scenario's run is over.
+ * learner's knob settings must meet the condition in every scenario that includes it. If all those scenarios have
+ * passed, the condition is marked as passed at once. Otherwise it is marked only once the run on the stage is over.
  */
 const RequiredCondition = ({ task, running, step }: Props & { readonly step: GoalStep }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task

@@ -118,7 +118,7 @@ export const lessonCommonKeyHints = (
       : nextPage
   const short =
     next === HOME_LABEL ? next : next === nextPage ? 'next' : shortNextLabel(context, labelAfterLesson ?? '')
-  // Offer to play the run in three cases:
+  // A page with a goal always offers to play the run. Any other page that shows the run does so in three cases:
   // - The page has lab keys.
   // - The page begins a new run (it has a `start`, or is the first page), and does not jump ahead in that run with
   //   `at`.

@@ -30,6 +30,7 @@ import { type PageTransition, turnPage } from './turn-page.ts'
 /** What a lesson returns for a key press or a timer tick: its next state, and what it wants the app to do. */
 export interface LessonTransition extends PageTransition {
   readonly workshop?: Partial<WorkshopState>
+  /** The id of an incident for the app to open. */
   readonly incident?: string
 }
 

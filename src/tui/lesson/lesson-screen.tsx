@@ -43,7 +43,8 @@ import { PuzzleExplanationProse } from './puzzle-explanation-prose.tsx'
 import { PredictionVerdict, TaskBox } from './task.tsx'
 
 /**
- * The progress indicator, with one dot per page. The text before the dots depends on the user:
+ * The progress indicator, with one dot per page. A lesson on a route gets `RouteProgressIndicator` instead. The text
+ * before the dots depends on the user:
  * - A learner on their own sees the playback speed if it is not 1x. At 1x, the first page shows the lesson's duration
  *   instead.
  * - A workshop participant is reminded that `#` shows a "done" or "help" banner.

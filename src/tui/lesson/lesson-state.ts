@@ -54,8 +54,8 @@ export type TaskState =
       readonly chosen: number | null
       readonly hasRunStarted: boolean
       /**
-       * How many times the learner has voted on this prediction. Only set in a workshop, where participants vote once
-       * on their own, and again after talking to a neighbour.
+       * How many times the learner has voted on this prediction. Only set once a vote has begun, usually in a workshop,
+       * where participants vote once on their own, and again after talking to a neighbour.
        */
       readonly votes?: number
     }
@@ -81,15 +81,14 @@ export type TaskState =
 export interface LessonState {
   readonly lesson: Lesson
   readonly lab: Lab
+  /** The index of the current page in `lesson.pages`. */
   readonly page: number
   readonly task: TaskState
   /** The page's run, playing or paused, with its story. */
   readonly running: RunningLab
   /** The knob settings with which the page opened, so that tips can tell which knobs have since been set. */
   readonly openingSettings: KnobSettings
-  /**
-   * What the stage shows: the page's own views, the map, or the space-time diagram. The learner switches with `tab`.
-   */
+  /** What the stage shows: the page's own views, the map, or the timeline. The learner switches with `tab`. */
   readonly view: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolled?: number

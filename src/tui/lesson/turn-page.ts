@@ -7,6 +7,7 @@ import { currentPageOf, isLastPageOfSection, type LessonState, openPage } from '
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
 export interface PageTransition extends Transition<LessonState> {
+  /** Set if the learner turned forward from the last page of the main path or of the optional pages. */
   readonly goesForwardFromLastPage?: boolean
   /**
    * Set if the learner turned back from the first page. If they are following a route, the app then opens the route's
@@ -17,8 +18,8 @@ export interface PageTransition extends Transition<LessonState> {
 
 /**
  * On a page that reveals a prediction's answer, returns the progress event that saves the id of the option that came
- * true (`truth`). Empty if that id is saved already. With the id saved, the spaced-repetition review can spot a wrong
- * prediction without simulating its run.
+ * true (`truth`). Empty if that id is saved already, or if the learner has never made the prediction. With the id
+ * saved, the spaced-repetition review can spot a wrong prediction without simulating its run.
  */
 const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
   if (task.kind !== 'answer') return []
@@ -30,8 +31,9 @@ const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progre
 }
 
 /**
- * The index of the page to jump to when the learner leaves a group of optional pages, forwards or backwards. This is
- * the first unread page of the main path or, if all have been read, its last page. Null for an ordinary page turn.
+ * The index of the page to jump to when the learner leaves a group of optional pages, forwards or backwards, in an
+ * unfinished lesson. This is the first unread page of the main path or, if all have been read, its last page. Null for
+ * an ordinary page turn.
  */
 const exitPageOfOptionalGroup = (state: LessonState, direction: 1 | -1, progress: Progress): number | null => {
   const { id, pages } = state.lesson
@@ -54,8 +56,8 @@ export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
 
 /**
  * Moves to the next or previous page, and returns the progress events to save. Pages that are left out, as in a short
- * workshop, are passed over. At either end of the lesson the page does not change, and `goesForwardFromLastPage` or
- * `goesBackFromFirstPage` is set.
+ * workshop, are passed over. At either end of the lesson, and at the end of its main path, the page does not change,
+ * and `goesForwardFromLastPage` or `goesBackFromFirstPage` is set.
  */
 export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTransition => {
   const { lesson, lab } = state

@@ -32,7 +32,7 @@ export const ChosenOptions = ({ options }: Pick<ChoicesProps, 'options'>): React
   )
 }
 
-/** A numbered list of options, each chosen by pressing its digit. Every choice in the tutor looks like this. */
+/** A numbered list of options, each chosen by pressing its digit. */
 export const Choices = ({
   options,
   chosen,

@@ -35,7 +35,10 @@ export const listMarkerOf = (
   index: number,
 ): string => margin + (ordered ? `${start + index}. ` : '• ')
 
-/** Splits a line into its code and its comment, at the first `//` outside a string. */
+/**
+ * Splits a line into its code and its comment, at the first `//` that is outside a string and either starts the line or
+ * follows whitespace.
+ */
 const CODE_AND_COMMENT = /^((?:[^'"`]|'[^']*'|"[^"]*"|`[^`]*`)*?)((?<!\S)\/\/.*)$/
 
 /**

@@ -103,7 +103,7 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
 interface QuestionProseProps {
   readonly quiz: QuizState
   readonly isSideBySide: boolean
-  /** Whether the stage is playing a prediction's run. The explanations are hidden until the learner leaves the run. */
+  /** Whether the stage shows a prediction's run. The explanations are hidden until the learner leaves the run. */
   readonly isRunOnStage?: boolean
   /**
    * The rows available. The default is the room below a lesson's heading: 17 rows with both panes (80x24), or 12 rows
@@ -176,8 +176,8 @@ const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly
 }
 
 /**
- * Draws the current question's figure and code. Once the question is answered, this includes the explanations that have
- * no room in the prose. Empty if the question has neither a figure nor code.
+ * Draws the current question's figure and code. Empty if it has neither. If the panes are side by side, an answered
+ * question's explanations follow, except in a "choose a line" question.
  */
 export const drawQuestionStage = (quiz: QuizState, layout: Layout, theme: Theme): readonly Line[] =>
   drawStack(questionPanels(quiz, layout, theme), layout.stageColumns, layout.rows, theme)

@@ -18,7 +18,7 @@ import type { ResolvedQuizItem } from './resolved-items.ts'
 
 /**
  * A quiz question with what is needed to show it. For a prediction, `predictionPage` is the lesson opened at the page
- * that asks it, so that the run can be played beside the question.
+ * that asks it, or at a made-up page if none does, so that the run can be played beside the question.
  */
 export type LoadedQuizItem = ResolvedQuizItem & { readonly predictionPage?: LessonState }
 

@@ -13,7 +13,7 @@ import { createSweepMode } from './sweep.ts'
 
 /**
  * A search for a run in which the learner's chosen finding, such as a stale read, occurs. It first repeats the run on
- * the screen with other seeds, and then searches exhaustively.
+ * the screen with other seeds, and then searches exhaustively among the runs with at most two faults.
  */
 export interface FindingSearchTask {
   /** The search's first phase, which tries the current run with other seeds. */
@@ -25,7 +25,10 @@ export interface FindingSearchTask {
   readonly usesSyntheticRequests: boolean
   /** The current knob settings. They may have changed since the run on the screen started. */
   readonly settings: KnobSettings
-  /** The learner's client requests. If empty, the search uses each request that the lab binds to a keyboard key. */
+  /**
+   * The client requests that the learner sent without using a lab key. If empty, the exhaustive search takes them from
+   * the lab keys that are bound only to requests.
+   */
   readonly requests: readonly ScheduledCommand[]
   readonly finding: FindingName
 }

@@ -130,8 +130,8 @@ const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
   return sandboxFooterKeyHints(session, size)
 }
 
-/** The hints for the keys that only the sandbox has. The footer drops those that do not fit. */
-const sandboxOnlyKeyHints = ({ running, isStoryCausallyFiltered }: SandboxState): readonly KeyHint[] => [
+/** The hints for the sandbox's tools, such as the seed sweep and sharing. The footer drops those that do not fit. */
+const toolKeyHints = ({ running, isStoryCausallyFiltered }: SandboxState): readonly KeyHint[] => [
   ...(isStoryCausallyFiltered ? [{ key: 'l', label: 'all lines' }] : []),
   ...(running.session.commands.length > 0 ? [{ key: 'v', label: 'without fault' }] : []),
   { key: 'f', label: 'letters' },
@@ -181,7 +181,7 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
         ]
       : []),
     { key: 'esc', label: hasNoMenu && mode.kind === 'run' && leftOut === null && view === 'page' ? 'leave' : 'close' },
-    ...(hasNoMenu && leftOut === null ? sandboxOnlyKeyHints(state) : []),
+    ...(hasNoMenu && leftOut === null ? toolKeyHints(state) : []),
     ...tabHints(nextSandboxTabDestination(state, context), view, layout.isSideBySide),
     { key: '?', label: 'more' },
   ]

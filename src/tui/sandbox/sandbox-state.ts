@@ -25,8 +25,8 @@ export interface SandboxDemo {
   /** What the learner can do after watching the demo. */
   readonly hint: string
   /**
-   * The id of the goal at which playback stops. Without a goal, playback stops as usual, but not while scheduled
-   * commands are pending.
+   * The id of the goal at which playback stops. Without a goal, playback stops as usual, but not while commands
+   * scheduled by a key press are pending.
    */
   readonly goal?: string
 }
@@ -43,7 +43,7 @@ export const RUN_MODE: SandboxMode = { kind: 'run' }
 /** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
   /**
-   * The lab's name. When the learner leaves the sandbox, the app keeps its state under this name for as long as the app
+   * The lab's id. When the learner leaves the sandbox, the app keeps its state under this id for as long as the app
    * runs.
    */
   readonly name: string

@@ -10,8 +10,8 @@ import type { Settings } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
 
 /**
- * A side effect that `update` asks the runtime to perform. Every effect except `quit` reports back with an
- * `AppMessage`.
+ * A side effect that `update` asks the runtime to perform. Most effects report back with an `AppMessage`. `quit` never
+ * does, and `save-settings` does so only if it fails.
  */
 export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }

@@ -29,7 +29,7 @@ export interface Layout {
   readonly isSideBySide: boolean
   /**
    * Whether `isSideBySide` holds and the terminal is at least 110x32. The stage then has room for more, such as a
-   * space-time diagram beside the story.
+   * sequence diagram beside the story.
    */
   readonly isWide: boolean
   /**

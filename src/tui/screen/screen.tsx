@@ -30,6 +30,7 @@ interface ScreenProps {
   readonly screenReaderGetsFullStage?: boolean
   /** Rows that span the full width and replace both the prose and the stage. */
   readonly fullWidth?: readonly Line[]
+  /** Whether `fullWidth` also covers the margins on the left and right. */
   readonly edgeToEdge?: boolean
   /** A message in its own row above the key hints (default: the context's notice). */
   readonly notice?: string | null

@@ -10,7 +10,7 @@ export interface Transition<State, OpenedScreen = never> {
   readonly focus?: Pane
   readonly events?: readonly NewProgressEvent[]
   readonly effects?: readonly AppEffect[]
-  /** A run code to copy to the clipboard and to show on the share screen. */
+  /** A run code to copy to the clipboard and to show in the share dialogue. */
   readonly runCodeToShare?: string
   /** A screen to open on top of this one. */
   readonly opens?: OpenedScreen

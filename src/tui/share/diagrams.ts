@@ -14,7 +14,7 @@ import { sanitizeLine } from '../sanitize.ts'
 const escapeMermaid = (text: string): string =>
   sanitizeLine(text).replace(/[#;%<>&$]/g, character => `#${character.charCodeAt(0)};`)
 
-/** Nobody reads more arrows than this, and Mermaid rejects a diagram of over 50,000 characters. */
+/** The most lines in a diagram. Nobody reads more, and Mermaid rejects a diagram of over 50,000 characters. */
 const MAX_MERMAID_LINES = 400
 
 /** A Mermaid sequence diagram of a run, without background traffic. Messages appear when they arrive or are lost. */

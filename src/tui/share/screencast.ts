@@ -53,7 +53,7 @@ const defaultViews = (lab: Lab): readonly ViewName[] => {
 /**
  * Plays a run until the simulated time `untilUs`, and returns the frames. Once the screencast is `MAX_DURATION_MS`
  * long, it skips to the end. The stage shows `pageViews`. If that list is empty, the stage shows the story and the
- * first of the lab's panels that changes with the run.
+ * first of the lab's panels that changes with the run, or the map if none does.
  */
 export const recordScreencast = (
   lab: Lab,

@@ -2,7 +2,7 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Transition } from '../screen/transition.ts'
 
-/** The share screen's menu. `label` is an option's short name in the footer. */
+/** The share dialogue's menu. `label` is an option's short name in the footer. */
 export const SHARE_OPTIONS = [
   { format: 'svg', label: 'picture', menuText: 'Save an animation (SVG)' },
   { format: 'cast', label: 'recording', menuText: 'Save a recording for asciinema' },
@@ -10,10 +10,9 @@ export const SHARE_OPTIONS = [
 ] as const
 
 /**
- * Handles a key press on the share screen. The screen's state is the run code that it displays, and a null state closes
- * the screen.
+ * Handles a key press in the share dialogue. Its state is the run code that it displays, and a null state closes it.
  *
- * If there is a `lab`, the keys 1 to 3 export the run in one of the `SHARE_OPTIONS`. Any other key closes the screen.
+ * If there is a `lab`, the keys 1 to 3 export the run in one of the `SHARE_OPTIONS`. Any other key closes the dialogue.
  * `views` lists what an animation shows, such as `map`.
  */
 export const onShareKey = (

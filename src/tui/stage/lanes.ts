@@ -147,7 +147,7 @@ const STATUS_MARKERS = {
 
 /**
  * Draws a machine's lane. While the machine is down or paused, a glyph replaces the vertical line. Each such stretch is
- * labelled once, with its word from `STATUS_MARKERS`.
+ * labelled once, if there is room, with its word from `STATUS_MARKERS`.
  */
 const drawLane = (
   canvas: Canvas,
@@ -195,8 +195,8 @@ const cutColumnsOf = (
  * Draws a sequence diagram beside the story, with a named vertical lane for each node. Time runs downwards, and a
  * message is a horizontal arrow next to the story line that mentions it.
  *
- * `rows` has the story line that starts in each row, or null. The arrows of the `current` story line are bold. Later
- * arrows are dimmed, unless the message was lost.
+ * `rows` has the story line that starts in each row, or null. The arrows of the `current` story line are bold, and
+ * later ones are dimmed. A lost message's arrow always has the style `bad`.
  */
 export const drawLanes = (
   view: LanesView,

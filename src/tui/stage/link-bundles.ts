@@ -33,10 +33,10 @@ const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * The limit on cut links that are drawn as lines within a set of fully connected machines.
+ * The most links, cut in both directions, that are drawn as lines among fully connected machines.
  *
- * The set's working links normally share one line (a bus), which would mislead if there were more cuts than this. Each
- * working link then gets its own line, and each cut link only a caption such as `n1 ╳ n4`.
+ * The working links of such machines normally share one line (a bus), which would mislead if there were more cuts than
+ * this. No lines on the map are merged then, and each of these cut links gets only a caption such as `n1 ╳ n4`.
  */
 const MAX_CUT_LINES = 3
 

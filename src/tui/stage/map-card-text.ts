@@ -107,8 +107,8 @@ const LINES_PER_WRAPPED_VALUE = 3
 
 /**
  * How many lines of text to reserve on each machine's card. The estimate ignores the run, so that the map keeps its
- * height. It counts a line for each template such as `price {price}`, plus the line breaks in the tallest of the lab's
- * replacement texts (`words`).
+ * height. It counts a line for each template such as `price {price}` (more if the template wraps a value), plus the
+ * line breaks in the tallest of the lab's replacement texts (`words`).
  */
 export const maxCardLines = ({ nodes, words }: Lab, templatesByRole: Lab['cards']): number => {
   const breaks = Math.max(0, ...Object.values(words).map(word => word.split('\n').length - 1))

@@ -24,8 +24,8 @@ const fitCardLines = (lines: readonly string[], { width, height }: Box, { glyph 
 }
 
 /**
- * The characters of each kind of border: four corners, the horizontal and the vertical edge, and then the joints for
- * links that leave upwards, to the right, downwards and to the left.
+ * The characters of each kind of border: four corners, and the horizontal and the vertical edge. A card's borders
+ * (`light` and `heavy`) then have the joints for links that leave upwards, to the right, downwards and to the left.
  */
 const BORDERS = { light: '╭╮╰╯─│┴├┬┤', heavy: '┏┓┗┛━┃┷┠┯┨', dashed: '┌┐└┘╌╎' }
 const FIRST_JOINT_INDEX = 6

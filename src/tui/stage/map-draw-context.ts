@@ -7,6 +7,10 @@ import type { MapPlacement } from './place-cards.ts'
 import type { DrawnLinks } from './route-links.ts'
 import type { PartitionWall } from './walls.ts'
 
+/**
+ * The state that the steps of drawing one map share. `space` tracks the occupied cells, so that labels and markers can
+ * avoid them. `wall` is the line that marks a partition, if one is drawn.
+ */
 export interface MapDrawContext {
   readonly view: MapView
   readonly theme: Theme

@@ -38,11 +38,11 @@ const DASHED_GLYPHS = '   ╰ ╎╭├ ╯╌┴╮┤┬┼'
 
 /**
  * Draws the lines of all links: bright if in use, dimmed if idle, and in the accent colour if selected. Links can share
- * cells, and a cell is dashed and red only if all of its links are cut.
+ * cells, and a cell is dashed and red only if all the links that are visible in it are cut.
  */
 export const drawMapLinks = ({ canvas, view, drawnLinks }: MapDrawContext): void => {
   const busy = new Set([...view.workingLinks.filter(({ isInUse }) => isInUse), ...view.messages].map(pairKey))
-  // A link's `letter` is the key that would select it. It is null for the link that is selected already.
+  // A link's `letter` is the key that would select it. Only the selected link can have none.
   const selected = view.selectableLinks.filter(({ letter }) => letter === null).map(pairKey)
   for (const { x, y, linksThrough } of cellsOf(drawnLinks).values()) {
     // Where two lines cross without merging, the vertical one hides the horizontal one, so that they do not seem to

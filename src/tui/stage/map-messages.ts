@@ -80,8 +80,9 @@ const placeLabel = (
 }
 
 /**
- * Draws each message as a labelled arrowhead, as far as there is room, and returns those that got an arrowhead. Nearby
- * messages on the same line share a label if they have the same `label` and `state`.
+ * Draws each message as an arrowhead, as far as there is room, and returns those that got one. Only the first
+ * `MAX_LABELLED_MESSAGES` of them can get a label. Nearby messages on the same line share a label if they have the same
+ * `label` and `state`.
  */
 export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[] => {
   const drawn = context.view.messages.flatMap(message => {

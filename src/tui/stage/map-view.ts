@@ -70,7 +70,10 @@ export interface MapCut extends NodePair {
 
 /** An uncut link between two nodes that are configured to talk to each other, or have exchanged messages. */
 export interface WorkingLink extends NodePair {
-  /** Whether a message is on the link, or was sent over it within the last simulated second. */
+  /**
+   * Whether a message is on the link, or was sent over it within the last simulated second. Background traffic counts
+   * only while it is shown.
+   */
   readonly isInUse?: boolean
   /** The one-way delay, such as `75 ms` or `2–250 ms`. Set only if its median is at least `SLOW_LINK_MS`. */
   readonly delay?: string | undefined
@@ -78,7 +81,7 @@ export interface WorkingLink extends NodePair {
 
 /** A link that the learner has selected, or can select by typing a letter. */
 interface SelectableLink extends NodePair {
-  /** The letter that selects this link. Null if the link is already selected. */
+  /** The letter that selects this link. Null if it has none, in which case it is the selected link. */
   readonly letter: string | null
 }
 
@@ -97,7 +100,7 @@ export interface MapView {
   readonly zones?: readonly Zone[]
   /** The nodes that the page's text mentions. */
   readonly highlightedIds?: readonly string[]
-  /** The machines that play no part in the run so far. */
+  /** The machines that have played no part in the run so far. Empty unless the page's text highlights a node. */
   readonly dimmedIds?: readonly string[]
   /** The colours that the lab assigns to values, wherever they appear in the map's text. */
   readonly colours?: { readonly [value: string]: CategoricalColour }

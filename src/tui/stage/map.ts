@@ -44,6 +44,9 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
     canvas.text(x, row, width > 1 ? glyph.double.repeat(width) : glyph.doubleVertical, 'bad')
 }
 
+/**
+ * Draws the map onto the returned `canvas`. The result also says where the nodes, the links and the messages were put.
+ */
 export const drawMapWithPositions = (
   originalView: MapView,
   size: BoxSize,

@@ -107,7 +107,9 @@ const isFullyMeshed = ({ role, term }: NodeView): boolean =>
 
 /**
  * The working links and the cut links that the map draws now. Two nodes are linked if they are replicas of one another,
- * if the configuration of one names the other, or if they have exchanged messages.
+ * if the configuration of one names the other, or, in most cases, if they have exchanged messages. A client that is
+ * attached to a server (`at`) is always linked to that server, and to other servers only while it has traffic with
+ * them.
  *
  * A link with recent traffic is flagged `isInUse`. Background traffic, such as heartbeats, counts for that flag only if
  * `includesBackgroundTraffic` is set.

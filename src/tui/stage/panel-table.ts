@@ -37,8 +37,8 @@ export interface StageContext {
   /** What the learner has selected on the map, and the letters that they can type to select something else. */
   readonly selectionState?: MapSelectionState
   /**
-   * Whether to fill spare rows with panels that the page did not ask for (default: `layout.isTall`). The story is then
-   * always added, and the map is added if the page shows a diagram or chart.
+   * Whether to fill spare rows with panels that the page did not ask for (default: `layout.isTall`). A page that shows
+   * the run then gets the story, and also the map if it shows a diagram or chart.
    */
   readonly fillsSpareRows?: boolean
   /** The minimum height of the story panel, in rows. Other panels shrink to make room for it. */
@@ -75,8 +75,8 @@ const MIN_STORY_ROWS = 4
 
 /**
  * A larger minimum height for the map, used when the stage and the prose are not side by side. The map then takes every
- * row except the `MIN_STORY_ROWS` left for the story. Undefined means the usual minimum, which also applies whenever
- * the page shows a diagram or chart.
+ * row except the `MIN_STORY_ROWS` left for the story, up to its maximum height. Undefined means the usual minimum,
+ * which also applies whenever the page shows a diagram or chart.
  */
 const mapMinHeightOverride = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || hasDiagramOrChart(context) || asksFor(context, 'lanes')

@@ -10,7 +10,7 @@ export interface HeightRange {
    * smaller of `max` and `DEFAULT_ROWS`.
    */
   readonly ideal?: number
-  /** The height at which the panel shows everything. Infinite for a panel that takes whatever is left. */
+  /** The most rows that the panel can use. Infinite for a panel that takes whatever is left. */
   readonly max: number
 }
 

@@ -14,8 +14,8 @@ interface PlaybackTimers {
   /** How much longer the simulation waits, so that the learner can read the newest story line. */
   readonly readingLeftMs: number
   /**
-   * Time since the newest story line appeared. It stands still while playback fast-forwards through a period with no
-   * visible message in flight.
+   * Time since the newest story line appeared. It stands still during the pause for reading, and while playback
+   * fast-forwards through a period with no visible message in flight.
    */
   readonly sinceStoryLineMs: number
 }
@@ -73,8 +73,8 @@ export interface PlaybackDriver<Run> {
   /** Steps to the next or previous event that shows on the screen. */
   stepEvent(run: Run, direction: 1 | -1): Run
   /**
-   * Moves to the next or previous story line. If there is none, returns the same object, so that playback is not
-   * paused.
+   * Moves to the next or previous story line. If there is none, a driver may return the same object, and playback is
+   * then not paused.
    */
   stepStoryLine(run: Run, direction: 1 | -1): Run
 }

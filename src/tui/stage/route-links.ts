@@ -93,9 +93,9 @@ const routeInOrder = (
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // The lowest rank is routed first, which normally means the shortest link. A bus (one line that joins fully connected
-  // machines) is the exception. Its working links go longest first, so that the rest can branch off that trunk. Its cut
-  // links follow, so that no working link branches off a cut one.
+  // Within a bundle, the lowest rank is routed first, which normally means the shortest link. A bus (one line that
+  // joins fully connected machines) is the exception. Its working links go longest first, so that the rest can branch
+  // off that trunk. Its cut links follow, so that no working link branches off a cut one.
   const rank = (link: MapConnection): number =>
     !link.isBus || link.state !== 'works' || placement.clients.has(link.from) || placement.clients.has(link.to)
       ? lengthOf(link)

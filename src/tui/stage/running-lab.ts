@@ -159,7 +159,7 @@ const latenciesUs = ({ session, showsBackgroundTraffic }: DisplayedRun): readonl
       : [arrivesUs - message.sentUs],
   )
 
-/** Playback stops by itself if no client awaits a reply and nothing visible has happened for this much real time. */
+/** Playback stops by itself if no client awaits a reply and nothing visible has happened for this long (`quietMs`). */
 const AUTO_STOP_MS = 2500
 
 /**
@@ -231,8 +231,9 @@ export const tickLab = (running: RunningLab, elapsedMs: number, shouldEndTick?: 
 const MAX_EVENTS_PER_ARROW_PRESS = 5000
 
 /**
- * Moves to the next or previous event that shows on the map, and pauses. If neither such an event nor the end of the
- * run comes within `MAX_EVENTS_PER_ARROW_PRESS` events, the run stays where it is.
+ * Moves to the next or previous event that shows on the map, and pauses. A step back also stops at events that show
+ * only in the story. A step forwards leaves the run where it is if neither a visible event nor the end of the run comes
+ * within `MAX_EVENTS_PER_ARROW_PRESS` events.
  */
 export const stepLab = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
   const isVisible = (event: TraceEvent): boolean => isVisibleEvent(event, run.showsBackgroundTraffic)

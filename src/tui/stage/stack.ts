@@ -61,8 +61,9 @@ const selectFittingPanels = <P extends Panel>(
  * rows remain, blank rows are put between the panels. The panels then grow to their `ideal` heights, and finally to
  * their maximum heights.
  *
- * Panels with `isOptional` are served last. Apart from that, lower `allocationOrder` values are served first. Any
- * panel, optional or not, is left out if its minimum no longer fits. The result keeps the order of `panels`.
+ * Panels with `isOptional` are served last. Apart from that, lower `allocationOrder` values are served first. Any panel
+ * but the first to be served, optional or not, is left out if its minimum no longer fits. The result keeps the order of
+ * `panels`.
  */
 export const layOutStack = <P extends Panel>(
   panels: readonly P[],

@@ -68,8 +68,8 @@ export const mapHeightOf = (running: DrawableLab, layout: Layout, options: Stage
   layOutStage(running, layout, options).find(({ panel }) => panel.kind === 'map')?.height ?? 0
 
 /**
- * The machines whose card on the map is too narrow for its first and most important line. Each comes with that line
- * (`text`) and the columns available (`room`). Empty if the map is not shown.
+ * The machines whose card on the map is too narrow to hold its first and most important line inside the padding. Each
+ * comes with that line (`text`) and the columns available (`room`). Empty if the map is not shown.
  */
 export const cardsWithOverlongText = (
   running: RunningLab,

@@ -53,7 +53,7 @@ export const drawTimeline = (
   ...drawTimelineRows(story.lines, story.current, lanes, width, height - 1, theme),
 ]
 
-/** The story panel's default minimum height, which fits a heading and three rows of text. */
+/** The default minimum height of a story panel without a sequence diagram. It fits a heading and three rows of text. */
 const MIN_ROWS = 4
 
 /** The story as a panel. With `lanes`, a sequence diagram is drawn beside the text. */

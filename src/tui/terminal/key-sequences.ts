@@ -42,8 +42,8 @@ const KEYS_BY_NUMBER: Readonly<Record<number, string>> = {
 const RELEASED = '3'
 
 /**
- * A control sequence's parameter at `index` as a number, or `fallback` if it is empty. Sub-parameters after `:` are
- * dropped.
+ * A control sequence's parameter at `index` as a number, or `fallback` if it is missing, empty or longer than seven
+ * digits. Sub-parameters after `:` are dropped.
  */
 const numberAt = (parameters: readonly string[], index: number, fallback: number): number => {
   const text = parameters[index]?.split(':')[0] ?? ''

@@ -21,7 +21,10 @@ export interface TerminalOptions {
    * used it. Clocks that measure real time should restart here.
    */
   readonly onResume?: () => void
-  /** Called when the terminal disconnects, for example because its window was closed. The process then ends. */
+  /**
+   * Called when input ends or a read or write fails, for example because the terminal's window was closed. The process
+   * then ends. Not called if SIGHUP ends the process first.
+   */
   readonly onDisconnect?: () => void
   /**
    * Called with an uncaught error, after the screen has been restored. By default the error is printed and the process

@@ -24,9 +24,9 @@ export const lessonBeforeExercise = (context: ScreenContext, exercise: string): 
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
 /**
- * The short label of the enter key at the end of a lesson or exercise. It is normally "next". A workshop's plan mixes
- * lessons and exercises, so a lesson's title then becomes "next lesson". Any other `nextLabel`, such as "the exercise",
- * is short already.
+ * The short footer label for what follows a lesson or exercise. It is normally "next". A workshop's plan mixes lessons
+ * and exercises, so a lesson's title then becomes "next lesson". Any other `nextLabel`, such as "the exercise", is
+ * short already.
  */
 export const shortNextLabel = ({ course }: ScreenContext, nextLabel: string): string => {
   if (!course.isWorkshopSelection) return 'next'

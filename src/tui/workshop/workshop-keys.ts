@@ -53,7 +53,7 @@ const showVoteBanner = (state: LessonState): LessonTransition => {
   return { state, workshop: { banner, firstVoteAtMs: 0 } }
 }
 
-/** In a workshop, a second vote this soon after the first is ignored as an accidental double tap. */
+/** A second vote this soon after the first is ignored as an accidental double tap. */
 const DOUBLE_TAP_MS = 2000
 
 const onDebouncedVoteKey = (

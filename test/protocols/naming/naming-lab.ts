@@ -1,6 +1,6 @@
 import type { AnyProtocol } from '../../../src/kernel/protocol.ts'
 import { discoveryClient } from '../../../src/protocols/naming/discovery-client.ts'
-import { namedServiceInstance } from '../../../src/protocols/naming/instance.ts'
+import { serviceInstance } from '../../../src/protocols/naming/instance.ts'
 import { nameRegistry } from '../../../src/protocols/naming/name-registry.ts'
 import type { LinkSpec } from '../../../src/sim/spec.ts'
 import { Laboratory } from '../../support/laboratory.ts'
@@ -22,7 +22,7 @@ const trust = ['cart=n1', 'cart=n2', 'cart=n3', 'cart=lb']
 export const town = (setup: Town = {}): Laboratory => {
   const app = { name: 'cart', directory: 'names', addresses: ['a1', 'a2'], trust, timeoutMs: 100, ...setup.app }
   const pod = (n: number): { protocol: AnyProtocol; config: object } => ({
-    protocol: namedServiceInstance,
+    protocol: serviceInstance,
     config: { name: 'cart', address: `a${n}`, ...setup.pods },
   })
   const special = {
@@ -35,14 +35,14 @@ export const town = (setup: Town = {}): Laboratory => {
     n1: pod(1),
     n2: pod(2),
     n3: pod(3),
-    mail: { protocol: namedServiceInstance, config: { name: 'mail' } },
+    mail: { protocol: serviceInstance, config: { name: 'mail' } },
     lb: {
       protocol: discoveryClient,
       config: { name: 'cart', discovery: 'subscription', directory: 'names', timeoutMs: 40, ...setup.balancer },
     },
   }
   const run = new Laboratory({
-    protocol: namedServiceInstance,
+    protocol: serviceInstance,
     servers: Object.keys(special),
     special,
     clients: [],

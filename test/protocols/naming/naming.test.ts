@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { namedServiceInstance } from '../../../src/protocols/naming/instance.ts'
+import { serviceInstance } from '../../../src/protocols/naming/instance.ts'
 import { nameRegistry } from '../../../src/protocols/naming/name-registry.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 import { calls, lead, served, town } from './naming-lab.ts'
@@ -210,8 +210,8 @@ describe('registries that gossip', () => {
       servers: ['r1', 'r2', 'r3', 'a', 'b'],
       config: { keptBy: 'heartbeats', gossipMs: 1000, ...registry },
       special: {
-        a: { protocol: namedServiceInstance, config: { name: 'cart', registers: 'r1' } },
-        b: { protocol: namedServiceInstance, config: { name: 'cart', registers: 'r1' } },
+        a: { protocol: serviceInstance, config: { name: 'cart', registers: 'r1' } },
+        b: { protocol: serviceInstance, config: { name: 'cart', registers: 'r1' } },
       },
       clients: [],
     })

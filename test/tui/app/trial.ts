@@ -1,4 +1,4 @@
-import { galleryRun } from '../../../src/course/catalogue/gallery.ts'
+import { galleryDemoInputs } from '../../../src/course/catalogue/gallery.ts'
 import { findLab } from '../../../src/course/labs/labs.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { NewProgressEvent, ProgressEvent } from '../../../src/course/learner/progress-event.ts'
@@ -173,7 +173,7 @@ export class Trial {
         return
       }
       case 'open-gallery-run':
-        this.send({ type: 'gallery-run-opened', entry: effect.entry, ...galleryRun(this.course, effect.entry) })
+        this.send({ type: 'gallery-run-opened', entry: effect.entry, ...galleryDemoInputs(this.course, effect.entry) })
         return
       case 'open-lab': {
         const lab = findLab(this.course, effect.name)

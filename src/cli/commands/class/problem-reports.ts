@@ -38,10 +38,10 @@ export const puzzleReports = (
 
 /**
  * Reports on each exercise that somebody has attempted: who passed, and which rules (the properties that a solution
- * must keep) were broken.
+ * must keep) were broken. Saved progress has only one rule for a failed attempt, even if it broke several.
  *
- * A rule's `stopped` counts the people who never passed and whose last attempt broke that rule. An error in the code is
- * reported as one more broken rule.
+ * A rule's `stopped` counts the people who never passed and whose last attempt was recorded with that rule. An error in
+ * the code is reported as one more broken rule.
  */
 export const exerciseReports = (
   exercises: readonly ExerciseSummary[],

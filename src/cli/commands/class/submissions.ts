@@ -99,10 +99,10 @@ const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSol
 /**
  * Works out who submitted which files for the `known` exercises.
  *
- * Normally each subfolder belongs to one student. But an unpacked archive, or a folder per class, adds a level, and the
- * students are then taken from one level down. The extra level is assumed if `folder` has no solutions of its own and
- * every subfolder holds several students' solutions to the same exercise. With several classes, students are named
- * CLASS/STUDENT.
+ * Normally each subfolder belongs to one student. But an unpacked archive, or a folder per class or exercise, adds a
+ * level, and the students are then taken from one level down. The extra level is assumed if `folder` has no solutions
+ * of its own and every subfolder holds several students' solutions to the same exercise. With several classes, students
+ * are named CLASS/STUDENT.
  */
 export const findSubmissions = (folder: string, known: readonly Exercise[]): Submissions => {
   const readName = createFileNameParser(known)

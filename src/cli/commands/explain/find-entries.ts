@@ -70,7 +70,7 @@ const normalise = (text: string): NormalisedText => {
 const compactFormOf = (text: string): string => normalise(text).compactForm
 const stemsOf = (text: string): readonly string[] => normalise(text).stems
 
-/** Whether two texts differ only in case, punctuation, spelling variant or inflection. */
+/** Whether two texts differ only in case, spacing, punctuation, spelling variant, inflection or `STOP_WORDS`. */
 export const isSameTerm = (a: string, b: string): boolean =>
   normalise(a).stemmedForms.some(key => normalise(b).stemmedForms.includes(key))
 

@@ -52,11 +52,12 @@ export interface ExploreReport {
   readonly exploredStates: number
   /**
    * The number of steps (events, such as deliveries and timeouts) in the counterexample `found`. Without a
-   * counterexample, it is the number in the longest run explored.
+   * counterexample, it is the number in the longest run explored. It is 0 if `wasOnlyShrunk`.
    */
   readonly depth: number
   /**
    * Whether the search was exhaustive within its bounds. If so, `found` is a shortest counterexample, or none exists.
+   * If `wasOnlyShrunk`, it says only whether the shrinking finished.
    */
   readonly complete: boolean
   /**

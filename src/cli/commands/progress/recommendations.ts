@@ -9,8 +9,8 @@ export interface Recommendations {
   /** The lesson or route to continue with, or null once everything is finished. `netsplit learn ID` opens it. */
   readonly next: { readonly id: string; readonly title: string } | null
   /**
-   * The lessons whose questions went badly, weakest first. Only the latest answer to each question counts. The printed
-   * output calls these lessons "Weak topics".
+   * The lessons with a wrongly answered question, weakest first. Only the latest answer to each question counts. The
+   * printed output calls these lessons "Weak topics".
    */
   readonly weakTopics: readonly {
     readonly id: string

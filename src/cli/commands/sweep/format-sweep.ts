@@ -130,7 +130,7 @@ export const formatLabSweep = (report: LabSweepReport, unicode: boolean): string
 
 /**
  * The text output of `netsplit sweep staleness`. It lists the probability that a read sees a write, by the time since
- * that write completed. If R + W > N, it just says that every read sees the write.
+ * that write completed. If R + W > N, it says instead that every read sees the write.
  */
 export const formatStalenessReport = (
   { trials, pConsistent, t999Ms, read999Ms, write999Ms }: StalenessReport,

@@ -4,9 +4,9 @@ import { startRun } from '../../../lab/run/start-run.ts'
 import { UsageError } from '../../usage-error.ts'
 
 /**
- * Throws UsageError if no client would send a request, because `netsplit sweep` would run for minutes and find nothing.
- * The error suggests keyboard keys to press with `--do`. If none of the lab's keys sends a request, there is nothing to
- * suggest, so nothing is thrown.
+ * Throws UsageError if the run has no commands, no script and no workload, because `netsplit sweep` would run for
+ * minutes and find nothing. The error suggests keyboard keys to press with `--do`. If none of the lab's keys sends a
+ * request, there is nothing to suggest, so nothing is thrown.
  */
 export const requireClientActivity = (lab: Lab, inputs: RunInputs): void => {
   const isIdle = [inputs.commands ?? [], lab.script, startRun(lab, inputs).workloadStates].every(

@@ -47,9 +47,9 @@ const mistakesOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Go
   )
 
 /**
- * Describes a goal's typical wrong attempts, as listed by the lab's author, for the instructor. Each text says what the
- * learner does and why it fails. If only the timing differs from the solution, the text begins "The right keys at the
- * wrong time".
+ * Describes a goal's typical wrong attempts, as listed by the lab's author, for the instructor. Each text says why the
+ * attempt fails and, if the page's keys can reproduce it, what the learner does. If only the timing of those keys
+ * differs from the solution, the text begins "The right keys at the wrong time".
  */
 export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   const inputsWithoutTiming = (run: RunRecipe): string =>

@@ -12,15 +12,15 @@ export interface WorkshopContext extends WorkshopMaterials {
   /** The command that starts netsplit (`--launch`), such as "node netsplit". Null for plain "netsplit". */
   readonly launchCommand: string | null
   /**
-   * The number of progress files given with `--times`. They come from an earlier workshop, and show how long each page
-   * takes.
+   * The number of progress files given with `--times`, counting each person once. They come from an earlier workshop,
+   * and show how long each page takes.
    */
   readonly pastProgressFileCount: number
 }
 
 /**
- * A command line for participants to paste, such as "node netsplit --lessons my-course review" if `args` is "review".
- * Print it on a line of its own, so that it is never wrapped.
+ * A command line for the participants or the instructor to paste, such as "node netsplit --lessons my-course review" if
+ * `args` is "review". Print it on a line of its own, so that it is never wrapped.
  */
 export const pasteableCommand = ({ launchCommand, lessonsArgument }: WorkshopContext, args: string): string =>
   `  ${launchCommand ?? 'netsplit'}${lessonsArgument === null ? '' : ` --lessons ${lessonsArgument}`} ${args}`

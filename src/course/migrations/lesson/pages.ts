@@ -20,8 +20,8 @@ const SETTING = /(?<=^(?:\S+=\S+\s+)*)([\w-]+)=([\w-]+)/g
 export const LEGACY_PAGE_HEADING = new RegExp(`^## (${PAGE_KINDS.join('|')})((?: [a-z0-9-]+)*): (\\S.*)$`, 'm')
 
 /**
- * A page in the legacy format: a heading such as `## goal lose-data: Lose a write`, an optional start script after `>
- * lab:`, and prose.
+ * A page in the legacy format: a heading such as `## goal lose-data: Lose a write`, an optional line with a start
+ * script (`> lab: SCRIPT`), and prose.
  */
 interface LegacyPage extends Pick<Page, 'title' | 'start' | 'blocks' | 'line'> {
   /** The first word of the heading, such as `goal`, `predict` or `explain`. */
@@ -79,8 +79,8 @@ interface MigratedTask {
   /** The knob settings with which the page's run starts, as `name=value` pairs. */
   readonly knobSettings?: string
   /**
-   * The view that a legacy prediction asks for in its `watch` field. The value `numbers` puts the bar charts on the
-   * stage instead of the story. Any other value shows the story.
+   * The view that a legacy prediction asks for in its `watch` field. The value `numbers` puts the lab's charts, if it
+   * has any, on the stage instead of the story. Any other value shows the story.
    */
   readonly legacyView?: unknown
   /**

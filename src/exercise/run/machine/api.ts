@@ -15,7 +15,7 @@ import type { MachineTimers } from './timers.ts'
 /** How long `machine.call` waits for a reply, unless it is given `timeoutMs`. */
 const DEFAULT_TIMEOUT_MS = 1000
 
-/** What `Date.now()` returns when a run begins. */
+/** The value of `Date.now()` at the start of a run, unless a fault has shifted the machine's clock. */
 const EPOCH_MS = Date.UTC(2030, 0, 1)
 
 /**

@@ -12,9 +12,9 @@ import type { Simulation } from '../simulation.ts'
 export type QuotaResource = 'messages' | 'logs' | 'timers' | 'syncs' | 'characters'
 
 /**
- * The limit per run for each resource, and the error message for exceeding it. A run that lasts over ten simulated
- * seconds gets a multiple of the limit (`Simulation.limitMultiplier`). In the message, `#` stands for the run's actual
- * limit.
+ * The limit per run for each resource, and the error message for exceeding it. If a scenario's requests or faults go on
+ * for over ten simulated seconds, the run gets a multiple of the limit (`Simulation.limitMultiplier`). In the message,
+ * `#` stands for the run's actual limit.
  */
 const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   messages: [30_000, 'The code floods the network with over # messages in one run; wait between attempts.'],

@@ -37,6 +37,6 @@ export const panelSchema = z.discriminatedUnion('kind', [
   staticPanelSchema,
 ])
 
-/** A panel as a lab file writes it. Its conditions and metrics, such as `latency of bob`, are still unparsed. */
+/** A panel as a lab file writes it. Its conditions and measures, such as `latency of bob`, are still unparsed. */
 export type PanelDefinition = DeepReadonly<z.infer<typeof panelSchema>>
 export type PanelDefinitionOf<Kind extends PanelDefinition['kind']> = Extract<PanelDefinition, { readonly kind: Kind }>

@@ -51,9 +51,10 @@ export interface GridShape {
   readonly sequence?: { readonly focus?: number; readonly earlier?: number; readonly later?: number } | undefined
   /**
    * The minimum width of the row headings, which keeps the columns from shifting when the text changes. It is ignored
-   * if there is not enough room. `cellWidth` and `noteWidth` do the same for the cells and the rows' notes.
+   * if there is not enough room. `cellWidth` does the same for the cells.
    */
   readonly headWidth?: number | undefined
   readonly cellWidth?: number | undefined
+  /** The width to reserve for the rows' notes, whatever their current text. */
   readonly noteWidth?: number | undefined
 }

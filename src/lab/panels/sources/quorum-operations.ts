@@ -25,8 +25,8 @@ export interface QuorumOperation {
   /** The value that each node held for the key just after it was asked. The panel shows these values only for reads. */
   readonly storedValues: { readonly [node: string]: Json }
   /**
-   * For each asked node that is unreachable, the reason, such as `down` or `cut off`. It is updated whenever the
-   * coordinator handles an event for this operation.
+   * For each asked node that is unreachable, the reason, such as `down` or `cut off`. It is updated when the
+   * coordinator handles a timer or a message of this operation, until it has replied to the client.
    */
   readonly unreachableReasons: { readonly [node: string]: string }
   /** The nodes that got this write from a repair instead of from its coordinator. */

@@ -63,7 +63,7 @@ const createContext = (
 
 /**
  * The label of a stored value. Unless the lab or the page gives it a colour, the value of `context.write` is cyan, and
- * any other value is magenta.
+ * any other value is magenta. Null has no colour.
  */
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): Label => {
   const text = run.lab.words[formatStoredValue(value)] || formatStoredValue(value)

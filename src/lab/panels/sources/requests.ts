@@ -236,7 +236,10 @@ export const requireClients = (ids: readonly string[], { nodes }: Pick<Lab, 'nod
     throw new LabError(path, 'only clients make requests; name nodes whose role has "kind: client".')
 }
 
-/** Creates the data source of a panel that shows requests as bars on a time axis, with a row for each client. */
+/**
+ * Creates the data source of a panel that shows requests as bars, with a row for each client. The axis shows only their
+ * order, unless the lab file sets `scale: time`.
+ */
 export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const allClients = lab.nodes.filter(({ kind }) => kind === 'client').map(({ id }) => id)
   const chosen =

@@ -28,7 +28,10 @@ interface TreeColumn {
    * The distance from the tree's root, or -1 for a column that counts hidden ancestors with a text like `7 earlier`.
    */
   readonly depth: number
-  /** Whether the column has a labelled node, a fork or a branch's tip, and so is never replaced by a count. */
+  /**
+   * Whether the column has a labelled node, a fork or a branch's tip. Such a column is dropped only as a last resort
+   * (see `fitColumns`).
+   */
   readonly mustStayVisible: boolean
   readonly form: 'root' | 'full' | 'small' | 'count'
   readonly text: string

@@ -7,7 +7,10 @@ import { labelSpan } from './label.ts'
 
 /** The panel is drawn no wider than this, however wide the stage is. */
 const MAX_WIDTH = 84
-/** The fewest workers that are shown when some have to be left out. A line such as `and 6 more` follows them. */
+/**
+ * The number of workers shown at the panel's minimum height if some have to be left out. A line such as `and 6 more`
+ * follows them.
+ */
 const MIN_SHOWN_WORKERS = 4
 /** The lines that are always drawn: the heading, the queue and the legend. */
 const FIXED_ROWS = 3
@@ -50,7 +53,7 @@ const queueLine = (shape: PoolShape, width: number, theme: Theme): Line => {
   ]
 }
 
-/** Each caller's name, with the number of its queued requests. */
+/** Each caller's name, with the number of its queued requests unless the queue is empty. */
 const callerTexts = ({ callers, queuedCallerIndexes }: PoolShape): readonly string[] =>
   callers.map(({ text }, index) =>
     queuedCallerIndexes.length === 0

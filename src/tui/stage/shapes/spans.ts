@@ -246,7 +246,7 @@ const describeSpans = ({ axis, rows, rules = [], earlier = 0 }: SpansShape): rea
   ].map(text => line(sanitizeLine(text)))
 }
 
-/** The cap on the screen lines for bars that count towards the panel's minimum height. */
+/** The most screen lines that the bars add to the panel's minimum height. */
 const MAX_REQUIRED_BAR_LINES = 6
 
 /** Draws time intervals (spans) as bars, and instants as symbols, on an axis that shows either time or only order. */
