@@ -87,6 +87,11 @@ const defaultModel = (
   return candidates.find(name => kinds.every(kind => objectModels[name].kinds.includes(kind))) ?? 'register'
 }
 
+const resolveAddresses = ({ addresses = {} }: LabDefinition, nodes: Lab['nodes']): Lab['addresses'] =>
+  Object.fromEntries(
+    Object.entries(addresses).map(([name, node]) => [name, requireNode(node, nodes, ['addresses', name])]),
+  )
+
 /**
  * Turns a definition that has passed `labSchema` into a runnable lab. Looks up the nodes and protocols that the
  * definition names, and parses its commands and conditions. Throws a LabError with the location of the first mistake
@@ -125,7 +130,6 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     goals: puzzle?.kind === 'break' ? [...tasks.goals, puzzle] : tasks.goals,
     puzzle,
   }
-  const addresses = Object.entries(withDefaults.addresses ?? {})
   const lab: Lab = {
     ...withDefaults,
     ...runContext,
@@ -140,9 +144,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     // `words` maps a value to the text that the screen shows in its place. Any value may be looked up, even
     // `constructor`, so the object has no prototype.
     words: Object.assign(Object.create(null), withDefaults.words),
-    addresses: Object.fromEntries(
-      addresses.map(([name, node]) => [name, requireNode(node, nodes, ['addresses', name])]),
-    ),
+    addresses: resolveAddresses(definition, nodes),
     settlingUs: msToUs(withDefaults.settlingMs),
     deadlineUs: msToUs(withDefaults.deadlineMs),
     model: withDefaults.model ?? defaultModel(parts),

@@ -51,7 +51,7 @@ export interface LocalTransition {
 type ComputedTransition = Omit<LocalTransition, 'id' | 'changesAuthority'>
 
 /**
- * Memoises, for the model checker, what each node does on each input (such as a message or a timer) in each local
+ * Memoizes, for the model checker, what each node does on each input (such as a message or a timer) in each local
  * state. Protocols are pure, so every case is computed only once. A search meets the same few cases again and again,
  * combined with different states of the other nodes.
  */

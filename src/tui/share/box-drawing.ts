@@ -10,8 +10,8 @@ const CENTRE_X_PX = 4
 const CENTRE_Y_PX = 9
 
 /**
- * The arms of each character in `LIGHT` and `HEAVY`. An arm is a stroke from the cell's centre to one edge: `u`p,
- * `d`own, `l`eft or `r`ight.
+ * The arms of each character in `LIGHT` and `HEAVY`. An arm is a stroke from the cell's centre to one edge: `u` (up),
+ * `d` (down), `l` (left) or `r` (right).
  */
 const ARMS = ['lr', 'ud', 'dr', 'dl', 'ur', 'ul', 'udr', 'udl', 'dlr', 'ulr', 'udlr'] as const
 const LIGHT = '─│┌┐└┘├┤┬┴┼'

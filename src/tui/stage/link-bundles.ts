@@ -157,6 +157,29 @@ interface LinksByCategory {
   readonly others: MapConnection[]
 }
 
+/** Bundles each category of links, and orders them for routing. If there are too many cuts, nothing is bundled. */
+const inRoutingOrder = (
+  groups: LinksByCategory,
+  links: readonly MapConnection[],
+  cliques: readonly (readonly string[])[],
+): readonly MapConnection[] => {
+  const { clientsToHomeServer, buses, others, clientsWithoutHomeServer, cuts, clientsBypassingHomeServer } = groups
+  const cutsInCliques = cuts.filter(
+    ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
+  )
+  const drawn = links.filter(link => !cutsInCliques.includes(link))
+  if (cutsInCliques.length > MAX_CUT_LINES)
+    return [...drawn, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
+  return [
+    ...clientsToHomeServer,
+    ...buses,
+    ...bundleTiers(others, MIN_FAN_LINKS),
+    ...bundleTiers(clientsWithoutHomeServer, MIN_FAN_LINKS),
+    ...bundleTiers(cuts, cuts.length > 2 || cliques.length > 0 ? 2 : MIN_FAN_LINKS),
+    ...clientsBypassingHomeServer,
+  ]
+}
+
 /**
  * Decides which connections merge into one line, by giving them the same `bundle`. Returns them in routing order: those
  * that are always on the map come before those that come and go, such as cuts.
@@ -212,19 +235,5 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
     else if (!ids.includes(from) || !ids.includes(to)) groups.clientsWithoutHomeServer.push(link)
     else groups.others.push(link)
   }
-  const { clientsToHomeServer, buses, others, clientsWithoutHomeServer, cuts, clientsBypassingHomeServer } = groups
-  const cutsInCliques = cuts.filter(
-    ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
-  )
-  const drawn = links.filter(link => !cutsInCliques.includes(link))
-  if (cutsInCliques.length > MAX_CUT_LINES)
-    return [...drawn, ...cutsInCliques.map(link => ({ ...link, isCaptionOnly: true }))]
-  return [
-    ...clientsToHomeServer,
-    ...buses,
-    ...bundleTiers(others, MIN_FAN_LINKS),
-    ...bundleTiers(clientsWithoutHomeServer, MIN_FAN_LINKS),
-    ...bundleTiers(cuts, cuts.length > 2 || cliques.length > 0 ? 2 : MIN_FAN_LINKS),
-    ...clientsBypassingHomeServer,
-  ]
+  return inRoutingOrder(groups, links, cliques)
 }
