@@ -24,9 +24,10 @@ export const compileContent = async folder => {
     renameSync(fresh, folder)
     return true
   } catch (error) {
-    if (error?.name !== 'ContentError') throw error
-    process.stderr.write(`${error.message}\n`)
-    process.exitCode = 2
+    // Not rethrown, because Node would print the line that threw, and that line is most of the minified bundle.
+    const isLessonWrong = error?.name === 'ContentError'
+    process.stderr.write(`${isLessonWrong ? error.message : (error?.stack ?? error)}\n`)
+    process.exitCode = isLessonWrong ? 2 : 1
     return false
   } finally {
     for (const path of [compiler, fresh]) rmSync(path, { recursive: true, force: true })

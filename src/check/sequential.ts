@@ -10,8 +10,9 @@ import {
   MAX_SEARCH_BYTES,
   outOfMemoryReason,
 } from './linearizable.ts'
-import { type ObjectModel, type ObjectState, type StateTransition, withoutResponse } from './model.ts'
+import type { ObjectModel, ObjectState, StateTransition } from './model.ts'
 import { type ProgramOrder, programOrderOf } from './program-order.ts'
+import { shrinkResponses, type ViolationTest } from './shrink.ts'
 import { multiRegisterModel } from './transaction.ts'
 import type { Verdict, ViolationEvidence } from './verdict.ts'
 
@@ -236,30 +237,6 @@ class SequentialOrderSearch {
  */
 const MAX_OVERLAP_GROUP_SIZE = 30
 
-/** Whether a history is proved not to be sequentially consistent. It is false if the budget runs out first. */
-type ViolationTest = (operations: History) => Generator<void, boolean, void>
-
-/**
- * Shrinks a counterexample by delta debugging, as far as the budget allows. It tries making the outcomes of ever
- * smaller batches of operations `unknown`, and keeps each change after which the history still violates sequential
- * consistency. Returns the operations whose outcomes are still known.
- */
-function* shrink(history: History, isViolation: ViolationTest): Generator<void, History, void> {
-  let current = history
-  let needed = history.filter(op => op.outcome !== 'unknown')
-  for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let from = 0; from < needed.length; ) {
-      const batch = new Set(needed.slice(from, from + size).map(op => op.id))
-      const attempt = current.map(op => (batch.has(op.id) ? withoutResponse(op) : op))
-      if (yield* isViolation(attempt)) {
-        current = attempt
-        needed = needed.filter(op => !batch.has(op.id))
-      } else from += size
-    }
-  }
-  return needed
-}
-
 const NO_ORDER_SENTENCE = "No single order that keeps each client's own order explains all of these answers."
 
 const explainConflict = (conflict: History): string => {
@@ -276,7 +253,7 @@ const explainConflict = (conflict: History): string => {
 }
 
 function* findCounterexample(history: History, isViolation: ViolationTest): Generator<void, ViolationEvidence, void> {
-  const conflict = yield* shrink(history, isViolation)
+  const conflict = yield* shrinkResponses(history, history, isViolation)
   const keys = [...new Set(conflict.map(op => op.key))].sort()
   const last = conflict.reduce<Operation | undefined>(
     (latest, op) => (latest && (latest.returnedUs ?? 0) > (op.returnedUs ?? 0) ? latest : op),

@@ -82,9 +82,13 @@ export const indexByName = (entries: readonly RegisteredProtocol[]): ReadonlyMap
 /** Every protocol that a lab may name. */
 export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByName([
   entry(client, 'client', 'Asks a store and waits, retries, gives up.', clientOptions),
+  // In labs: `server`
   entry(singleServer, 'server', 'One server with one copy.', singleServerOptions),
+  // In labs: `service`
   entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),
+  // In labs: `balancer`
   entry(loadBalancer, 'server', 'Passes calls to several servers behind it.', balancerOptions),
+  // In labs: `connection`
   entry(
     tcpLikeConnection,
     'server',
@@ -93,14 +97,17 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByN
   ),
   entry(failureDetector, 'server', 'Sends heartbeats, or suspects a machine when they stop.', failureDetectorOptions),
   entry(logShipping, 'server', 'Ships log records to an archive; a monitor watches both.', logShippingOptions),
+  // In labs: `domain`
   entry(
     companyService,
     'server',
     "One owner's part of a path, with its own clock and certificate.",
     companyServiceOptions,
   ),
+  // In labs: `on-call`
   entry(onCallTeam, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
   entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),
+  // In labs: `stamped-store`
   entry(
     lastWriterWinsStore,
     'server',
@@ -117,10 +124,12 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByN
     'Does its part of a transaction when the coordinator says so.',
     commitParticipantOptions,
   ),
+  // In labs: `saga`
   entry(sagaCoordinator, 'server', 'Books at one server after the other, and cancels if one says no.', sagaOptions),
   entry(middlebox, 'server', 'A router, a tunnel or a balancer on the way.', middleboxOptions),
   entry(webClient, 'client', 'Asks a web server over connections that it keeps.', webClientOptions),
   entry(webServer, 'server', 'Answers requests of one version, in one encoding.', webServerOptions),
+  // In labs: `quorum`
   entry(quorumStore, 'server', 'Replicas without a leader; N, R and W.', quorumOptions),
   entry(causal, 'server', 'Copies that answer alone and show no effect before its cause.', causalOptions),
   entry(
@@ -133,6 +142,7 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByN
   entry(primaryBackup, 'server', 'A primary that sends its changes to backups.', primaryBackupOptions),
   entry(database, 'server', 'Transactions at an isolation level, and copies that follow later.', databaseOptions),
   entry(databaseClient, 'client', 'Reads, computes and writes in transactions.', databaseClientOptions),
+  // In labs: `generals`
   entry(
     byzantineGenerals,
     'server',
@@ -142,21 +152,28 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByN
   entry(secureClient, 'client', 'A client that can encrypt, sign, and check who answers.', secureClientOptions),
   entry(secureServer, 'server', 'A service with a lock against each attack.', secureServerOptions),
   entry(interceptor, 'client', 'An attacker between a client and a service.', interceptorOptions),
+  // In labs: `api`
   entry(apiServer, 'server', 'An API whose answers have sizes and take processor time.', apiOptions),
   entry(apiClient, 'client', 'Fetches a page of many items, in many calls or few.', apiClientOptions),
+  // In labs: `edge`
   entry(edgeCache, 'server', 'A cache between clients and an API.', edgeOptions),
+  // In labs: `bulk`
   entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkTransferOptions),
+  // In labs: `locator`
   entry(
     discoveryClient,
     'client',
     'Finds a service by its name and calls it. Also a load balancer.',
     discoveryClientOptions,
   ),
+  // In labs: `instance`
   entry(serviceInstance, 'server', 'One instance of a service at an address.', serviceInstanceOptions),
   entry(nameRegistry, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
+  // In labs: `chain`
   entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),
   entry(pbft, 'server', 'A replicated log that works although some replicas lie.', pbftOptions),
   entry(pbftClient, 'client', 'Asks a PBFT store and believes what f+1 replicas say.', pbftClientOptions),
   entry(raft, 'server', 'A replicated log by an elected leader.', raftOptions),
+  // In labs: `relayed-raft`
   entry(withRelay(raft), 'server', 'Raft on an overlay that goes around broken links.', raftOptions),
 ])

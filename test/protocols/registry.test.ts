@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { findLab, listLabs } from '../../src/course/labs/labs.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
+import { resolveLab } from '../../src/lab/definition/resolve-lab.ts'
+import { parseScript } from '../../src/lab/language/script-text.ts'
+import { runLab } from '../../src/lab/run/run-lab.ts'
 import {
   booleanOption,
   defineOptions,
@@ -11,6 +15,20 @@ import {
   textOption,
 } from '../../src/protocols/options.ts'
 import { indexByName, protocolsByName } from '../../src/protocols/registry.ts'
+import { bundledCourse } from '../support/bundled-course.ts'
+
+/** The fields that JSON cannot hold, each as `PATH: WHAT IT IS`. */
+const nonJsonFields = (value: unknown, path: string): string[] => {
+  if (value == null || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)) return []
+  if (![Object.prototype, Array.prototype, null].includes(Object.getPrototypeOf(value)))
+    return [`${path}: ${typeof value === 'number' ? value : value.constructor.name}`]
+  return Object.entries(value).flatMap(([key, field]) => nonJsonFields(field, `${path}.${key}`))
+}
+
+test('a field that is not JSON is found and named', () => {
+  const memory = { seen: new Set(), log: [{ at: Number.NaN }], fine: [1, 'a', null, { unset: undefined }] }
+  expect(nonJsonFields(memory, 'memory')).toEqual(['memory.seen: Set', 'memory.log.0.at: NaN'])
+})
 
 describe.each([...protocolsByName])('%s', (name, { protocol, options, summary }) => {
   test('is registered under its own name, with a line that says what it is', () => {
@@ -27,6 +45,23 @@ describe.each([...protocolsByName])('%s', (name, { protocol, options, summary })
     const boot = (config: object) => protocol.boot(nodeId('n1'), [nodeId('n2'), nodeId('n3')], undefined, config)
     expect(boot(options.defaults)).toEqual(boot({}))
   })
+
+  // The simulator copies states with `copyJson`, which turns a Set or a Map into `{}`.
+  test('has a state of plain JSON, after boot and after a short run', () => {
+    expect(nonJsonFields(protocol.boot(nodeId('n1'), [nodeId('n2')], undefined, {}), name)).toEqual([])
+    const nodes = { 'n1..n3': { role: 'peer' } }
+    const roles = { peer: { protocol: name } }
+    const lab = resolveLab({ id: 'test/state', title: 'State', nodes, roles }, protocolsByName)
+    expect(nonJsonFields(runLab(lab, { commands: [], untilUs: 1_000_000 }).world.nodes.n1?.state, name)).toEqual([])
+  })
+})
+
+// Protocols differ in the requests that they accept, so only their own labs can give them work.
+test.each(listLabs(bundledCourse).map(({ name }) => name))('the states in the lab %s stay plain JSON', name => {
+  const lab = findLab(bundledCourse, name)
+  const commands = parseScript(lab.keys.map(({ letter }, at) => `${letter}@${500 + 100 * at}`).join(' '), lab.names)
+  const { spec, world } = runLab(lab, { commands, untilUs: 2_000_000 }, { findings: [], incrementalChecks: false })
+  expect(spec.nodes.flatMap(({ id, protocol }) => nonJsonFields(world.nodes[id]?.state, protocol.name))).toEqual([])
 })
 
 test('a second protocol with the same name is refused', () => {

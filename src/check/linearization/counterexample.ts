@@ -2,6 +2,7 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import type { TimeFormat } from '../format.ts'
 import { type ObjectState, withoutResponse } from '../model.ts'
+import { shrinkResponses } from '../shrink.ts'
 import type { Subhistory } from '../subhistory.ts'
 import type { ViolationEvidence } from '../verdict.ts'
 import { explainConflict, findSimpleConflict, intendedValueOf, isOverwrite, mayHaveReadFrom } from './explain.ts'
@@ -167,24 +168,12 @@ function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: V
  * whole operation would be unsound, because it may be a write that explains a read.
  */
 function* shrink({ operations, startStates }: Segment, culprit: Operation, tester: ViolationTester): Pausable<History> {
-  let current = operations
   // The order in which to try removing responses. Reads go first, so that writes, which explain a violation more
   // clearly, tend to stay. The culprit, whose response is illegal, goes last.
   const removalOrder = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
-  let needed = current.filter(op => op.outcome !== 'unknown').sort((a, b) => removalOrder(a) - removalOrder(b))
-  for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let at = 0; at < needed.length && !tester.exhausted; ) {
-      const group = new Set(needed.slice(at, at + size).map(op => op.id))
-      const attempt = current.map(op => (group.has(op.id) ? withoutResponse(op) : op))
-      if (yield* tester.isViolation(attempt, startStates)) {
-        current = attempt
-        needed = needed.filter(op => !group.has(op.id))
-      } else {
-        at += size
-      }
-    }
-  }
-  return needed
+  const candidates = operations.toSorted((a, b) => removalOrder(a) - removalOrder(b))
+  const isViolation = (attempt: History) => tester.isViolation(attempt, startStates)
+  return yield* shrinkResponses(operations, candidates, isViolation, () => tester.exhausted)
 }
 
 /**

@@ -12,6 +12,7 @@ import { linkProperties } from '../language/link-properties.ts'
 import { linksBetween } from '../language/link-text.ts'
 import { type MessageSelector, matchesMessage, printMessageSelector } from '../language/message-selector.ts'
 import { type NodeSet, resolveNodeSet } from '../language/node-set.ts'
+import { nextKnobValue } from '../tasks/knob-settings.ts'
 import type { RunView } from './run-view.ts'
 
 /**
@@ -209,9 +210,8 @@ const resolveSetKnob = (name: string, value: string, run: RunView): Resolution =
 const resolveKnobKey = (letter: string, run: RunView): Resolution => {
   const knob = run.lab.knobs.find(candidate => candidate.key === letter)
   if (knob === undefined) return { refused: `this lab has no key ${letter}` }
-  const index = knob.values.findIndex(value => value.name === run.settings[knob.name])
-  const next = knob.values[(index + 1) % knob.values.length]
-  return next === undefined ? { refused: `${knob.label} has no values` } : resolveSetKnob(knob.name, next.name, run)
+  const next = nextKnobValue(knob, run.settings[knob.name])
+  return next === undefined ? { refused: `${knob.label} has no values` } : resolveSetKnob(knob.name, next, run)
 }
 
 /**

@@ -1,5 +1,9 @@
 import type { Knob, KnobSettings } from '../definition/lab.ts'
 
+/** The name of the value after `current`, wrapping round after the last. Undefined if the knob has no values. */
+export const nextKnobValue = ({ values }: Knob, current: string | undefined): string | undefined =>
+  values[(values.findIndex(({ name }) => name === current) + 1) % values.length]?.name
+
 /** Sets each knob to the last value in its list, to imitate a learner who turns everything on. */
 export const settingsAtLastValues = (knobs: readonly Knob[]): KnobSettings =>
   Object.fromEntries(knobs.map(({ name, values, initial }) => [name, values.at(-1)?.name ?? initial]))
@@ -10,8 +14,5 @@ export const settingsAtLastValues = (knobs: readonly Knob[]): KnobSettings =>
  */
 export const settingsAfterPressingEachKnob = (knobs: readonly Knob[], from: KnobSettings = {}): KnobSettings =>
   Object.fromEntries(
-    knobs.map(({ name, values, initial }) => {
-      const index = values.findIndex(value => value.name === (from[name] ?? initial))
-      return [name, values[(index + 1) % values.length]?.name ?? initial]
-    }),
+    knobs.map(knob => [knob.name, nextKnobValue(knob, from[knob.name] ?? knob.initial) ?? knob.initial]),
   )

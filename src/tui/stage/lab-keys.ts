@@ -1,6 +1,7 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { Command } from '../../lab/language/command.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
+import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
 import type { KeyAction } from '../keymap.ts'
 import { applyPlaybackAction } from './playback.ts'
 import {
@@ -66,10 +67,9 @@ const RESTART_NOTICE = 'The run starts again with this setting.'
 const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition => {
   const { session } = running
   const knob = session.lab.knobs.find(candidate => candidate.name === name)
-  const index = knob?.values.findIndex(value => value.name === session.settings[name]) ?? -1
-  const next = knob?.values[(index + 1) % knob.values.length]
-  if (knob === undefined || next === undefined) return { running }
-  const fresh = restartLab(running, { ...session.settings, [name]: next.name })
+  const next = knob && nextKnobValue(knob, session.settings[name])
+  if (next === undefined) return { running }
+  const fresh = restartLab(running, { ...session.settings, [name]: next })
   if (!session.canUndo) return withRestartNotice(fresh, RESTART_NOTICE)
   return { running: fresh, notice: 'A new setting needs a new run, so make your moves again, then press space.' }
 }
