@@ -25,7 +25,7 @@ export type NodeInput =
 
 /** What one node does on one input: the local state that it moves to, and its outputs. */
 export interface LocalTransition {
-  /** Unique within a `LocalTransitionCache`. `FindingMonitor` memoises by this id. */
+  /** Unique within a `LocalTransitionCache`. `FindingMonitor` memoizes by this id. */
   readonly id: number
   /** The interned id of the node's `NodeLocalState` after it has handled the input. */
   readonly nextLocalStateId: number
