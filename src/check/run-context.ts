@@ -34,6 +34,8 @@ export interface RunContext {
   readonly serverMessagesInFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
+  /** Whether the run ended with messages or timers pending, so that a request or a repair may have been under way. */
+  readonly isCutOff?: boolean
   /**
    * The lab's settling time. Detectors assume that the replicas finish their repairs within this long without faults.
    */

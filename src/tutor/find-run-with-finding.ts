@@ -5,6 +5,7 @@ import type { Lab } from '../lab/definition/lab.ts'
 import { explore } from '../lab/explore/explore.ts'
 import { requestsToInterleave, searchStartUs } from '../lab/explore/requests.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
+import { runLab } from '../lab/run/run-lab.ts'
 import type { RunInputs } from '../lab/run/run-state.ts'
 import { startRun } from '../lab/run/start-run.ts'
 import { shrinkCommandsStepwise } from '../lab/session/shrink-commands.ts'
@@ -59,7 +60,10 @@ export async function* findRunWithFinding(
       const commands = task.usesSyntheticRequests
         ? await shrinkCommands(lab, run, task.finding, sweepAbort.signal)
         : (inputs.commands ?? [])
-      yield found({ seed: run.seed, settings: inputs.settings ?? {}, commands })
+      const openEnded = { seed: run.seed, settings: inputs.settings ?? {}, commands }
+      // A finding that appears only when the run ends needs a run that does end on the screen.
+      const { findings, nowUs } = runLab(lab, { ...run, commands }, { findings: [task.finding] })
+      yield found(findings[0]?.atUs === nowUs ? { ...openEnded, untilUs: nowUs } : openEnded)
       return
     }
     yield inProgress(`${label}: ${runs.count} of ${count}`)

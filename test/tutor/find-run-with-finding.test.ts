@@ -59,3 +59,11 @@ test('what no other seed shows is searched for, and given up in a sentence', asy
     why: 'No such run was found in 0 seconds of searching. There may be one.',
   })
 })
+
+test('a run whose finding appears only at its end also ends on the screen', async () => {
+  const task = taskOf('server', 'cut(servers>alice)@0 write(alice x)@10 heal@3000', 'unacked-but-kept')
+  const { lab } = task.seedSweep
+  const end = await endOf(task, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
+  const { findings } = Session.create(lab, end?.run).advanceTo(lab.untilUs)
+  expect(findings).toContainEqual(expect.objectContaining({ name: 'unacked-but-kept', atUs: lab.untilUs }))
+})

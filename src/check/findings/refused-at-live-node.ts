@@ -150,7 +150,7 @@ const without = (openRequests: AvailabilityState['openRequests'], id: RequestId)
 export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> = {
   name: 'refused-at-live-node',
   definition:
-    'A request reached a server that was up the whole time, but was refused, or still had no answer when the client gave up or the run ended.',
+    'A request reached a server that was up the whole time, but was refused, or still had no answer when the client gave up.',
   initial: { openRequests: new Map(), statusChangedUs: new Map(), hasSeenEndOfRun: false, findings: NO_FINDINGS },
   observe(state, event, context) {
     let { openRequests, statusChangedUs, hasSeenEndOfRun, findings } = state
@@ -172,7 +172,7 @@ export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> 
       const finding = detect(op, request, current, context, event.index)
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
-    if (context.ended && !hasSeenEndOfRun) {
+    if (context.ended && !context.isCutOff && !hasSeenEndOfRun) {
       hasSeenEndOfRun = true
       for (const [id, request] of openRequests) {
         const op = context.history.findLast(candidate => candidate.id === id)

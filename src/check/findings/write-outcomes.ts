@@ -66,7 +66,7 @@ export interface WriteOutcomeDetectorOptions {
   readonly definition: string
   /**
    * Selects the writes whose survival is to be checked later. It is called when `op` completes, or when the run ends
-   * while `op` is pending.
+   * while `op` is pending and nothing is left to happen.
    */
   writesToTrack(op: Operation, context: RunContext): readonly TrackedWrite[]
   /**
@@ -161,7 +161,8 @@ const checkTrackedWrites = (
         ? write
         : { ...write, faultFreeSinceUsAtLastCheck: faultFreeSinceUs },
     )
-    if (!isFinding) continue
+    // The messages that a run was cut off from delivering might have changed the write's fate.
+    if (!isFinding || (earlier === undefined && context.isCutOff && !isQuiescent(context))) continue
     const base = earlier ?? createFinding(options, write, context, atIndex, isFinal)
     const finding = base.final === isFinal ? base : { ...base, final: isFinal }
     if (!finding.final) tentative = [...tentative, finding]
@@ -186,8 +187,8 @@ const newlyTrackedWrites = (
   context: RunContext,
 ): readonly TrackedWriteState[] => {
   const completed = completedOperationsOf(event, context)
-  const ops =
-    context.ended && !state.ended ? [...completed, ...context.history.filter(op => op.returnedUs === null)] : completed
+  const includesPending = context.ended && !state.ended && !context.isCutOff
+  const ops = includesPending ? [...completed, ...context.history.filter(op => op.returnedUs === null)] : completed
   if (ops.length === 0) return []
   return ops
     .flatMap(op => options.writesToTrack(op, context))
@@ -200,7 +201,8 @@ const newlyTrackedWrites = (
  * that were lost.
  *
  * Replicas need time to repair themselves. So a write is checked only after `context.settlingUs` has passed since its
- * operation ended and since the last fault ended, or else at the end of the run. Nothing is checked during a fault.
+ * operation ended and since the last fault ended, or when the run ends with nothing left to happen. Nothing is checked
+ * during a fault.
  */
 export const createWriteOutcomeDetector = (
   options: WriteOutcomeDetectorOptions,

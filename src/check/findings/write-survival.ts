@@ -100,12 +100,12 @@ export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, cont
  * The earliest time at which a write can be declared lost or kept. Undefined while a fault is active.
  *
  * The replicas get `context.settlingUs` to repair themselves. That time starts when the write's client stopped waiting
- * (`endedUs`) or when the last fault ended, whichever is later. Once the run is over, any write can be judged without
- * waiting.
+ * (`endedUs`) or when the last fault ended, whichever is later. Once the run has ended with nothing left to happen, any
+ * write can be judged without waiting.
  */
 export const settledAtUs = (state: WriteSurvival, endedUs: number, context: RunContext): number | undefined => {
   if (state.faultFreeSinceUs === null || context.faulty) return undefined
-  return context.ended
+  return context.ended && !context.isCutOff
     ? Math.min(context.nowUs, endedUs)
     : Math.max(state.faultFreeSinceUs, endedUs) + context.settlingUs
 }

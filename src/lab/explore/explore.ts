@@ -151,8 +151,8 @@ function* reproduce(
       yield
       if (commands === null) continue
       wasReplayed = true
-      // Detectors run only after events, so a finding that takes time, such as a lost write, needs a late event to
-      // reveal it. Also try the run with an extra read at its end, made by the client of the first request.
+      // A finding with a grace period, such as a lost write, is reported only if the run outlasts that period. So also
+      // try the run with an extra read at its end, by the client of the first request, which makes it longer.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shortenIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)

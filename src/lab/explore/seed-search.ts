@@ -21,9 +21,8 @@ const settledUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
 
 /**
- * Returns `commands` plus a final read, which uses the key and the clients of the given request. The read comes after
- * earlier requests have timed out and the cluster has recovered. Detectors run only after events, so in an idle cluster
- * it takes a request to reveal a lost write.
+ * Appends a read of the given request's key, by the same clients. The read comes after earlier requests have timed out
+ * and the cluster has recovered. This lengthens a run that would otherwise end too early to show a lost write.
  */
 export const withLateRead = (
   lab: Lab,

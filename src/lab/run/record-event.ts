@@ -23,7 +23,7 @@ const changesHistory = ({ cause, effects }: TraceEvent): boolean =>
  * Adds the newly reached goals to `run.goals`. A goal is reached when its condition holds while the knobs have the
  * settings that the goal requires. Does nothing if `setup.incrementalChecks` is off.
  */
-export const recordReachedGoals = (run: RunState, view: RunView): void => {
+const recordReachedGoals = (run: RunState, view: RunView): void => {
   const { lab, incrementalChecks } = run.setup
   if (!incrementalChecks) return
   for (const { id, settings, when } of lab.goals) {
@@ -48,6 +48,23 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: 
     // so the detector must see the first later event to notice such a fault.
     if (event.atUs > 0) detectorWakeTimesUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
   }
+}
+
+/**
+ * Tells the detectors that the run has ended, because some findings need only time to pass. They get a timer event
+ * without effects, which is not part of the trace and shares the last event's index.
+ */
+export const recordEndOfRun = (run: RunState): void => {
+  run.ended = true
+  run.measureCache = new WeakMap()
+  const view = new RunView(run)
+  if (run.event !== null) {
+    const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
+    const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
+    // The array is replaced, because a session shares it with earlier ones when only the time changes.
+    run.detectorStates = run.setup.detectors.map((detector, i) => detector.observe(run.detectorStates[i], event, view))
+  }
+  recordReachedGoals(run, view)
 }
 
 /**

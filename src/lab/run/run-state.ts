@@ -154,7 +154,7 @@ export interface RunState {
   /** Caches each node's `NodeView` until that node's next event. */
   readonly views: Map<NodeId, NodeView | undefined>
   /** One state for each of `setup.detectors`. */
-  readonly detectorStates: unknown[]
+  detectorStates: unknown[]
   /**
    * For each detector, its latest `needsAllEventsFromUs`. Before that time, `recordEvent` passes the detector all
    * events except those that only send messages and set timers.

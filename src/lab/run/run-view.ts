@@ -8,7 +8,7 @@ import type { History } from '../../kernel/operation.ts'
 import type { NodeStatus, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
-import { countMessages, hasActiveFault, isCut, messagesInFlight, nodeView } from '../../sim/simulator.ts'
+import { countMessages, hasActiveFault, isCut, messagesInFlight, nextEventUs, nodeView } from '../../sim/simulator.ts'
 import type { InFlightMessage, World } from '../../sim/world.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
@@ -77,6 +77,9 @@ export class RunView implements ConditionContext {
   }
   get ended(): boolean {
     return this.run.ended
+  }
+  get isCutOff(): boolean {
+    return this.run.ended && nextEventUs(this.run.world) !== undefined
   }
   get initialSettings(): KnobSettings {
     return this.run.setup.settings

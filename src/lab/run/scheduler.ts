@@ -1,11 +1,10 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { applyAction, idleUntil, nextEventUs, runNextEvent } from '../../sim/simulator.ts'
 import type { RunPosition } from '../language/command.ts'
-import { recordEvent, recordReachedGoals } from './record-event.ts'
+import { recordEndOfRun, recordEvent } from './record-event.ts'
 import { createRequestAction } from './resolve-command.ts'
 import { handleDueCommand, runCommandStep, skipWaitingCommands } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
-import { RunView } from './run-view.ts'
 import { nextWorkloadRequest, workloadAfterRequest } from './workloads.ts'
 
 /**
@@ -136,14 +135,12 @@ export const advanceRun = (run: RunState, limitUs: number): TraceEvent | null | 
 
 /**
  * Advances the clock without any event. The caller must first have performed everything that is due by `toUs`. If
- * `toUs` is the run's end time, the run is marked as ended, the goals are checked once more, and any waiting commands
- * are skipped.
+ * `toUs` is the run's end time, the run is marked as ended, the findings and goals are checked once more, and any
+ * waiting commands are skipped.
  */
 export const advanceRunClock = (run: RunState, toUs: number): void => {
   idleUntil(run.world, toUs)
   if (run.ended || toUs !== run.setup.untilUs) return
-  run.ended = true
-  run.measureCache = new WeakMap()
-  recordReachedGoals(run, new RunView(run))
+  recordEndOfRun(run)
   skipWaitingCommands(run)
 }

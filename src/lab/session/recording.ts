@@ -66,7 +66,8 @@ const thinSnapshots = (snapshots: readonly Snapshot[], playbackIndex: number): r
 const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
   if (lastIssued !== null && commands[lastIssued.number - 1] !== lastIssued) return false
   const next = commands[lastIssued?.number ?? 0]
-  return next === undefined || (next.atIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs)
+  // A replay executes even a command at the last moment before the run ends, so the end has to be judged again.
+  return next === undefined || (!run.ended && next.atIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs)
 }
 
 /**

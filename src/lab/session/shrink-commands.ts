@@ -9,8 +9,8 @@ import type { RunInputs } from '../run/run-state.ts'
  * Whether a finding can be trusted once its run has ended. A finding that is not `final` is only tentative: a write
  * that looks lost might turn up if the run went on.
  *
- * `unacked-but-kept` is always accepted. It stays tentative only until the run ends, but the detector gets no event at
- * the end that would let it set `final`.
+ * `unacked-but-kept` is always accepted. It is still tentative at the end only if the run ends during or soon after
+ * a fault, and the write has taken effect in any case.
  */
 export const isConfirmedAtEndOfRun = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
