@@ -254,7 +254,7 @@ export const updateIncrementalCheck = (
 
 /**
  * Whether the run is linearizable so far: the worst result of any key, where `violated` is worse than `unknown`. Unlike
- * `incrementalVerdict`, it does not search for a counterexample.
+ * `verdictWithCounterexample`, it does not search for a counterexample.
  */
 export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Verdict['answer'] => {
   const answers = new Set([...checksByKey.values()].map(check => check.answer))
@@ -272,7 +272,11 @@ const verdictCache = new WeakMap<ObjectCheck, Verdict>()
  * function searches the run's full `history` for a counterexample. If that search gives up, the verdict is `unknown`,
  * because a `violated` verdict must carry a counterexample.
  */
-export const incrementalVerdict = (state: IncrementalCheckState, history: History, model: ObjectModel): Verdict => {
+export const verdictWithCounterexample = (
+  state: IncrementalCheckState,
+  history: History,
+  model: ObjectModel,
+): Verdict => {
   const { steps } = state
   const consistency = 'linearizable'
   const answer = linearizabilitySoFar(state)

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import {
   INITIAL_INCREMENTAL_CHECK_STATE,
   type IncrementalCheckState,
-  incrementalVerdict,
   linearizabilitySoFar,
   updateIncrementalCheck,
+  verdictWithCounterexample,
 } from '../../src/check/incremental.ts'
 import { checkLinearizable } from '../../src/check/linearizable.ts'
 import { type ModelName, type ObjectModel, objectModels } from '../../src/check/model.ts'
@@ -138,7 +138,7 @@ test('an old state is the verdict of an old moment, and stays as it was', () => 
     )
   }
   expect(states.map(linearizabilitySoFar)).toEqual(['holds', 'holds', 'holds', 'holds', 'holds', 'violated'])
-  const verdict = incrementalVerdict(states.at(-1) as IncrementalCheckState, history, objectModels.register)
+  const verdict = verdictWithCounterexample(states.at(-1) as IncrementalCheckState, history, objectModels.register)
   expect(verdict).toMatchObject({ answer: 'violated', evidence: { key: 'x', clash: ['b#40', 'a#0'] } })
 })
 

@@ -21,9 +21,8 @@ export interface DetectorWithSkipHint<State = unknown> extends Detector<State> {
 }
 
 /**
- * Returns the detector with a hint for the run: there is never a need to call `observe` for an event in which a node
- * only sends messages and sets timers. This suits a detector that reads only operations, faults and what protocols
- * report with `Outbox.note`.
+ * Marks a detector as ignoring the events in which a node only sends messages and sets timers, so that the run can skip
+ * it for those. This suits a detector that reads only operations, faults and notes (`Outbox.note`).
  */
 export const withSkipHint = (detector: Detector): DetectorWithSkipHint => ({
   ...detector,

@@ -145,7 +145,7 @@ const without = (openRequests: AvailabilityState['openRequests'], id: RequestId)
 
 /**
  * Detects a violation of availability in the sense of the CAP theorem: a server that was up throughout did not serve a
- * request. Both an error reply and no reply at all count as refusing.
+ * request. Refusing means an error reply, or no reply before the client gives up.
  */
 export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> = {
   name: 'refused-at-live-node',

@@ -16,7 +16,7 @@ import type { Lesson } from './lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
 import { checkOptionalPages, inReadingOrder, withOptionalQuestions } from './main-path.ts'
 import type { Page } from './page.ts'
-import { withPuzzleKeys } from './puzzle-page.ts'
+import { resolvePuzzlePage } from './puzzle-page.ts'
 import { resolveStageReferences } from './stage-links.ts'
 import { unknownNameMessage } from './unknown-name.ts'
 
@@ -41,7 +41,7 @@ export interface LessonParts {
 export const assembleLesson = (parts: LessonParts, files: LessonFiles, labRunner: LabRunner): Lesson => {
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
-  const pages = withPuzzleKeys(parts.pages, puzzleLab, files).map(page =>
+  const pages = resolvePuzzlePage(parts.pages, puzzleLab, files).map(page =>
     resolveStageReferences(page, page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab, file),
   )
   for (const page of pages) if (page.task.kind !== 'puzzle') checkPage(page, lab, file)

@@ -95,8 +95,8 @@ export class Cluster {
     requests.schedule(scenario.requests)
     this.#runUntilQuiet(scenario.settleMs ?? exercise.settleMs)
     simulation.isInFinalPhase = true
-    // If a request is still unfinished and the exercise sets `patienceMs`, the wait above has run out. In that case,
-    // skip the requests that normally close the run (`finalRequests`).
+    // If a request is still unfinished and the exercise sets `patienceMs`, the wait above has run out. The closing
+    // requests (`finalRequests`) check a system that has come to rest, so they are then skipped.
     const hasGivenUp = exercise.patienceMs !== undefined && !requests.areFinished
     if (scenario.finalRequests.length > 0 && !hasGivenUp) {
       requests.schedule(scenario.finalRequests)

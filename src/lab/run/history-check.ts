@@ -2,8 +2,8 @@ import { checkCausal } from '../../check/causal.ts'
 import {
   INITIAL_INCREMENTAL_CHECK_STATE,
   type IncrementalCheckState,
-  incrementalVerdict,
   updateIncrementalCheck,
+  verdictWithCounterexample,
 } from '../../check/incremental.ts'
 import { checkLinearizable } from '../../check/linearizable.ts'
 import { type ObjectModel, objectModels } from '../../check/model.ts'
@@ -85,6 +85,6 @@ export const updateLinearizabilityCheck = (
 /** The incremental checker's verdict. Null if it is off or undecided: the caller must then use `checkRunHistory`. */
 export const incrementalVerdictOf = (check: LinearizabilityCheckState, history: History, lab: Lab): Verdict | null => {
   if (check === null) return null
-  const verdict = incrementalVerdict(check, history, modelOfLab(lab))
+  const verdict = verdictWithCounterexample(check, history, modelOfLab(lab))
   return verdict.answer === 'unknown' ? null : verdict
 }

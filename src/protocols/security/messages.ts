@@ -56,7 +56,7 @@ export type SecureRequest = {
   readonly stampUs: number
   /** Unique to this request, such as `alice:3`, so that a server can recognise a replay. */
   readonly nonce: string
-  /** The access token of the user whose data is requested. A user's data is stored under the user's name. */
+  /** Authorises access to one user's data. The request's key is that user's name. */
   readonly token?: Signed<AccessToken>
 }
 

@@ -27,7 +27,8 @@ export type JobInProgress = {
   readonly firstAttemptNumber: number
   downstreamAttemptCount: number
   /**
-   * The latest request to a backend, even if it has been answered. Null while the worker is processing or backing off.
+   * The request to a backend that the worker is waiting for. Null while the worker is processing or backing off. A
+   * successful reply does not clear it, so it stays set while the worker waits for dependencies.
    */
   inFlight: InFlightAttempt | null
   /** The dependencies that have been called and have not replied yet. */

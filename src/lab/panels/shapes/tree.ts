@@ -21,8 +21,8 @@ export interface TreeShape {
   readonly nodes: readonly TreeNode[]
 }
 
-/** One element of a `TreeBranch`, such as a block of a blockchain. */
-export interface BranchNode {
+/** One element of a `BranchRow`, such as a block of a blockchain. */
+export interface BranchElement {
   readonly label: Label
   /** Whether the node is on an abandoned branch, like an orphaned block. Such a node is drawn hollow and faint. */
   readonly isDropped?: boolean | undefined
@@ -32,7 +32,7 @@ export interface BranchNode {
 }
 
 /** One row of a `BranchesShape`: consecutive tree nodes, from the root or a fork to a leaf. */
-export interface TreeBranch {
+export interface BranchRow {
   /**
    * The index in `BranchesShape.branches` of the branch from which this one forks. It is lower than this branch's own
    * index.
@@ -44,7 +44,7 @@ export interface TreeBranch {
    * The branch's nodes, of which there is at least one. If `startDepth` is 0, the first is the tree's root, which is
    * drawn as plain text.
    */
-  readonly nodes: readonly BranchNode[]
+  readonly nodes: readonly BranchElement[]
   readonly caption: Label
 }
 
@@ -54,5 +54,5 @@ export interface TreeBranch {
  */
 export interface BranchesShape {
   readonly kind: 'branches'
-  readonly branches: readonly TreeBranch[]
+  readonly branches: readonly BranchRow[]
 }

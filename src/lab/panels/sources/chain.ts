@@ -10,7 +10,7 @@ import type { RunView } from '../../run/run-view.ts'
 import { displayNamesOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
-import type { BranchNode, TreeBranch } from '../shapes/tree.ts'
+import type { BranchElement, BranchRow } from '../shapes/tree.ts'
 import { formatStoredValue } from '../value-text.ts'
 
 /** An abandoned branch without payments is hidden once it is this many blocks behind the longest published chain. */
@@ -99,7 +99,7 @@ const nodeOf = (
   isFollowed: boolean,
   blockchain: BlockchainView,
   { colourOf }: PanelPageContext,
-): BranchNode => {
+): BranchElement => {
   const { peers, deliveries, name } = blockchain
   const payees = block.payments.map(({ value }) => formatStoredValue(value))
   const isTheft = payees.includes(block.miner) && peers.some(({ id, isAttacker }) => isAttacker && id === block.miner)
@@ -119,7 +119,7 @@ const branchesOf = (
   paths: readonly ChainSegment[],
   blockchain: BlockchainView,
   pageContext: PanelPageContext,
-): readonly TreeBranch[] => {
+): readonly BranchRow[] => {
   const { peers, pathTo } = blockchain
   const followed = new Set(peers.flatMap(({ tip, secretTip }) => [tip, secretTip ?? tip]).flatMap(pathTo))
   return paths.map((path, index) => {

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../kernel/plural.ts'
 import type { Label } from '../../../lab/panels/label.ts'
-import type { BranchesShape, BranchNode, TreeBranch } from '../../../lab/panels/shapes/tree.ts'
+import type { BranchElement, BranchesShape, BranchRow } from '../../../lab/panels/shapes/tree.ts'
 import { Canvas } from '../../canvas.ts'
 import { type Line, type Span, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
@@ -38,9 +38,9 @@ interface TreeColumn {
   readonly width: number
 }
 
-const tipDepthOf = ({ startDepth, nodes }: TreeBranch): number => startDepth + nodes.length - 1
+const tipDepthOf = ({ startDepth, nodes }: BranchRow): number => startDepth + nodes.length - 1
 
-const fullColumns = (branches: readonly TreeBranch[]): TreeColumn[] => {
+const fullColumns = (branches: readonly BranchRow[]): TreeColumn[] => {
   const first = Math.min(...branches.map(({ startDepth }) => startDepth))
   return Array.from({ length: Math.max(...branches.map(tipDepthOf)) - first + 1 }, (_, index) => {
     const depth = first + index
@@ -73,7 +73,7 @@ const countColumn = (depth: number, text: string): TreeColumn => ({
  * 3. Replace each sequence of nodes without a label, fork or tip by a count.
  * 4. Drop the columns nearest the root.
  */
-const fitColumns = (branches: readonly TreeBranch[], width: number): readonly TreeColumn[] => {
+const fitColumns = (branches: readonly BranchRow[], width: number): readonly TreeColumn[] => {
   const columns = fullColumns(branches)
   const all = (): readonly TreeColumn[] =>
     columns[0]!.depth > 0 ? [countColumn(-1, `${columns[0]!.depth - 1} earlier`), ...columns] : columns
@@ -100,7 +100,7 @@ const fitColumns = (branches: readonly TreeBranch[], width: number): readonly Tr
   return all()
 }
 
-const nodeSpan = ({ label, isDropped }: BranchNode, { form, text, width }: TreeColumn, theme: Theme): Span => {
+const nodeSpan = ({ label, isDropped }: BranchElement, { form, text, width }: TreeColumn, theme: Theme): Span => {
   if (form === 'root') return labelSpan(label)
   if (form === 'count') return { text, style: 'dim' }
   if (!isDropped) return form === 'full' ? labelChip(label, theme, width - 1) : labelSpan({ ...label, text: '■' })
@@ -108,7 +108,7 @@ const nodeSpan = ({ label, isDropped }: BranchNode, { form, text, width }: TreeC
   return { text: hollow, style: [label.tint ?? 'plain', 'dim'] }
 }
 
-const drawBranches = (branches: readonly TreeBranch[], canvas: Canvas, theme: Theme): void => {
+const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: Theme): void => {
   const columns = fitColumns(branches, canvas.width)
   const xOf = (depth: number): number => columns.reduce((x, column) => x + (column.depth < depth ? column.width : 0), 0)
   const put = (x: number, y: number, span: Span): void => {
@@ -155,7 +155,7 @@ const drawBranches = (branches: readonly TreeBranch[], canvas: Canvas, theme: Th
   }
 }
 
-const describeBranch = ({ nodes, caption, parent }: TreeBranch): readonly Line[] =>
+const describeBranch = ({ nodes, caption, parent }: BranchRow): readonly Line[] =>
   [
     `${parent === undefined ? 'One branch runs' : 'Another forks off and runs'} from ${nodes[0]!.label.text} to ${nodes.at(-1)!.label.text}: ${caption.text}.`,
     ...nodes.flatMap(({ label, labelAbove, labelBelow }) =>

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import type { TreeBranch, TreeNode } from '../../../../src/lab/panels/shapes/tree.ts'
+import type { BranchRow, TreeNode } from '../../../../src/lab/panels/shapes/tree.ts'
 import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import type { Panel } from '../../../../src/tui/stage/panel.ts'
 import { branchesPanel } from '../../../../src/tui/stage/shapes/branches.ts'
@@ -24,7 +24,7 @@ const node = (id: string, parents: string[] = [], edge?: string): TreeNode => ({
   notes: [],
 })
 const tree = (...nodes: TreeNode[]) => treePanel({ kind: 'tree', nodes })
-const branch = (startDepth: number, length: number, paysAt: number, parent?: number): TreeBranch => ({
+const branch = (startDepth: number, length: number, paysAt: number, parent?: number): BranchRow => ({
   startDepth,
   parent,
   caption: { text: 'a branch' },
