@@ -53,7 +53,7 @@ import { middlebox, middleboxOptions } from './web/middlebox.ts'
 import { webClient, webClientOptions } from './web/web-client.ts'
 import { webServer, webServerOptions } from './web/web-server.ts'
 
-/** A protocol that labs may name, with the options that they may set. */
+/** What a lab needs of a protocol (`ProtocolEntry`), plus the `summary` and `kind` for docs/protocols.md. */
 export interface RegisteredProtocol {
   readonly protocol: AnyProtocol
   readonly summary: string
@@ -68,112 +68,140 @@ const entry = (
   options: AnyProtocolOptions,
 ): RegisteredProtocol => ({ protocol, kind, summary, options })
 
-/** Throws if two protocols have the same name, because the later one would replace the earlier in every lab. */
-export const indexByName = (entries: readonly RegisteredProtocol[]): ReadonlyMap<string, RegisteredProtocol> => {
-  const byName = new Map<string, RegisteredProtocol>()
-  for (const registered of entries) {
-    const { name } = registered.protocol
-    if (byName.has(name)) throw new Error(`src/protocols/registry.ts has two protocols named "${name}"; rename one`)
-    byName.set(name, registered)
-  }
-  return byName
+/** Throws unless each key is its protocol's `name`, so no two protocols can share a name. */
+export const indexByName = (table: {
+  readonly [name: string]: RegisteredProtocol
+}): ReadonlyMap<string, RegisteredProtocol> => {
+  const entries = Object.entries(table)
+  for (const [key, { protocol }] of entries)
+    if (protocol.name !== key)
+      throw new Error(`src/protocols/registry.ts lists a protocol named "${protocol.name}" as "${key}"; rename one`)
+  return new Map(entries)
 }
 
-/** Every protocol that a lab may name. */
-export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByName([
-  entry(client, 'client', 'Asks a store and waits, retries, gives up.', clientOptions),
-  // In labs: `server`
-  entry(singleServer, 'server', 'One server with one copy.', singleServerOptions),
-  // In labs: `service`
-  entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),
-  // In labs: `balancer`
-  entry(loadBalancer, 'server', 'Passes calls to several servers behind it.', balancerOptions),
-  // In labs: `connection`
-  entry(
+/** Every protocol, by the name that a lab gives after `protocol:`. */
+export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByName({
+  client: entry(client, 'client', 'Asks a store and waits, retries, gives up.', clientOptions),
+  server: entry(singleServer, 'server', 'One server with one copy.', singleServerOptions),
+  service: entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),
+  balancer: entry(loadBalancer, 'server', 'Passes calls to several servers behind it.', balancerOptions),
+  connection: entry(
     tcpLikeConnection,
     'server',
     'A numbered, ordered connection, and what is left of it when it breaks.',
     connectionOptions,
   ),
-  entry(failureDetector, 'server', 'Sends heartbeats, or suspects a machine when they stop.', failureDetectorOptions),
-  entry(logShipping, 'server', 'Ships log records to an archive; a monitor watches both.', logShippingOptions),
-  // In labs: `domain`
-  entry(
+  'failure-detector': entry(
+    failureDetector,
+    'server',
+    'Sends heartbeats, or suspects a machine when they stop.',
+    failureDetectorOptions,
+  ),
+  'log-shipping': entry(
+    logShipping,
+    'server',
+    'Ships log records to an archive; a monitor watches both.',
+    logShippingOptions,
+  ),
+  domain: entry(
     companyService,
     'server',
     "One owner's part of a path, with its own clock and certificate.",
     companyServiceOptions,
   ),
-  // In labs: `on-call`
-  entry(onCallTeam, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
-  entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),
-  // In labs: `stamped-store`
-  entry(
+  'on-call': entry(onCallTeam, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
+  'time-server': entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),
+  'stamped-store': entry(
     lastWriterWinsStore,
     'server',
     'Copies that order writes by their clocks, with or without commit wait.',
     lastWriterWinsStoreOptions,
   ),
-  entry(lockService, 'server', 'Grants leases, each with a higher token.', lockServiceOptions),
-  entry(leaseHolder, 'server', 'Works on a store under a lease.', leaseHolderOptions),
-  entry(fencedStore, 'server', 'A store under a lock; it can refuse old tokens.', fencedStoreOptions),
-  entry(commitCoordinator, 'server', 'Decides for several machines: all commit, or none.', commitCoordinatorOptions),
-  entry(
+  'lock-service': entry(lockService, 'server', 'Grants leases, each with a higher token.', lockServiceOptions),
+  'lease-holder': entry(leaseHolder, 'server', 'Works on a store under a lease.', leaseHolderOptions),
+  'fenced-store': entry(fencedStore, 'server', 'A store under a lock; it can refuse old tokens.', fencedStoreOptions),
+  'commit-coordinator': entry(
+    commitCoordinator,
+    'server',
+    'Decides for several machines: all commit, or none.',
+    commitCoordinatorOptions,
+  ),
+  'commit-participant': entry(
     commitParticipant,
     'server',
     'Does its part of a transaction when the coordinator says so.',
     commitParticipantOptions,
   ),
-  // In labs: `saga`
-  entry(sagaCoordinator, 'server', 'Books at one server after the other, and cancels if one says no.', sagaOptions),
-  entry(middlebox, 'server', 'A router, a tunnel or a balancer on the way.', middleboxOptions),
-  entry(webClient, 'client', 'Asks a web server over connections that it keeps.', webClientOptions),
-  entry(webServer, 'server', 'Answers requests of one version, in one encoding.', webServerOptions),
-  // In labs: `quorum`
-  entry(quorumStore, 'server', 'Replicas without a leader; N, R and W.', quorumOptions),
-  entry(causal, 'server', 'Copies that answer alone and show no effect before its cause.', causalOptions),
-  entry(
+  saga: entry(
+    sagaCoordinator,
+    'server',
+    'Books at one server after the other, and cancels if one says no.',
+    sagaOptions,
+  ),
+  middlebox: entry(middlebox, 'server', 'A router, a tunnel or a balancer on the way.', middleboxOptions),
+  'web-client': entry(webClient, 'client', 'Asks a web server over connections that it keeps.', webClientOptions),
+  'web-server': entry(webServer, 'server', 'Answers requests of one version, in one encoding.', webServerOptions),
+  quorum: entry(quorumStore, 'server', 'Replicas without a leader; N, R and W.', quorumOptions),
+  causal: entry(causal, 'server', 'Copies that answer alone and show no effect before its cause.', causalOptions),
+  'logical-clocks': entry(
     logicalClocks,
     'client',
     'Peers that stamp one shared value. `write(alice to bob)` passes it on.',
     logicalClocksOptions,
   ),
-  entry(crdt, 'server', 'Copies that take every write and can always be merged.', crdtOptions),
-  entry(primaryBackup, 'server', 'A primary that sends its changes to backups.', primaryBackupOptions),
-  entry(database, 'server', 'Transactions at an isolation level, and copies that follow later.', databaseOptions),
-  entry(databaseClient, 'client', 'Reads, computes and writes in transactions.', databaseClientOptions),
-  // In labs: `generals`
-  entry(
+  crdt: entry(crdt, 'server', 'Copies that take every write and can always be merged.', crdtOptions),
+  'primary-backup': entry(
+    primaryBackup,
+    'server',
+    'A primary that sends its changes to backups.',
+    primaryBackupOptions,
+  ),
+  database: entry(
+    database,
+    'server',
+    'Transactions at an isolation level, and copies that follow later.',
+    databaseOptions,
+  ),
+  'database-client': entry(
+    databaseClient,
+    'client',
+    'Reads, computes and writes in transactions.',
+    databaseClientOptions,
+  ),
+  generals: entry(
     byzantineGenerals,
     'server',
     'Generals who agree on an order although some of them lie.',
     byzantineGeneralsOptions,
   ),
-  entry(secureClient, 'client', 'A client that can encrypt, sign, and check who answers.', secureClientOptions),
-  entry(secureServer, 'server', 'A service with a lock against each attack.', secureServerOptions),
-  entry(interceptor, 'client', 'An attacker between a client and a service.', interceptorOptions),
-  // In labs: `api`
-  entry(apiServer, 'server', 'An API whose answers have sizes and take processor time.', apiOptions),
-  entry(apiClient, 'client', 'Fetches a page of many items, in many calls or few.', apiClientOptions),
-  // In labs: `edge`
-  entry(edgeCache, 'server', 'A cache between clients and an API.', edgeOptions),
-  // In labs: `bulk`
-  entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkTransferOptions),
-  // In labs: `locator`
-  entry(
+  'secure-client': entry(
+    secureClient,
+    'client',
+    'A client that can encrypt, sign, and check who answers.',
+    secureClientOptions,
+  ),
+  'secure-server': entry(secureServer, 'server', 'A service with a lock against each attack.', secureServerOptions),
+  interceptor: entry(interceptor, 'client', 'An attacker between a client and a service.', interceptorOptions),
+  api: entry(apiServer, 'server', 'An API whose answers have sizes and take processor time.', apiOptions),
+  'api-client': entry(apiClient, 'client', 'Fetches a page of many items, in many calls or few.', apiClientOptions),
+  edge: entry(edgeCache, 'server', 'A cache between clients and an API.', edgeOptions),
+  bulk: entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkTransferOptions),
+  locator: entry(
     discoveryClient,
     'client',
     'Finds a service by its name and calls it. Also a load balancer.',
     discoveryClientOptions,
   ),
-  // In labs: `instance`
-  entry(serviceInstance, 'server', 'One instance of a service at an address.', serviceInstanceOptions),
-  entry(nameRegistry, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
-  // In labs: `chain`
-  entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),
-  entry(pbft, 'server', 'A replicated log that works although some replicas lie.', pbftOptions),
-  entry(pbftClient, 'client', 'Asks a PBFT store and believes what f+1 replicas say.', pbftClientOptions),
-  entry(raft, 'server', 'A replicated log by an elected leader.', raftOptions),
-  // In labs: `relayed-raft`
-  entry(withRelay(raft), 'server', 'Raft on an overlay that goes around broken links.', raftOptions),
-])
+  instance: entry(serviceInstance, 'server', 'One instance of a service at an address.', serviceInstanceOptions),
+  'name-registry': entry(nameRegistry, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
+  chain: entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),
+  pbft: entry(pbft, 'server', 'A replicated log that works although some replicas lie.', pbftOptions),
+  'pbft-client': entry(
+    pbftClient,
+    'client',
+    'Asks a PBFT store and believes what f+1 replicas say.',
+    pbftClientOptions,
+  ),
+  raft: entry(raft, 'server', 'A replicated log by an elected leader.', raftOptions),
+  'relayed-raft': entry(withRelay(raft), 'server', 'Raft on an overlay that goes around broken links.', raftOptions),
+})

@@ -66,7 +66,9 @@ test.each(listLabs(bundledCourse).map(({ name }) => name))('the states in the la
 
 test('a second protocol with the same name is refused', () => {
   const copy = { ...protocolsByName.get('raft')!, summary: 'A copy that kept its name.' }
-  expect(() => indexByName([...protocolsByName.values(), copy])).toThrow('two protocols named "raft"; rename one')
+  expect(() => indexByName({ ...Object.fromEntries(protocolsByName), copy })).toThrow(
+    'a protocol named "raft" as "copy"; rename one',
+  )
 })
 
 describe('a config with a mistake', () => {
