@@ -20,12 +20,12 @@ import {
   type VersionedItem,
   visibleValue,
 } from '../shared/versioned-item.ts'
-import type { FetchReply, StoreReply } from './messages.ts'
+import { BACKGROUND_REPAIR_ID, type FetchReply, type StoreReply } from './messages.ts'
 import { isRecoveringFromDiskLoss } from './rejoin.ts'
 import { readForReplica, storeForReplica, storeHint } from './replica.ts'
 import {
+  allocateDot,
   isSuspectedDown,
-  nextDot,
   type PendingRequest,
   preferenceList,
   type QuorumMemory,
@@ -40,8 +40,8 @@ import { markSuspect } from './suspicion.ts'
 // call to the replicas of the key, and waits for R or W of them.
 
 /**
- * Starts coordinating a client's read or write, or refuses it. Reads are refused while this node recovers from a lost
- * disk.
+ * Starts coordinating a client's read or write. Either is refused if too few replicas seem reachable
+ * (`shouldFailFast`), and a read also while this node recovers from a lost disk.
  *
  * A refusal tells the client that its write will never take effect. `disk.admissions` therefore records which writes
  * were accepted and which were refused, so that a duplicate of a refused write is refused too.
@@ -102,7 +102,7 @@ const saveAcceptedAndRefusedWrites = (
 const startWrite = (state: QuorumState, from: NodeId, call: Call, now: number, out: QuorumOutbox): void => {
   const { disk, memory } = state
   const { op, key, input } = call
-  const dot = nextDot(disk, key)
+  const dot = allocateDot(disk, key)
   const version: ItemVersion = { value: input, op, dot, atUs: now }
   const item = itemForWrite(memory.config.conflict, version, clientContextOf(call))
   const pending = startRequest(state, 'write', `write ${op}/${call.attempt} ${formatDot(dot)}`, from, call, item, out)
@@ -210,13 +210,11 @@ const sendFetch = (
   } else out.send(progress.contactedNode, { t: 'fetch', id, slot: progress.intendedReplica, key, op })
 }
 
-/**
- * Handles a replica's acknowledgement of a write, or its reply to a read. `m.slot` names the intended replica, which is
- * the sender unless a fallback node has stood in.
- */
+/** Handles a replica's acknowledgement of a write, or its reply to a read. */
 export const receiveReplicaReply = (state: QuorumState, m: StoreReply | FetchReply, out: QuorumOutbox): void => {
-  const pending = state.memory.pending[m.id]
-  const progress = pending?.replicas.find(candidate => candidate.intendedReplica === m.slot)
+  const { id, slot: intendedReplica } = m
+  const pending = state.memory.pending[id]
+  const progress = pending?.replicas.find(candidate => candidate.intendedReplica === intendedReplica)
   if (pending === undefined || progress === undefined) return
   if (m.t === 'stored') {
     progress.stored = true
@@ -230,9 +228,8 @@ export const receiveReplicaReply = (state: QuorumState, m: StoreReply | FetchRep
 }
 
 /**
- * Counts the request's replicas that have `field` set. In a sloppy quorum, one fallback node may take the place of
- * several replicas. Such a node counts once for each of those replicas, or only once if the `distinctStandIns` option
- * is on.
+ * Counts the request's replicas that have `field` set. As in Riak, a node that stands in for several replicas counts
+ * once for each, so even an isolated coordinator reaches a sloppy quorum. `distinctStandIns` turns that off.
  */
 const countReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest, field: 'stored' | 'replied'): number => {
   const done = replicas.filter(progress => progress[field])
@@ -302,16 +299,20 @@ const finishRequest = (state: QuorumState, pending: PendingRequest, out: QuorumO
     for (const { intendedReplica, contactedNode, item, replied, stored } of pending.replicas) {
       if (!replied || stored || itemDigest(item) === itemDigest(newest)) continue
       if (contactedNode === memory.self) storeForReplica(state, intendedReplica, key, newest, out)
-      else out.send(contactedNode, { t: 'store', id: 'repair', slot: intendedReplica, key, item: newest, op: null })
+      else
+        out.send(contactedNode, {
+          t: 'store',
+          id: BACKGROUND_REPAIR_ID,
+          slot: intendedReplica,
+          key,
+          item: newest,
+          op: null,
+        })
     }
   removeRequest(state, pending, out)
 }
 
-/**
- * Handles the replicas that have not replied to request `id` in time, and suspects them of being down. In a sloppy
- * quorum, the request goes to fallback nodes instead, if the client still waits for its reply or a write is to be kept
- * as a hint. In a strict quorum with the `hintedHandoff` option, the coordinator keeps each missed write as a hint.
- */
+/** Suspects the replicas that have not replied to request `id` in time, and goes on without them. */
 export const handleReplicaTimeout = (state: QuorumState, id: string, out: QuorumOutbox): void => {
   const { memory } = state
   const pending = memory.pending[id]
@@ -320,13 +321,17 @@ export const handleReplicaTimeout = (state: QuorumState, id: string, out: Quorum
     const isMissing = pending.phase === 'writing-back' ? !progress.stored : !progress.replied
     if (!isMissing || progress.contactedNode === memory.self) continue
     markSuspect(state, progress.contactedNode, out)
-    replaceReplica(state, pending, progress, out)
+    standInForReplica(state, pending, progress, out)
   }
   if (pending.phase === 'answered') finishRequest(state, pending, out)
   else advanceRequest(state, pending, out)
 }
 
-const replaceReplica = (
+/**
+ * In a sloppy quorum, sends the request to a fallback node instead of a silent replica. In a strict quorum, the
+ * coordinator itself keeps a missed write as a hint, which does not count towards W.
+ */
+const standInForReplica = (
   state: QuorumState,
   pending: PendingRequest,
   progress: ReplicaProgress,
@@ -335,12 +340,13 @@ const replaceReplica = (
   const { memory } = state
   const { sloppy, hintedHandoff } = memory.config
   const { kind, phase, call, item, replicas } = pending
-  const keepsHint = hintedHandoff && kind === 'write' && item !== null
-  if (sloppy && (phase !== 'answered' || keepsHint)) {
+  const needsHint = hintedHandoff && kind === 'write' && item !== null
+  const isClientWaiting = phase !== 'answered'
+  if (sloppy && (isClientWaiting || needsHint)) {
     progress.contactedNode = chooseFallbackNode(memory, call.key, replicas)
     if (kind === 'write' || phase === 'writing-back') sendStore(state, pending, progress, out)
     else sendFetch(state, pending, progress, out)
-  } else if (keepsHint) storeHint(state, progress.intendedReplica, call.key, item, out)
+  } else if (needsHint) storeHint(state, progress.intendedReplica, call.key, item, out)
 }
 
 /**

@@ -11,46 +11,41 @@ import {
 } from '../shared/anti-entropy.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, formatScalar, messageInfo } from '../shared/call-message.ts'
-import { type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
+import { itemDigest, type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
-/**
- * Asks a node to store versions of a key. The receiver is the replica named in `slot`, or a fallback node that stands
- * in for it.
- */
-export type StoreRequest = {
-  readonly t: 'store'
-  /**
-   * Echoed in the acknowledgement: the id of the coordinator's request, `repair` for read repair after the client has
-   * its reply, or `hint <digest>` for hinted handoff.
-   */
-  readonly id: string
-  /**
-   * The replica for which the write is intended. This is normally the receiver. Any other receiver is a fallback node
-   * in a sloppy quorum, and keeps the write as a hint for this replica.
-   */
+type ReplicaRequest = {
+  /** The intended replica. This is the receiver, unless a fallback node stands in for it in a sloppy quorum. */
   readonly slot: NodeId
   readonly key: string
+}
+
+/** Asks a node to store versions of a key. A fallback node keeps them as a hint for the intended replica. */
+export type StoreRequest = ReplicaRequest & {
+  readonly t: 'store'
+  /** One of: the `id` of the coordinator's `PendingRequest`, `BACKGROUND_REPAIR_ID`, or `handoffIdOf(item)`. */
+  readonly id: string
   readonly item: VersionedItem
-  /** The client's operation; null for hinted handoff, and for read repair after the client has its reply. */
+  /** The client's operation; null for background repair and hinted handoff. */
   readonly op: RequestId | null
 }
 /** Acknowledges a `StoreRequest`, and echoes the fields that identify it. */
 export type StoreReply = Omit<StoreRequest, 't' | 'item'> & { readonly t: 'stored' }
 
-/**
- * Asks a node for its versions of a key. The receiver is the replica named in `slot`, or a fallback node that stands in
- * for it.
- */
-export type FetchRequest = {
+/** The `id` of a read repair that is sent after the client has its reply. Nobody waits for its acknowledgement. */
+export const BACKGROUND_REPAIR_ID = 'repair'
+
+const HANDOFF_ID_PREFIX = 'hint '
+
+/** The `id` under which a hint is handed off. The digest lets the sender tell which versions have been acknowledged. */
+export const handoffIdOf = (item: VersionedItem): string => HANDOFF_ID_PREFIX + itemDigest(item)
+
+export const isHandoff = ({ id }: StoreRequest | StoreReply): boolean => id.startsWith(HANDOFF_ID_PREFIX)
+
+/** Asks a node for its versions of a key. */
+export type FetchRequest = ReplicaRequest & {
   readonly t: 'fetch'
-  /** The id of the coordinator's request. Each attempt of the client's operation `op` has its own. */
+  /** The `id` of the coordinator's `PendingRequest`. Each attempt of the client's operation `op` has its own. */
   readonly id: string
-  /**
-   * The replica for which the request is intended. This is the receiver, unless a fallback node stands in for the
-   * replica in a sloppy quorum.
-   */
-  readonly slot: NodeId
-  readonly key: string
   readonly op: RequestId
 }
 /** Answers a `FetchRequest`. `item` is null if the node has no version of the key. */
@@ -89,7 +84,7 @@ export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
       const value = visibleValue(m.item)
       const label = `store ${m.key}=${JSON.stringify(value)} for ${m.slot}`
       if (m.op !== null) return messageInfo(label, 'replicate', itemBytes(m.item), m.op)
-      if (!m.id.startsWith('hint')) return messageInfo(label, 'repair', itemBytes(m.item))
+      if (!isHandoff(m)) return messageInfo(label, 'repair', itemBytes(m.item))
       return messageInfo(`handoff ${label}`, 'repair', itemBytes(m.item), null, formatScalar(value))
     }
     case 'stored':

@@ -46,7 +46,7 @@ import {
   receiveReplicaReply,
   requiredReplies,
 } from './coordinator.ts'
-import { describeQuorumMessage, type QuorumMessage } from './messages.ts'
+import { describeQuorumMessage, isHandoff, type QuorumMessage } from './messages.ts'
 import {
   isRecoveringFromDiskLoss,
   receiveStateTransferReply,
@@ -65,6 +65,7 @@ import {
 } from './replica.ts'
 import {
   bootQuorum,
+  PING_TIMER,
   preferenceList,
   type QuorumDisk,
   type QuorumMemory,
@@ -84,7 +85,7 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
       receiveStoreRequest(state, from, m, out)
       break
     case 'stored':
-      if (m.id.startsWith('hint ')) receiveHandoffAck(state, m, out)
+      if (isHandoff(m)) receiveHandoffAck(state, m, out)
       else receiveReplicaReply(state, m, out)
       break
     case 'fetch':
@@ -117,7 +118,7 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
 }
 
 const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: QuorumOutbox): void => {
-  if (timer === 'probe') pingAndSuspectSilentNodes(state, now, out)
+  if (timer === PING_TIMER) pingAndSuspectSilentNodes(state, now, out)
   else if (timer === 'gossip') startAntiEntropyRound(state, out)
   else if (timer === 'handoff') handOffHints(state, out)
   else if (timer === 'rejoin') requestStateTransfers(state, out)

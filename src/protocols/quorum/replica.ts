@@ -11,7 +11,7 @@ import {
 import { formatDot, isSameDot } from '../shared/causal-context.ts'
 import { afterMs } from '../shared/timer.ts'
 import { itemDigest, mergeVersionedItems, type VersionedItem } from '../shared/versioned-item.ts'
-import type { FetchRequest, StoreReply, StoreRequest } from './messages.ts'
+import { type FetchRequest, handoffIdOf, isHandoff, type StoreReply, type StoreRequest } from './messages.ts'
 import { isSuspectedDown, preferenceList, type QuorumOutbox, type QuorumState, storedItem } from './state.ts'
 
 const HINTED_HANDOFF_RETRY_MS = 200
@@ -79,9 +79,10 @@ export const storeForReplica = (
  * still lose it.
  */
 export const receiveStoreRequest = (state: QuorumState, from: NodeId, m: StoreRequest, out: QuorumOutbox): void => {
-  storeForReplica(state, m.slot, m.key, m.item, out)
-  if (m.id.startsWith('hint ')) out.note('handed over', { from, key: m.key })
-  out.send(from, { t: 'stored', id: m.id, slot: m.slot, key: m.key, op: m.op })
+  const { id, slot: intendedReplica, key, item, op } = m
+  storeForReplica(state, intendedReplica, key, item, out)
+  if (isHandoff(m)) out.note('handed over', { from, key })
+  out.send(from, { t: 'stored', id, slot: intendedReplica, key, op })
 }
 
 /**
@@ -96,19 +97,11 @@ export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, k
   return mergeVersionedItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
 }
 
-/**
- * Replies to a coordinator's read with this node's versions of the key. `m.slot` names the intended replica, which is
- * another node if this one is standing in for it in a sloppy quorum.
- */
-export const receiveFetchRequest = (state: QuorumState, from: NodeId, m: FetchRequest, out: QuorumOutbox): void =>
-  out.send(from, {
-    t: 'fetched',
-    id: m.id,
-    slot: m.slot,
-    key: m.key,
-    item: readForReplica(state, m.slot, m.key),
-    op: m.op,
-  })
+export const receiveFetchRequest = (state: QuorumState, from: NodeId, m: FetchRequest, out: QuorumOutbox): void => {
+  const { id, slot: intendedReplica, key, op } = m
+  const item = readForReplica(state, intendedReplica, key)
+  out.send(from, { t: 'fetched', id, slot: intendedReplica, key, item, op })
+}
 
 const armHandoff = ({ disk, memory }: QuorumState, out: QuorumOutbox): void => {
   if (memory.isHandoffTimerSet || disk.hints.length === 0) return
@@ -125,23 +118,19 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   memory.isHandoffTimerSet = false
   for (const { replica, key, item } of disk.hints) {
     if (isSuspectedDown(memory, replica)) continue
-    out.send(replica, { t: 'store', id: `hint ${itemDigest(item)}`, slot: replica, key, item, op: null })
+    out.send(replica, { t: 'store', id: handoffIdOf(item), slot: replica, key, item, op: null })
   }
   armHandoff(state, out)
 }
 
-/**
- * Deletes a hint once its intended replica (the message's `slot`) has acknowledged the handoff. The acknowledgement's
- * `id` contains a digest of the versions that were sent. If the hint has gained newer versions since then, the digest
- * does not match and the hint is kept.
- */
+/** Deletes the hint that a replica has acknowledged, unless it has gained newer versions since it was sent. */
 export const receiveHandoffAck = (
   { disk }: QuorumState,
   { id, slot: intendedReplica, key }: StoreReply,
   out: QuorumOutbox,
 ): void => {
   const remaining = disk.hints.filter(
-    hint => hint.replica !== intendedReplica || hint.key !== key || `hint ${itemDigest(hint.item)}` !== id,
+    hint => hint.replica !== intendedReplica || hint.key !== key || handoffIdOf(hint.item) !== id,
   )
   if (remaining.length === disk.hints.length) return
   disk.hints = remaining

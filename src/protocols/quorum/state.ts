@@ -84,14 +84,21 @@ export type QuorumMemory = {
   isHandoffTimerSet: boolean
 }
 
-/**
- * The timers of a quorum node:
- * - `late:<id>` suspects the replicas that have not replied to a request. The request itself goes on.
- * - `forget:<id>` gives the request up.
- * - `probe` sends pings, `gossip` starts a round of anti-entropy, and `handoff` retries hinted handoff.
- * - `rejoin` asks the other nodes for their data again, after this node has lost its disk.
- */
-export type QuorumTimer = `late:${string}` | `forget:${string}` | 'probe' | 'gossip' | 'handoff' | 'rejoin'
+export const PING_TIMER = 'probe'
+
+/** Timers cannot be renamed, because their names appear in traces and seed their random delays. */
+export type QuorumTimer =
+  /** `replicaTimeoutMs` has passed for the request with this id. */
+  | `late:${string}`
+  /** `requestTimeoutMs` has passed for the request with this id. */
+  | `forget:${string}`
+  | typeof PING_TIMER
+  /** Starts a round of anti-entropy. */
+  | 'gossip'
+  /** Retries hinted handoff. */
+  | 'handoff'
+  /** Asks the other nodes for their data again, after this node has lost its disk. */
+  | 'rejoin'
 export type QuorumState = ProtocolState<QuorumDisk, QuorumMemory>
 export type QuorumOutbox = Outbox<QuorumMessage, QuorumTimer>
 
@@ -140,11 +147,8 @@ export const preferenceList = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, k
 
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 
-/**
- * Allocates the unique id of this node's next write to `key`, from the node's incarnation id (`disk.actor`) and a
- * counter.
- */
-export const nextDot = (disk: QuorumDisk, key: string): Dot => {
+/** The unique id of a new write to `key`: this node's incarnation id and the key's next counter. */
+export const allocateDot = (disk: QuorumDisk, key: string): Dot => {
   const n = (Object.hasOwn(disk.writeCounters, key) ? (disk.writeCounters[key] ?? 0) : 0) + 1
   disk.writeCounters[key] = n
   return { node: disk.actor, n }

@@ -2,13 +2,12 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 import { afterMs } from '../shared/timer.ts'
 import { handOffHints } from './replica.ts'
-import { isSuspectedDown, type QuorumOutbox, type QuorumState } from './state.ts'
+import { isSuspectedDown, PING_TIMER, type QuorumOutbox, type QuorumState } from './state.ts'
 
 // Failure detection. A timeout proves nothing, so a slow node is suspected too. Failure is a local notion here, as in
 // Dynamo (section 4.8.3): all that matters to a node is whether another node responds to it.
 
-/** The interval between pings to suspected nodes, if heartbeats are off. */
-const PING_INTERVAL_MS = 200
+const SUSPECT_PING_INTERVAL_MS = 200
 
 /** Suspects `node` of being down, and makes sure that it is pinged until it is heard from again. */
 export const markSuspect = (state: QuorumState, node: NodeId, out: QuorumOutbox): void => {
@@ -34,20 +33,17 @@ export const markAlive = (state: QuorumState, node: NodeId, now: number, out: Qu
 }
 
 /**
- * Sets the timer for the next pings, if it is not set already. With heartbeats off, the timer is set only while some
- * node is suspected.
+ * Schedules the next pings, unless they are scheduled already. Heartbeats are pings to all other nodes. If they are
+ * off, the timer runs only while some node is suspected.
  */
 export const armPingTimer = ({ memory }: QuorumState, out: QuorumOutbox): void => {
   const { heartbeatMs } = memory.config
   if (memory.isPingTimerSet || (heartbeatMs === 0 && memory.suspects.length === 0)) return
   memory.isPingTimerSet = true
-  out.setTimer('probe', afterMs(heartbeatMs > 0 ? heartbeatMs : PING_INTERVAL_MS))
+  out.setTimer(PING_TIMER, afterMs(heartbeatMs > 0 ? heartbeatMs : SUSPECT_PING_INTERVAL_MS))
 }
 
-/**
- * Pings the nodes suspected of being down, and schedules the next pings. With heartbeats on, it pings all other nodes
- * and suspects those that have been silent for `suspectMs`.
- */
+/** Pings the suspected nodes. With heartbeats on, pings all other nodes and suspects those silent for `suspectMs`. */
 export const pingAndSuspectSilentNodes = (state: QuorumState, now: number, out: QuorumOutbox): void => {
   const { memory } = state
   const { heartbeatMs, suspectMs } = memory.config
