@@ -52,11 +52,9 @@ export const raftOptions = defineOptions({
     default: false,
     doc: 'Ask whether an election could be won before raising the term (dissertation, section 9.6).',
   }),
-  // With this option, a server that has heard from a leader within the minimum election timeout also refuses to vote
-  // (Ongaro's dissertation, section 4.2.3).
   checkQuorum: booleanOption({
     default: false,
-    doc: 'A leader that hears from no majority for an election timeout steps down (dissertation, section 6.2).',
+    doc: 'A leader that hears from no majority for an election timeout steps down, and a server that has heard from a leader within the minimum election timeout refuses to vote (dissertation, sections 6.2 and 4.2.3).',
   }),
   reads: enumOption(['read-index', 'lease', 'local', 'connected', 'uncommitted', 'nearest', 'read-only'], {
     doc: 'Who answers a read: the leader after a majority has confirmed that it leads, the leader alone while its lease lasts, or any server at once, which may be stale (dissertation, section 6.4). The others are not Raft. With connected, any server that knows a leader answers (ZooKeeper). With uncommitted, the leader answers from its whole log, committed or not, and with nearest any server does (MongoDB). With read-only, any server answers, and one without a leader uses its whole log (ZooKeeper in read-only mode).',
@@ -98,3 +96,9 @@ export type RaftConfig = ConfigOf<typeof raftOptions>
  * assumes for this long that the leader is alive.
  */
 export const minElectionTimeoutUs = (config: RaftConfig): number => msToUs(config.electionTimeoutMs[0])
+
+/**
+ * Whether a server that leads or has recently heard from a leader ignores vote requests (dissertation, section 4.2.3).
+ * A lease would be unsafe without this rule.
+ */
+export const hasLeaderStickiness = ({ checkQuorum, reads }: RaftConfig): boolean => checkQuorum || reads === 'lease'

@@ -4,7 +4,7 @@ import { NOTES } from '../../kernel/trace-texts.ts'
 import { executeQueuedCalls, redirectPendingReads } from './clients.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { propose, sendHeartbeats } from './leader.ts'
-import { isUpToDate, lastLogIndex, lastLogTerm, sendAfterSync } from './log.ts'
+import { isCandidateLogUpToDate, lastLogIndex, lastLogTerm, sendAfterSync } from './log.ts'
 import type { RequestVote, RequestVoteReply } from './messages.ts'
 import { newFollowerProgress } from './progress.ts'
 import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
@@ -114,26 +114,18 @@ const createRequestVote = ({ disk, memory }: RaftState, term: number, pre: boole
 })
 
 /**
- * Whether this server is the leader, or has heard from one within the minimum election timeout (Ongaro's dissertation,
- * section 4.2.3). It also corrects `leaderHeardUs` if the clock has jumped backwards.
+ * Moves `leaderHeardUs` back to the present if the clock has jumped backwards. Otherwise `hasRecentLeaderContact` would
+ * stay true until the clock had caught up.
  */
-const hasRecentLeaderContact = ({ memory }: RaftState, now: number): boolean => {
-  if (memory.role === 'leader') return true
-  if (memory.leaderHeardUs === null) return false
-  // A clock that jumped backwards must not extend the time for which the server ignores candidates.
-  if (memory.leaderHeardUs > now) memory.leaderHeardUs = now
-  return now - memory.leaderHeardUs < minElectionTimeoutUs(memory.config)
+export const clampLeaderHeardTime = ({ memory }: RaftState, now: number): void => {
+  if (memory.role !== 'leader' && memory.leaderHeardUs !== null && memory.leaderHeardUs > now)
+    memory.leaderHeardUs = now
 }
 
-/**
- * Whether this server should ignore vote requests, because it is the leader or has recently heard from one (leader
- * stickiness). The rule applies only with the option `checkQuorum` or `reads: lease`. A lease would be unsafe without
- * this rule.
- */
-export const shouldIgnoreCandidates = (state: RaftState, now: number): boolean => {
-  const { checkQuorum, reads } = state.memory.config
-  return (checkQuorum || reads === 'lease') && hasRecentLeaderContact(state, now)
-}
+/** Whether this server is the leader, or has heard from one within the minimum election timeout. */
+export const hasRecentLeaderContact = ({ memory }: RaftState, now: number): boolean =>
+  memory.role === 'leader' ||
+  (memory.leaderHeardUs !== null && now - memory.leaderHeardUs < minElectionTimeoutUs(memory.config))
 
 /** RequestVote RPC, receiver implementation (Figure 2), and PreVote. Call it after `adoptHigherTerm`. */
 export const receiveRequestVote = (
@@ -145,7 +137,7 @@ export const receiveRequestVote = (
 ): void => {
   const { disk, memory } = state
   const { breakRule } = memory.config
-  const upToDate = isUpToDate(disk, m.lastLogIndex, m.lastLogTerm)
+  const upToDate = isCandidateLogUpToDate(m, disk)
   const reply = (voteGranted: boolean): RequestVoteReply => ({
     t: 'request-vote-reply',
     term: disk.currentTerm,
@@ -154,15 +146,17 @@ export const receiveRequestVote = (
     forTerm: m.term,
   })
   if (m.pre) {
-    // PreVote: say whether this server would grant the vote, without changing any state (dissertation, section 9.6).
-    out.send(from, reply(m.term > disk.currentTerm && upToDate && !hasRecentLeaderContact(state, now)))
+    // PreVote: say whether this server would grant the vote, but keep its term and vote (dissertation, section 9.6).
+    const isEligible = m.term > disk.currentTerm && upToDate
+    if (isEligible) clampLeaderHeardTime(state, now)
+    out.send(from, reply(isEligible && !hasRecentLeaderContact(state, now)))
     return
   }
   // Figure 2, step 1: reply false if term < currentTerm (5.1). Step 2: if votedFor is null or candidateId, and
   // candidate's log is at least as up-to-date as receiver's log, grant vote (5.2, 5.4).
   //
   // Normally `adoptHigherTerm` has already raised currentTerm to the candidate's term. It leaves currentTerm alone if
-  // this server has a live leader (`shouldIgnoreCandidates`), and the vote is then refused because the terms differ.
+  // this server has a live leader (`hasLeaderStickiness`), and the vote is then refused because the terms differ.
   const mayVote = disk.votedFor === null || disk.votedFor === m.candidateId || breakRule === 'vote-twice'
   const voteGranted = m.term === disk.currentTerm && mayVote && (upToDate || breakRule === 'skip-log-check')
   if (m.term === disk.currentTerm && mayVote && !voteGranted) out.note(NOTES.refusesVote, { candidate: from })

@@ -5,6 +5,7 @@ import { applyCommitted } from './apply.ts'
 import { armElectionTimer, becomeFollower } from './election.ts'
 import { formatEntries } from './format-log.ts'
 import {
+  abandonEntriesFrom,
   appendEntry,
   discardThrough,
   firstIndexOfTerm,
@@ -155,9 +156,8 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   // entries following it and reply.
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
-    // Figure 13, step 7: discard the entire log. `truncateFrom` is called only to drop the pending replies to clients,
-    // and to lower the durable index.
-    truncateFrom(state, memory.commitIndex + 1)
+    // Figure 13, step 7: discard the entire log. The committed entries live on in the snapshot, but the others may not.
+    abandonEntriesFrom(memory, memory.commitIndex + 1)
     disk.log = []
     disk.lastDiscardedIndex = lastIncludedIndex
     disk.lastDiscardedTerm = lastIncludedTerm

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { freezeJson } from '../../kernel/json.ts'
 import { sendWhenDurable } from '../shared/disk-sync.ts'
-import type { RaftEntry, RaftMessage } from './messages.ts'
-import type { RaftDisk, RaftOutbox, RaftState } from './state.ts'
+import type { RaftEntry, RaftMessage, RequestVote } from './messages.ts'
+import type { RaftDisk, RaftMemory, RaftOutbox, RaftState } from './state.ts'
 
 // Log indices start at 1 and are not renumbered by compaction: `disk.log[0]` has index `disk.lastDiscardedIndex + 1`.
 
@@ -21,21 +21,22 @@ export const lastLogTerm = (disk: RaftDisk): number => termAt(disk, lastLogIndex
 export const entryAt = (disk: RaftDisk, index: number): RaftEntry | undefined =>
   disk.log[index - disk.lastDiscardedIndex - 1]
 
-/**
- * Whether a candidate's log that ends at `index` and `term` is "at least as up-to-date" as this server's log (Raft
- * paper, section 5.4.1). The log with the later last term wins. If the last terms are equal, the longer log wins.
- */
-export const isUpToDate = (disk: RaftDisk, index: number, term: number): boolean => {
+/** Whether a candidate's log is "at least as up-to-date" as this server's (Raft paper, section 5.4.1). */
+export const isCandidateLogUpToDate = (candidate: RequestVote, disk: RaftDisk): boolean => {
   const localTerm = lastLogTerm(disk)
-  return term > localTerm || (term === localTerm && index >= lastLogIndex(disk))
+  return candidate.lastLogTerm === localTerm
+    ? candidate.lastLogIndex >= lastLogIndex(disk)
+    : candidate.lastLogTerm > localTerm
 }
 
-/**
- * Deletes the entry at `index` and all that follow it, lowers the durable index to match, and forgets the clients'
- * writes that waited for those entries.
- */
+/** Deletes the entry at `index` and all that follow it. */
 export const truncateFrom = ({ disk, memory }: RaftState, index: number): void => {
   disk.log.length = Math.max(0, index - disk.lastDiscardedIndex - 1)
+  abandonEntriesFrom(memory, index)
+}
+
+/** Stops counting the entries from `index` on as durable, and forgets the clients' writes that wait for them. */
+export const abandonEntriesFrom = (memory: RaftMemory, index: number): void => {
   const { diskSync } = memory
   diskSync.dirty = true
   diskSync.durablePosition = Math.min(diskSync.durablePosition, index - 1)

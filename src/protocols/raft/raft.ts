@@ -46,14 +46,15 @@ import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { relayReply } from '../shared/forwarding.ts'
 import { receiveRaftCall, serveConfirmedReads } from './clients.ts'
-import { type RaftConfig, raftOptions } from './config.ts'
+import { hasLeaderStickiness, type RaftConfig, raftOptions } from './config.ts'
 import {
   armElectionTimer,
   becomeFollower,
+  clampLeaderHeardTime,
   handleElectionTimeout,
+  hasRecentLeaderContact,
   receiveRequestVote,
   receiveVote,
-  shouldIgnoreCandidates,
 } from './election.ts'
 import { receiveAppendEntries, receiveSnapshot } from './follower.ts'
 import { formatLog } from './format-log.ts'
@@ -77,7 +78,11 @@ import {
  */
 const adoptHigherTerm = (state: RaftState, m: RaftMessage, now: number, out: RaftOutbox): void => {
   if (!('term' in m) || m.term <= state.disk.currentTerm) return
-  if (m.t === 'request-vote' && (m.pre || shouldIgnoreCandidates(state, now))) return
+  if (m.t === 'request-vote' && m.pre) return
+  if (m.t === 'request-vote' && hasLeaderStickiness(state.memory.config)) {
+    clampLeaderHeardTime(state, now)
+    if (hasRecentLeaderContact(state, now)) return
+  }
   becomeFollower(state, m.term, out)
 }
 
@@ -127,7 +132,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
   switch (event.type) {
     case 'started':
       // The server may have acknowledged a leader just before it crashed, and that leader's lease may still be running.
-      // So the restart counts as hearing from a leader (`shouldIgnoreCandidates`).
+      // So the restart counts as hearing from a leader (`hasLeaderStickiness`).
       if (event.restarted) memory.leaderHeardUs = event.now
       armElectionTimer(state, out)
       break
@@ -214,11 +219,11 @@ const view = ({ disk, memory }: RaftState): NodeView => {
   return leaderAuthority === undefined ? common : { authority: leaderAuthority, ...common }
 }
 
-/**
- * The most log entries that an exhaustive search of a lab's states (`lab/explore`) is assumed to reach. `ignoresClock`
- * uses this bound to rule out snapshots during the search.
- */
-const EXHAUSTIVE_SEARCH_LOG_BOUND = 1000
+/** An exhaustive search of a lab's states (`lab/explore`) is assumed never to apply this many log entries. */
+const ENTRIES_BEYOND_SEARCH = 1000
+
+const mayTakeSnapshotInSearch = ({ compactAfter }: Partial<RaftConfig>): boolean =>
+  (compactAfter ?? ENTRIES_BEYOND_SEARCH) < ENTRIES_BEYOND_SEARCH
 
 export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partial<RaftConfig>> = {
   name: 'raft',
@@ -240,14 +245,9 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partia
   }),
   authority,
   describe: describeRaftMessage,
-  // The exhaustive search has fewer states to visit if a server never reads its clock. PreVote, CheckQuorum and leases
-  // read the clock. A leader also reads it to decide when to resend a snapshot, so `compactAfter` must be high enough
-  // that no snapshot is taken during the search.
-  ignoresClock: ({ preVote, checkQuorum, reads, compactAfter }) =>
-    !preVote &&
-    !checkQuorum &&
-    reads !== 'lease' &&
-    (compactAfter ?? EXHAUSTIVE_SEARCH_LOG_BOUND) >= EXHAUSTIVE_SEARCH_LOG_BOUND,
+  // PreVote, CheckQuorum and leases read the clock, and so does a leader that decides when to resend a snapshot.
+  ignoresClock: config =>
+    !config.preVote && !config.checkQuorum && config.reads !== 'lease' && !mayTakeSnapshotInSearch(config),
   noteSentences: {
     'starts an election': '{node} {asks|ask} for votes',
     [NOTES.becomesLeader]: '{node} {leads|lead}',

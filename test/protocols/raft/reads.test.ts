@@ -129,6 +129,16 @@ describe('lease reads (dissertation, section 6.4.1)', () => {
       { voteGranted: false },
     ])
   })
+
+  test.each([false, true])('after its clock is set back, it refuses for just one more timeout (PreVote: %s)', pre => {
+    const node = server({ config: { reads: 'lease' } })
+    const ask = () => sent(node.receive(n3, requestVote({ pre, term: 2, candidateId: n3 })), 'request-vote-reply')
+    node.receive(n2, appendEntries())
+    node.now -= 900_000
+    expect(ask()).toMatchObject([{ voteGranted: false }])
+    node.now += 150_000
+    expect(ask()).toMatchObject([{ voteGranted: true }])
+  })
 })
 
 test('local reads are answered by any server from what it has applied, however old', () => {
