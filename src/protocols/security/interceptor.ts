@@ -41,14 +41,17 @@ import {
 } from './messages.ts'
 
 export const interceptorOptions = defineOptions({
-  passTo: nodeOption({ default: '', doc: 'The service behind it, to which it forwards messages.' }),
-  impersonates: booleanOption({ default: false, doc: 'It impersonates the service when a client opens a connection.' }),
+  passTo: nodeOption({ default: '', doc: 'The service to which the attacker forwards messages.' }),
+  impersonates: booleanOption({
+    default: false,
+    doc: 'The attacker impersonates the service when a client opens a connection.',
+  }),
   encryption: enumOption(encryptionModes, {
     doc: 'What the service accepts: unencrypted requests, individually encrypted requests (box), or encrypted connections.',
   }),
-  signs: booleanOption({ default: false, doc: 'It signs the requests that it forges, with its own key.' }),
-  victim: nodeOption({ default: '', doc: 'The user in whose name it forges requests.' }),
-  account: textOption({ default: 'x', doc: 'The key for which it forges requests.' }),
+  signs: booleanOption({ default: false, doc: 'The attacker signs the requests that it forges, with its own key.' }),
+  victim: nodeOption({ default: '', doc: 'The user in whose name the attacker forges requests.' }),
+  account: textOption({ default: 'x', doc: 'The key for which the attacker forges requests.' }),
 })
 
 type Config = ConfigOf<typeof interceptorOptions>

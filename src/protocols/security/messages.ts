@@ -16,7 +16,8 @@ import type { IdentityProof } from '../shared/service-identity.ts'
  * records. Only the numbering stops replays, so a request without a connection can be replayed, like TLS early data
  * (section 8).
  *
- * `conn` ties a request to its handshake and reply. It is the operation's id, and is not secret.
+ * `conn` ties a request to its handshake and reply. It is the operation's id, and is not secret. A connection's id is
+ * called `session`.
  */
 export type SecureMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
@@ -80,8 +81,8 @@ export type SecureResult =
 type ReplyBody = { readonly op: RequestId; readonly result: SecureResult }
 
 /**
- * How a request can travel: in plaintext (`none`), encrypted individually with the recipient's public key (`box`), or
- * over a TLS-like connection (`connection`).
+ * How a request travels. `none`: in plaintext. `box` (NaCl's word): encrypted on its own, with the recipient's public
+ * key. `connection`: encrypted over a TLS-like connection.
  */
 export const encryptionModes = ['none', 'box', 'connection'] as const
 

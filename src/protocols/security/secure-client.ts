@@ -50,19 +50,25 @@ import {
 } from './messages.ts'
 
 export const secureClientOptions = defineOptions({
-  server: nodeOption({ default: '', doc: 'The address that it sends its requests to.' }),
+  server: nodeOption({ default: '', doc: 'The address to which the client sends its requests.' }),
   name: textOption({
     default: '',
-    doc: 'The service that it expects there; empty if it has the same name as the address.',
+    doc: 'The name of the service that the client expects at `server`; empty if that name is the address.',
   }),
   routes: nodeMappingOption({ doc: 'Keys whose requests go to an address other than `server`, as key=address.' }),
   encryption: enumOption(encryptionModes, {
-    doc: 'How it protects its requests: not at all, by encrypting each one (box), or by encrypting the connection.',
+    doc: 'How the client protects its requests: not at all, by encrypting each one (box), or by encrypting the connection.',
   }),
-  verify: booleanOption({ default: true, doc: 'It accepts only the certificate of the service that it expects.' }),
-  signs: booleanOption({ default: false, doc: 'It signs its requests.' }),
-  trusts: nodeOption({ default: '', doc: 'Who is sent the access token that it gets when it logs in.' }),
-  timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long it waits for an answer.' }),
+  verify: booleanOption({
+    default: true,
+    doc: 'The client accepts only the certificate of the service that it expects.',
+  }),
+  signs: booleanOption({ default: false, doc: 'The client signs its requests.' }),
+  trusts: nodeOption({
+    default: '',
+    doc: 'The node to which the client forwards its access token after logging in; empty for none.',
+  }),
+  timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long the client waits for an answer.' }),
 })
 
 type Config = ConfigOf<typeof secureClientOptions>
@@ -103,15 +109,12 @@ const completeOperation = (memory: Memory, op: RequestId, result: Completion, ou
   out.complete(op, result)
 }
 
-/**
- * Sends the request, in plaintext if `encryptedFor` is null. `connectionId` is the id that the server assigned in the
- * handshake, or null if there is no connection.
- */
+/** Sends the request, in plaintext if `encryptedFor` is null. */
 const sendRequest = (
   memory: Memory,
   pending: Pending,
   encryptedFor: NodeId | null,
-  connectionId: string | null,
+  session: RequestBody['session'],
   out: Out,
 ): void => {
   const { self, config } = memory
@@ -123,7 +126,7 @@ const sendRequest = (
   const contents: RequestBody = {
     request: config.signs ? out.sign(unsigned) : unsigned,
     replyTo: self,
-    session: connectionId,
+    session,
     record: 1,
   }
   pending.isSent = true
@@ -132,11 +135,11 @@ const sendRequest = (
 }
 
 const startOperation = ({ disk, memory }: Client, request: ClientRequest, now: number, out: Out): void => {
-  const { server, name, routes, encryption, timeoutMs } = memory.config
+  const { server, name: serviceName, routes, encryption, timeoutMs } = memory.config
   const { id: op, key } = request
   const [addressForKey] = valuesForName(routes, key)
   const address = (addressForKey ?? server) as NodeId
-  const service = (addressForKey ?? (name || server)) as NodeId
+  const service = (addressForKey ?? (serviceName || server)) as NodeId
   const nonce = ++disk.lastNonce
   out.sync()
   const pending: Pending = { request, address, service, nonce, stampUs: now, isSent: false, encryptedFor: null }
@@ -177,9 +180,9 @@ const receiveReply = (memory: Memory, from: NodeId, { conn, body }: SecureReplyM
   const reply = encryptedFor === null && !isEncrypted(body) ? body : verified
   if (reply?.op === conn) {
     const { result } = reply
-    const { trusts } = memory.config
-    if (trusts !== '' && result.outcome === 'ok' && isToken(result.output))
-      out.send(trusts, { t: 'token', conn, token: result.output })
+    const { trusts: tokenRecipient } = memory.config
+    if (tokenRecipient !== '' && result.outcome === 'ok' && isToken(result.output))
+      out.send(tokenRecipient, { t: 'token', conn, token: result.output })
     completeOperation(memory, conn, { ...result, servedBy: encryptedFor ?? from }, out)
   } else completeOperation(memory, conn, { outcome: 'unknown', reason: 'an answer without proof' }, out)
 }

@@ -64,25 +64,25 @@ export const secureServerOptions = defineOptions({
     default: false,
     doc: 'A request must be signed by the user that it claims to come from.',
   }),
-  members: nodeListOption<string>({ doc: 'The nodes whose signatures it trusts; empty for everybody.' }),
+  members: nodeListOption<string>({ doc: 'The nodes whose signatures the server trusts; empty for everybody.' }),
   freshness: enumOption(['none', 'window', 'nonce', 'both'], {
-    doc: "How it detects a replay: by the request's timestamp, by its nonce, or by both.",
+    doc: "How the server detects a replay: by the request's timestamp, by its nonce, or by both.",
   }),
   windowMs: numberOption({ min: 0, default: 1000, doc: "How far a request's time may be from the server's clock." }),
-  rememberMs: numberOption({ min: 0, default: 2000, doc: 'How long it remembers a nonce.' }),
+  rememberMs: numberOption({ min: 0, default: 2000, doc: 'How long the server remembers a nonce.' }),
   policy: textListOption({
     default: ['*:*'],
     doc: 'Who may do what, as who:kind, with * for any. All else is refused.',
   }),
   issuesFor: textOption({
     default: '',
-    doc: 'It lets users log in: whoever asks gets an access token for the service of this name.',
+    doc: 'The service for which this server issues access tokens, to whoever asks; empty if this server is not a login service.',
   }),
   tokensFrom: nodeOption({
     default: '',
-    doc: 'Whoever asks for a key must present an access token of the user with that name, signed by this node; empty for none.',
+    doc: 'The login service whose access tokens the server requires. A request for the data under the key K needs a token for the user K; empty to require no tokens.',
   }),
-  holds: textListOption({ doc: 'Its initial data, as key=text.' }),
+  holds: textListOption({ doc: "The server's initial data, as key=text." }),
 })
 
 type Config = ConfigOf<typeof secureServerOptions>
@@ -96,8 +96,8 @@ type Memory = {
   readonly self: NodeId
   config: Config
   /**
-   * The sequence number (TLS record number) expected next on each open connection, keyed by the id that this server
-   * gave the connection. A crash closes all connections.
+   * The TLS record number expected next on each open connection, by the connection's id (`session` in messages). A
+   * crash closes all connections.
    */
   nextRecordBySession: { [session: string]: number }
   refusals: { [kind in Refusal['kind']]?: number }
@@ -137,8 +137,7 @@ const openConnection = ({ disk, memory }: Server, from: NodeId, { conn, nonce }:
 
 /**
  * Checks that a request is the next one on an open connection, which a replay is not. If so, advances the connection's
- * expected sequence number and returns true. `session` is the connection's id, and `record` is the request's TLS record
- * sequence number.
+ * expected sequence number and returns true.
  */
 const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record }: RequestBody): boolean => {
   if (session === null || !Object.hasOwn(nextRecordBySession, session) || nextRecordBySession[session] !== record)
@@ -167,8 +166,8 @@ const signatureError = (memory: Memory, request: SecureRequest | Signed<SecureRe
   if (!out.verify(request)) return 'the signature does not fit'
   if (signer !== payload.as) return 'signed by somebody else'
   if (payload.to !== serviceNameOf(memory)) return `meant for ${payload.to}`
-  const { members } = memory.config
-  return members.length === 0 || members.includes(signer) ? null : `${signer} is not known here`
+  const { members: trustedSigners } = memory.config
+  return trustedSigners.length === 0 || trustedSigners.includes(signer) ? null : `${signer} is not known here`
 }
 
 /** Whether a rule `who:kind` of the policy covers the request's claimed sender (`as`) and its kind. */
@@ -287,9 +286,9 @@ const view = ({ disk, memory }: Server): NodeView => {
   return { role: 'server', values: displayedValuesOf(disk.values, ({ index }) => `v${index}`), facts }
 }
 
-const initialValues = (holds: readonly string[]): UnreplicatedStore['values'] =>
+const initialValues = (pairs: readonly string[]): UnreplicatedStore['values'] =>
   Object.fromEntries(
-    parseNameValuePairs(holds).map(([key, value]) => [key, { value, op: 'initial#1' as RequestId, term: 0, index: 0 }]),
+    parseNameValuePairs(pairs).map(([key, value]) => [key, { value, op: 'initial#1' as RequestId, term: 0, index: 0 }]),
   )
 
 /**

@@ -12,14 +12,14 @@ import { afterMs } from '../shared/timer.ts'
  * slow or partitioned.
  */
 export const backendPoolOptions = defineOptions({
-  backends: nodeListOption({ doc: 'The servers behind it.' }),
+  backends: nodeListOption({ doc: 'The servers behind the balancer.' }),
   policy: enumOption(['round-robin', 'least-outstanding'], {
-    doc: 'It gives requests to each server in turn, or to the one with the fewest unanswered requests.',
+    doc: 'The balancer gives requests to each server in turn, or to the one with the fewest unanswered requests.',
   }),
   checkMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'How often it checks the health of every server; a server that misses two checks in a row gets no requests. 0 for never.',
+    doc: 'How often the balancer checks the health of every server; a server that misses two checks in a row gets no requests. 0 for never.',
   }),
   ejectAfter: numberOption({
     integer: true,
@@ -55,6 +55,7 @@ export type BackendPool = {
   statusByBackend: { [backend: string]: BackendStatus }
   /** The index in the option `backends` at which round robin continues. */
   nextIndex: number
+  /** The number of the latest round of health checks, or 0 before the first. */
   checkRound: number
 }
 
@@ -106,7 +107,7 @@ export const availableBackends = (
  * `least-outstanding`, the round robin only breaks ties. A backend listed in `tried` is chosen only if no other is
  * available. Returns undefined if all backends are unhealthy or ejected.
  */
-export const chooseBackend = (
+export const takeNextBackend = (
   pool: BackendPool,
   config: BackendPoolConfig,
   tried: readonly NodeId[],

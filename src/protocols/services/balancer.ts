@@ -42,13 +42,13 @@ import {
   availableBackends,
   type BackendPool,
   backendPoolOptions,
-  chooseBackend,
   createBackendPool,
   readmitBackend,
   receiveHealthCheckReply,
   reconfigureBackendPool,
   recordRequestOutcome,
   startHealthCheckRound,
+  takeNextBackend,
 } from './backend-pool.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 
@@ -57,12 +57,16 @@ export const balancerOptions = defineOptions({
   fanOut: enumOption(['one', 'any', 'majority', 'all'], {
     doc: 'A request goes to one server; or to every server, and needs the answer of any one, of more than half, or of all.',
   }),
-  timeoutMs: numberOption({ min: 0.001, default: 500, doc: 'How long it waits for the servers that it has asked.' }),
+  timeoutMs: numberOption({
+    min: 0.001,
+    default: 500,
+    doc: 'How long the balancer waits for the servers that it has asked.',
+  }),
   retries: numberOption({
     integer: true,
     min: 0,
     default: 0,
-    doc: 'When a request goes to one server: how many others it tries if that one fails.',
+    doc: 'When a request goes to one server: how many others the balancer tries if that one fails.',
   }),
 })
 
@@ -183,7 +187,7 @@ const retryOrFinishCall = (state: BalancerState, id: string, pending: PendingCal
     finishCall(state, id, pending, out)
   else if (pendingCount === 0) {
     const tried = backendRequests.map(({ to }) => to)
-    const next = backendRequests.length <= config.retries ? chooseBackend(pool, config, tried) : undefined
+    const next = backendRequests.length <= config.retries ? takeNextBackend(pool, config, tried) : undefined
     if (next === undefined) finishCall(state, id, pending, out)
     else {
       out.note('asks another', { op: pending.call.op, to: next })
@@ -204,7 +208,7 @@ const receiveCall = (state: BalancerState, from: NodeId, call: Call, out: Out): 
   }
   const available = availableBackends(pool, config)
   const successesNeeded = repliesNeeded(config)
-  const next = config.fanOut === 'one' ? chooseBackend(pool, config, []) : undefined
+  const next = config.fanOut === 'one' ? takeNextBackend(pool, config, []) : undefined
   const targets = config.fanOut === 'one' ? available.filter(node => node === next) : available
   if (targets.length < successesNeeded || targets.length === 0) {
     const unavailable = config.backends.filter(node => !available.includes(node))

@@ -2,9 +2,6 @@
  * The circuit breakers of a service, one for each dependency. A dependency is a node in the `extras` option, such as a
  * recommendation service, which is called beside the backend on every read. The breakers are separate so that one
  * dependency's replies do not mask another's timeouts.
- *
- * Each breaker is stored as a whole `RetryState`, because the breaker functions in `retry-policy.ts` take that type.
- * Only its `circuit` field is used.
  */
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
@@ -18,6 +15,7 @@ import {
   tryPassBreaker,
 } from '../shared/retry-policy.ts'
 
+/** Only `circuit` is used. The rest of each `RetryState` stays because scripts can name any field of a node's state. */
 export type BreakersByDependency = { [dependency: string]: RetryState }
 type Service = {
   readonly config: RetryPolicy & { readonly extras: readonly NodeId[] }
@@ -60,19 +58,16 @@ export const recordDependencyOutcome = (
   if (retry.circuit.is !== previousState) out.note(`circuit ${retry.circuit.is}`, { extra: dependency })
 }
 
-/** The lines on a service's card that show the state of each dependency's circuit breaker. */
-export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service): readonly Fact[] =>
-  config.breakerFailures === 0
-    ? []
-    : config.extras.map(dependency => ({
-        label: `circuit ${dependency}`,
-        value: lookup(dependencyBreakers, dependency)?.circuit.is ?? 'closed',
-      }))
+export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service): readonly Fact[] => {
+  const { extras: dependencies, breakerFailures } = config
+  if (breakerFailures === 0) return []
+  return dependencies.map(dependency => ({
+    label: `circuit ${dependency}`,
+    value: lookup(dependencyBreakers, dependency)?.circuit.is ?? 'closed',
+  }))
+}
 
-/**
- * The story's sentences for the notes `circuit open` and `circuit closed`. `{node}` is replaced by the calling service,
- * and `{extra}` by the dependency, which each note carries in a field called `extra`.
- */
+/** `{extra}` is the dependency. The field is named after the option `extras`, and keeps that name for users' traces. */
 export const breakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
   'circuit closed': '{node} asks {extra} as usual again',

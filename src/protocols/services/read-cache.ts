@@ -28,10 +28,10 @@ export const cachedResult = (
 }
 
 /**
- * Returns the last value seen, however stale, as the result of a read that has failed. Returns null if there is no such
- * value, if the `fallback` option is off, or if the call is a write.
+ * Answers a failed read with the last value seen, however stale, and notes that in the trace. Returns null if there is
+ * no such value, if the `fallback` option is off, or if the call is a write.
  */
-export const fallbackResult = (
+export const serveFallback = (
   { config, lastReadValues }: ServiceMemory,
   { op, kind, key }: Call,
   out: Pick<Outbox<never, never>, 'note'>,

@@ -45,21 +45,21 @@ import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 export const singleServerOptions = defineOptions({
   deduplicate: booleanOption({
     default: false,
-    doc: 'It recognises a repeated operation by its idempotency key and returns the original answer.',
+    doc: 'The server recognises a repeated operation by its idempotency key and returns the original answer.',
   }),
   keyTtlMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'How long it keeps an idempotency key, counted afresh after a restart; 0 for no time limit.',
+    doc: 'How long the server keeps an idempotency key, counted afresh after a restart; 0 for no time limit.',
   }),
   inOrder: booleanOption({
     default: false,
-    doc: "It applies a client's numbered operations in order: early ones wait, and duplicates are dropped.",
+    doc: "The server applies a client's numbered operations in order: early ones wait, and duplicates are dropped.",
   }),
   gapMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'With inOrder, how long it waits for a missing number before it skips it; 0 to wait for ever.',
+    doc: 'With inOrder, how long the server waits for a missing number before skipping it; 0 to wait for ever.',
   }),
   ...queueOptions.declared,
 })

@@ -4,33 +4,36 @@ import { queueOptions } from '../shared/work-queue.ts'
 
 /** The options of a middle-tier service, which passes its callers' requests on to backends (`service.ts`). */
 export const serviceOptions = defineOptions({
-  downstream: nodeListOption({ doc: 'Its backends, in the order in which it asks them.' }),
-  version: textOption({ default: '', doc: 'The name of the release that it runs, shown as a fact; empty for none.' }),
+  downstream: nodeListOption({ doc: "The service's backends, in the order in which it asks them." }),
+  version: textOption({
+    default: '',
+    doc: 'The name of the release that the service runs, shown as a fact; empty for none.',
+  }),
   fallback: booleanOption({
     default: false,
-    doc: 'If the backend does not answer a read, it returns the last value that it saw, however old.',
+    doc: 'If the backend does not answer a read, the service returns the last value that it saw, however old.',
   }),
   cacheMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'How long it caches the answer to a read, like a DNS resolver, which no write invalidates; 0 for no cache.',
+    doc: 'How long the service caches the answer to a read, like a DNS resolver, which no write invalidates; 0 for no cache.',
   }),
   byKey: booleanOption({
     default: false,
     doc: 'Each key belongs to one backend, as in a quorum store, and that one is asked first (Dynamo, section 4.5).',
   }),
   extras: nodeListOption({
-    doc: 'Other services that contribute part of each answer to a read, such as recommendations.',
+    doc: "The service's dependencies: other services that contribute part of each answer to a read, such as recommendations.",
   }),
   partialAnswers: booleanOption({
     default: false,
-    doc: 'If extras do not answer within timeoutMs it leaves their part out. Otherwise it refuses the read.',
+    doc: 'If a dependency (`extras`) does not answer within timeoutMs, the service leaves its part out instead of refusing the read.',
   }),
   bulkhead: numberOption({
     integer: true,
     min: 0,
     default: 0,
-    doc: 'How many workers may wait for any one backend or extra. Further calls fail at once; 0 for no limit.',
+    doc: 'How many workers may wait for any one backend or dependency. Further calls fail at once; 0 for no limit.',
   }),
   ...queueOptions.declared,
   ...retryOptions.declared,

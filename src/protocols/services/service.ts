@@ -58,7 +58,7 @@ import {
 } from '../shared/work-queue.ts'
 import { breakerNoteSentences, recordDependencyOutcome, tryPassDependencyBreaker } from './dependency-breakers.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
-import { cachedResult, fallbackResult, rememberRead } from './read-cache.ts'
+import { cachedResult, rememberRead, serveFallback } from './read-cache.ts'
 import { type ServiceConfig, serviceOptions } from './service-options.ts'
 import {
   type JobInProgress,
@@ -87,7 +87,7 @@ const finishJob = (
 ): void => {
   const { from, call } = job
   if (jobResult?.outcome === 'ok') rememberRead(memory, call, jobResult.output, now)
-  const result = jobResult?.outcome === 'ok' ? jobResult : (fallbackResult(memory, call, out) ?? jobResult)
+  const result = jobResult?.outcome === 'ok' ? jobResult : (serveFallback(memory, call, out) ?? jobResult)
   if (result?.outcome === 'fail') markRefused(memory.queue, call)
   if (result !== null) replyToCall(memory.self, out, from, call, result)
   else out.note(NOTES.gaveUp, { op: call.op, attempts: downstreamAttemptCount })

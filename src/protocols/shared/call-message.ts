@@ -21,7 +21,7 @@ export const formatCall = ({ kind, key, input }: Pick<Call, 'kind' | 'key' | 'in
 /** Formats a successful result as `ok`, followed by the output if there is one, as in `ok 5`. */
 export const formatOk = (output: Json): string => (output === null ? 'ok' : REPLY_PREFIXES.ok + JSON.stringify(output))
 
-/** A value as the map shows it next to a message. Empty for null, arrays and objects. */
+/** Null, arrays and objects give an empty string. */
 export const formatScalar = (value: Json): string => (typeof value === 'object' ? '' : String(value))
 
 const describeCall = ({ op, kind, key, input, attempt }: Call): MessageInfo => {

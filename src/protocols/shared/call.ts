@@ -2,6 +2,9 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest, OperationKind } from '../../kernel/operation.ts'
 
+/** Identifies an operation across all its attempts. `seq` counts the client's operations from 1. */
+export type IdempotencyKey = { readonly client: NodeId; readonly seq: number }
+
 /**
  * The message that carries one attempt of a client's operation to a store. Every store accepts it, so that a lab can
  * swap the store and keep the clients (`client.ts`).
@@ -14,19 +17,14 @@ export interface Call {
   readonly kind: OperationKind
   readonly key: string
   readonly input: Json
-  /**
-   * The call's idempotency key, which is the same in all attempts of an operation. `seq` counts the client's operations
-   * from 1. Null if the client uses no idempotency keys.
-   */
-  readonly session: { readonly client: NodeId; readonly seq: number } | null
+  /** Null if the client uses no idempotency keys. The name is from Raft's client sessions. */
+  readonly session: IdempotencyKey | null
   /**
    * The causal context from the last reply that the client got for this key. The client passes it back unchanged, as in
    * Dynamo's `put` (section 4.3).
    */
   readonly context?: Json
-  /**
-   * The quorum size for this call, as with Cassandra's consistency levels. Undefined if the store's own R or W applies.
-   */
+  /** The quorum size for this call, as with Cassandra's consistency levels. By default, the store's R or W. */
   readonly copies?: number
 }
 

@@ -89,8 +89,8 @@ export const syncIfDirty = <Message, LogPosition>(
 }
 
 /**
- * Sends the messages that waited for the sync that has just finished. If other messages wait for a later sync, sets
- * `dirty` so that `syncIfDirty` starts one.
+ * Handles the `synced` event: advances the durable position, and sends the messages that waited for it. If others wait
+ * for a later sync, sets `dirty` so that `syncIfDirty` starts one.
  */
 export const releaseSyncedMessages = <Message, LogPosition>(
   { diskSync }: SyncingNode<Message, LogPosition>,

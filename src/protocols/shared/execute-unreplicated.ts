@@ -5,25 +5,27 @@ import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Call } from './call.ts'
 import { executeCommand, type KvMachineState } from './kv-machine.ts'
 
-/** The on-disk state of a server without replicas: its values, and how many writes it has applied. */
-export type UnreplicatedStore = { applied: number; values: KvMachineState['values'] }
+/** The on-disk state of a server that keeps the only copy of its data. */
+export type UnreplicatedStore = {
+  /** The number of writes applied so far. */
+  applied: number
+  values: KvMachineState['values']
+}
 
 /**
- * Executes a command immediately on a server without replicas, and returns its output. It does not check for duplicates
- * or sync the disk. Each write is reported in an `applied` note.
+ * Executes a read or write, and returns its output. Each write is reported in an `applied` note. Checking for
+ * duplicates and syncing the disk are left to the caller.
  */
 export const executeUnreplicated = (
   store: UnreplicatedStore,
-  { op, kind, key, input }: Pick<Call, 'op' | 'kind' | 'key' | 'input'>,
+  command: Pick<Call, 'op' | 'kind' | 'key' | 'input'>,
   out: Pick<Outbox<never, never>, 'note'>,
 ): Json => {
-  if (!isRead({ kind })) store.applied += 1
+  if (!isRead(command)) store.applied += 1
+  // There is no log and no election, so the count of writes serves as the index, and the term is always 0.
   const index = store.applied
   const machine: KvMachineState = { values: store.values, sessions: {} }
-  return executeCommand(
-    machine,
-    { op, kind, key, input, session: null },
-    { term: 0, index },
-    (writtenKey, writeOp, over) => out.note(NOTES.applied, { key: writtenKey, op: writeOp, over, index }),
+  return executeCommand(machine, command, { term: 0, index }, (key, op, over) =>
+    out.note(NOTES.applied, { key, op, over, index }),
   )
 }

@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, copyJson, isSameJson, type Json, kvText } from '../../kernel/json.ts'
-import type { Call } from './call.ts'
+import type { Call, IdempotencyKey } from './call.ts'
 
 /**
  * The state machine that a replicated log drives: registers by key, and a table of client sessions that keeps a retried
@@ -25,14 +25,12 @@ export type StoredValue = {
   readonly index: number
 }
 
-/**
- * The latest responses to one client, which may have several operations in flight. `through` is the highest sequence
- * number whose response has been evicted to make room.
- *
- * A command with that number or a lower one may have been executed already, so it must not run. Its output is no longer
- * known either, so it gets no reply.
- */
-export type ClientSession = { through: number; responses: Response[] }
+/** The latest responses to one client, which may have several operations in flight. */
+export type ClientSession = {
+  /** The highest `seq` whose response has been evicted to make room, or 0 if none has. */
+  through: number
+  responses: Response[]
+}
 type Response = { readonly seq: number; readonly output: Json }
 
 /**
@@ -41,7 +39,7 @@ type Response = { readonly seq: number; readonly output: Json }
  */
 export const DEFAULT_RESPONSES_PER_SESSION = 16
 
-/** A client's operation as stored in a log. `session` is its idempotency key, or null if it has none. */
+/** A client's operation as stored in a log. */
 export type KvCommand = Pick<Call, 'op' | 'kind' | 'key' | 'input' | 'session'>
 
 /** The part of a call that is stored in a log. It has no attempt number, so every retry gives the same command. */
@@ -61,7 +59,7 @@ export type WriteListener = (key: string, op: RequestId, overwrittenOp: RequestI
 
 /**
  * The result of applying a command. `repeated`: the output came from the session table, and nothing was executed.
- * `expired`: nothing was executed, because the command is too old to tell whether it has run before.
+ * `expired`: the command is too old to tell whether it has run before, so it must not run, and it gets no reply.
  */
 export type ApplyResult = { readonly is: 'executed' | 'repeated'; readonly output: Json } | { readonly is: 'expired' }
 
@@ -74,21 +72,18 @@ const sessionOf = (machine: KvMachineState, client: NodeId): ClientSession | und
 
 export const readValue = (machine: KvMachineState, key: string): Json => storedAt(machine, key)?.value ?? null
 
-/**
- * Looks up a command's idempotency key (client and sequence number) in the session table, and returns the cached
- * output. Returns `expired` if responses that old have been evicted. Returns undefined if the command is new or
- * `idempotencyKey` is null.
- */
+/** Looks up a command's output in the session table. Returns undefined if the command is new or has no key. */
 export const findCachedResult = (
   machine: KvMachineState,
-  idempotencyKey: KvCommand['session'],
+  idempotencyKey: IdempotencyKey | null,
 ): ApplyResult | undefined => {
   if (idempotencyKey === null) return undefined
   const clientSession = sessionOf(machine, idempotencyKey.client)
   if (clientSession === undefined) return undefined
-  if (idempotencyKey.seq <= clientSession.through) return { is: 'expired' }
-  for (let i = clientSession.responses.length - 1; i >= 0; i -= 1) {
-    const response = clientSession.responses[i] as Response
+  const { through: lastEvictedSeq, responses } = clientSession
+  if (idempotencyKey.seq <= lastEvictedSeq) return { is: 'expired' }
+  for (let i = responses.length - 1; i >= 0; i -= 1) {
+    const response = responses[i] as Response
     if (response.seq === idempotencyKey.seq) return { is: 'repeated', output: response.output }
   }
   return undefined
@@ -100,7 +95,7 @@ export const findCachedResult = (
  */
 export const cacheResponse = (
   machine: KvMachineState,
-  { client, seq }: { client: NodeId; seq: number },
+  { client, seq }: IdempotencyKey,
   output: Json,
   maxResponses = DEFAULT_RESPONSES_PER_SESSION,
 ): void => {
@@ -111,8 +106,8 @@ export const cacheResponse = (
   }
   session.responses.push({ seq, output })
   while (session.responses.length > maxResponses) {
-    const dropped = session.responses.shift() as Response
-    session.through = Math.max(session.through, dropped.seq)
+    const evicted = session.responses.shift() as Response
+    session.through = Math.max(session.through, evicted.seq)
   }
 }
 
@@ -134,7 +129,7 @@ const valueAfterAdd = (old: Json, input: Json): Json => {
  */
 export const executeCommand = (
   machine: KvMachineState,
-  command: KvCommand,
+  command: Omit<KvCommand, 'session'>,
   position: { term: number; index: number },
   onWrite: WriteListener,
 ): Json => {
@@ -181,18 +176,17 @@ export const executeCommand = (
   }
 }
 
-/**
- * Executes a command, or returns its cached result if it has run before. Without an idempotency key, it always runs.
- */
+/** Executes a command, unless its idempotency key is `repeated` or `expired`. Without a key, it always runs. */
 export const applyCommand = (
   machine: KvMachineState,
   command: KvCommand,
   position: { term: number; index: number },
   onWrite: WriteListener,
 ): ApplyResult => {
-  const cached = findCachedResult(machine, command.session)
+  const { session: idempotencyKey } = command
+  const cached = findCachedResult(machine, idempotencyKey)
   if (cached !== undefined) return cached
   const output = executeCommand(machine, command, position, onWrite)
-  if (command.session !== null) cacheResponse(machine, command.session, output)
+  if (idempotencyKey !== null) cacheResponse(machine, idempotencyKey, output)
   return { is: 'executed', output }
 }

@@ -25,7 +25,11 @@ import { createRttEstimator, doubleTimeout, type RttEstimator, recordRoundTrip }
 import { afterUs } from './timer.ts'
 
 export const retryOptions = defineOptions({
-  timeoutMs: numberOption({ min: 0.001, default: 200, doc: 'How long it waits for the answer to one attempt.' }),
+  timeoutMs: numberOption({
+    min: 0.001,
+    default: 200,
+    doc: 'How long the caller waits for the answer to one attempt.',
+  }),
   timeout: enumOption(['fixed', 'adaptive'], {
     doc: 'An adaptive timeout starts at timeoutMs and then follows the measured response times.',
   }),
@@ -176,23 +180,25 @@ export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, rep
 }
 
 /**
- * Decides whether and when to retry the request `name`, given the number of `retries` so far, and charges the retry to
- * the budget. If the retry must wait for a backoff, this sets the timer `pause:<name>` and returns `after a pause`.
+ * Decides whether and when to retry the request `name`, and charges the retry to the budget. Returns:
+ * - `now`: the caller must send the retry at once.
+ * - `after a pause`: the caller must send it when the timer `pause:<name>`, which is set here, fires.
+ * - `none` or `budget spent`: the request has used up its retries, or the caller its retry budget.
  */
 export const scheduleRetry = (
   { config, retry }: Caller,
   name: string,
-  retries: number,
+  retriesSoFar: number,
   out: Timers,
 ): 'now' | 'after a pause' | 'none' | 'budget spent' => {
-  if (retries >= config.retries) return 'none'
+  if (retriesSoFar >= config.retries) return 'none'
   if (config.retryBudget > 0) {
     if (retry.budgetMillitokens < RETRY_COST_MILLITOKENS) return 'budget spent'
     retry.budgetMillitokens -= RETRY_COST_MILLITOKENS
   }
   if (config.backoff === 'none') return 'now'
   // Five doublings already exceed the maximum backoff.
-  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * (1 << Math.min(retries, 5)))
+  const backoffUs = Math.min(MAX_BACKOFF_US, BASE_BACKOFF_US * (1 << Math.min(retriesSoFar, 5)))
   out.setTimer(`pause:${name}`, { minUs: config.jitter === 'full' ? 0 : backoffUs, maxUs: backoffUs })
   return 'after a pause'
 }

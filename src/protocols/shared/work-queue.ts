@@ -27,7 +27,7 @@ export const queueOptions = defineOptions({
     integer: true,
     min: 0,
     default: 0,
-    doc: 'How many requests it works on at the same time; 0 for any number.',
+    doc: 'How many requests the node works on at the same time; 0 for any number.',
   }),
   processingMs: numberOption({ min: 0, default: 0, doc: 'How long a worker takes to process a request.' }),
   processingMaxMs: numberOption({

@@ -26,16 +26,16 @@ import { jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { afterMs } from '../shared/timer.ts'
 
 export const connectionOptions = defineOptions({
-  to: nodeOption({ default: '', doc: 'The node that it sends to; empty for a node that only receives.' }),
+  to: nodeOption({ default: '', doc: 'The node that this one sends to; empty for a node that only receives.' }),
   retransmitMs: numberOption({
     min: 0.001,
     default: 200,
-    doc: 'How long it waits before it resends an unacknowledged message.',
+    doc: 'How long the sender waits before it resends an unacknowledged message.',
   }),
   giveUpMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'After this long without an acknowledgement, the connection counts as broken, and it opens another; 0 for never.',
+    doc: 'After this long without an acknowledgement, the connection counts as broken, and the sender opens another; 0 for never.',
   }),
   deduplicate: booleanOption({
     default: false,

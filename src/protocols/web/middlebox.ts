@@ -22,30 +22,30 @@ import { MIN_MTU_BYTES } from './tcp.ts'
 
 export const middleboxOptions = defineOptions({
   servers: nodeListOption({
-    doc: 'The servers behind it, which get new flows in turn. Empty if it only forwards packets.',
+    doc: 'The servers behind the middlebox, which get new flows in turn. Empty if the middlebox only forwards packets.',
   }),
   idleTimeoutMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'It forgets a flow to its servers that has been idle for this long; 0 for never.',
+    doc: 'The middlebox forgets a flow to its servers that has been idle for this long; 0 for never.',
   }),
   tells: booleanOption({
     default: false,
-    doc: 'It answers a packet from an unknown flow with a reset, instead of dropping it silently.',
+    doc: 'The middlebox answers a packet from an unknown flow with a reset, instead of dropping it silently.',
   }),
   filtersTooBig: booleanOption({
     default: false,
-    doc: 'It drops the ICMP messages that say that a packet was too big.',
+    doc: 'The middlebox drops the ICMP messages that say that a packet was too big.',
   }),
   narrowTo: nodeOption({
     default: '',
-    doc: 'The neighbour behind a link that carries only small packets; empty for none. The lab gives the link itself the same mtu.',
+    doc: 'The neighbour at the other end of a link with a small MTU; empty for none. The lab must set the `mtu` of that link to `linkMtu`.',
   }),
   linkMtu: numberOption({
     integer: true,
     min: MIN_MTU_BYTES,
     default: 1500,
-    doc: 'The largest packet that this link carries, in bytes.',
+    doc: 'The largest packet that the link to `narrowTo` carries, in bytes.',
   }),
 })
 
@@ -100,19 +100,19 @@ const sendBack = (memory: MiddleboxMemory, packet: Packet, segment: PacketSegmen
 }
 
 /**
- * Forwards a packet to its next hop. If the packet exceeds the link's MTU, this middlebox also reports `too-big` to the
- * packet's sender. The oversized packet is still sent, because the simulated link has the same MTU and drops it.
+ * Forwards a packet to its next hop. Dropping an oversized packet is left to the simulated link, so the middlebox only
+ * counts the loss and reports `too-big` to the sender.
  */
 const forward = (memory: MiddleboxMemory, packet: Packet, out: Out): void => {
-  const { config } = memory
+  const { narrowTo: smallMtuNeighbour, linkMtu } = memory.config
   const to = nextHop(memory, packet, packet.up)
   if (to === null) return
   const { segment } = packet
   out.send(to, { ...packet, via: [...packet.via], segment: { ...segment } })
-  if (to !== config.narrowTo || packetBytes(segment) <= config.linkMtu) return
+  if (to !== smallMtuNeighbour || packetBytes(segment) <= linkMtu) return
   memory.dropped += 1
-  out.note('too big', { bytes: packetBytes(segment), mtu: config.linkMtu })
-  sendBack(memory, packet, { k: 'too-big', mtu: config.linkMtu }, out)
+  out.note('too big', { bytes: packetBytes(segment), mtu: linkMtu })
+  sendBack(memory, packet, { k: 'too-big', mtu: linkMtu }, out)
 }
 
 /**
@@ -137,7 +137,8 @@ const routeToServer = (memory: MiddleboxMemory, packet: Packet, now: number, out
   if (entry === undefined) {
     memory.dropped += 1
     out.note('unknown flow', { flow, segment: segment.k })
-    if (config.tells && segment.k !== 'rst') sendBack(memory, packet, { k: 'rst' }, out)
+    const { tells: resetsUnknownFlows } = config
+    if (resetsUnknownFlows && segment.k !== 'rst') sendBack(memory, packet, { k: 'rst' }, out)
     return null
   }
   entry.lastUs = now

@@ -19,10 +19,7 @@ export type WebRequest = {
    * header, which is deprecated (RFC 9110, section 12.5.2), but simple enough for a lab.
    */
   readonly accepts: readonly TextEncoding[] | null
-  /**
-   * Whether the request includes a field that only version 2 of the API knows. Lessons present the request as an order
-   * in a shop, and the new field as a wish for gift wrapping.
-   */
+  /** Whether the request has the field that only version 2 of the API knows. Lessons present it as gift wrapping. */
   readonly newField: boolean
 }
 
@@ -35,8 +32,8 @@ export type WebResponse = {
   readonly body: readonly number[] | null
   readonly charset: TextEncoding | null
   /**
-   * The encodings in which the server can read a request. Null unless the status is 415, which rejects the request's
-   * encoding (RFC 9110, section 12.5.1).
+   * The encodings that the server supports. Null unless the status is 415, which rejects the request's encoding (RFC
+   * 9110, section 12.5.1).
    */
   readonly reads: readonly TextEncoding[] | null
   /** The simulated size of the body in bytes. A large response may have a size but no `body`. */
@@ -45,26 +42,29 @@ export type WebResponse = {
 
 export type WebMessage = WebRequest | WebResponse
 
-/**
- * A packet's payload, modelled on TCP (RFC 9293) and ICMP (RFC 792, 1191). `k` is the kind of segment. `m` is the
- * sequence number of an HTTP message, which each end of a connection counts separately.
- *
- * A data segment carries `length` of a message's `total` bytes, starting at the offset `from`. To simplify the
- * simulation, the segment holds the whole `message`, but only `length` counts towards the packet's size.
- */
+/** A packet's payload, modelled on TCP (RFC 9293) and ICMP (RFC 792, 1191). The tag `k` stands for kind. */
 export type PacketSegment =
   | { readonly k: 'syn'; readonly mss: number }
   | { readonly k: 'syn-ack'; readonly mss: number }
   | {
       readonly k: 'data'
+      /** The number of the HTTP message. Each end of a connection numbers its own. */
       readonly m: number
+      /** The offset in the message of the segment's first byte. */
       readonly from: number
       readonly length: number
+      /** The size of the whole message in bytes. */
       readonly total: number
+      /** Every segment holds the whole message, for simplicity, but only `length` counts towards the packet's size. */
       readonly message: WebMessage
     }
-  /** A cumulative acknowledgement: all bytes of HTTP message number `m` before offset `next` have arrived. */
-  | { readonly k: 'ack'; readonly m: number; readonly next: number }
+  | {
+      readonly k: 'ack'
+      /** The number of the HTTP message. */
+      readonly m: number
+      /** The offset of the message's first missing byte. */
+      readonly next: number
+    }
   | { readonly k: 'rst' | 'fin' }
   | { readonly k: 'echo' | 'echo-reply'; readonly op: RequestId }
   /** ICMP: a packet of this flow was too big for the next link, whose MTU is `mtu` bytes. */
@@ -125,8 +125,8 @@ const describeSegment = (
 ): { readonly label: string; readonly purpose: MessagePurpose; readonly op?: RequestId } => {
   switch (segment.k) {
     case 'data': {
-      const { message, from, length, total } = segment
-      const part = length === total ? '' : ` ${from}-${from + length} of ${total}`
+      const { message, from: offset, length, total } = segment
+      const part = length === total ? '' : ` ${offset}-${offset + length} of ${total}`
       const purpose = message.is === 'request' ? 'request' : 'reply'
       return { label: `${messageLabel(message)}${part}`, purpose, op: message.op }
     }

@@ -26,7 +26,7 @@ export const tcpOptions = defineOptions({
     integer: true,
     min: MIN_MTU_BYTES,
     default: 1500,
-    doc: 'The largest packet that its own link carries, in bytes.',
+    doc: "The largest packet that the node's own link carries, in bytes.",
   }),
 })
 
@@ -36,17 +36,30 @@ const INITIAL_RTO_MS = 300
 /** The connection is abandoned if this many consecutive retransmissions all time out. */
 const MAX_RETRANSMISSIONS = 5
 
-/**
- * An HTTP message that is being sent. `m` is its sequence number, `total` its size in bytes, and `acked` the number of
- * bytes acknowledged so far. `timeouts` counts consecutive retransmission timeouts.
- */
-type OutgoingMessage = {
-  readonly m: number
+type QueuedMessage = {
+  /** The message's size in bytes. */
   readonly total: number
   readonly message: WebMessage
+}
+
+/** An HTTP message that is being sent. */
+type OutgoingMessage = QueuedMessage & {
+  /** The message's number on its connection. */
+  readonly m: number
+  /** The number of bytes acknowledged so far. */
   acked: number
+  /** Consecutive retransmission timeouts. */
   timeouts: number
 }
+
+type ReceiveProgress = {
+  /** The number of the HTTP message that is being received, or 0 before the first. */
+  m: number
+  /** The offset of the message's first missing byte. */
+  next: number
+}
+
+const startOfMessage = (messageNumber: number): ReceiveProgress => ({ m: messageNumber, next: 0 })
 
 /** One end of a TCP connection. It carries whole HTTP messages, numbered from 1, instead of a byte stream. */
 export type TcpConnection = {
@@ -55,6 +68,7 @@ export type TcpConnection = {
   readonly client: NodeId
   /** The middleboxes on the path, from the client to the server. */
   readonly via: readonly NodeId[]
+  /** Null at the client's end, because a middlebox chooses the server. */
   readonly server: NodeId | null
   readonly isClientSide: boolean
   /**
@@ -67,10 +81,9 @@ export type TcpConnection = {
   /** The number of messages that this end has started to send. */
   messageCount: number
   sending: OutgoingMessage | null
-  // The messages that wait until `sending` is acknowledged, each with its size in bytes.
-  sendQueue: { readonly total: number; readonly message: WebMessage }[]
-  /** The HTTP message being received: its number `m`, and the offset `next` of its first missing byte. */
-  receiving: { m: number; next: number }
+  /** The messages that wait until `sending` is acknowledged. */
+  sendQueue: QueuedMessage[]
+  receiving: ReceiveProgress
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: the timers of whoever uses the transport
@@ -87,7 +100,7 @@ export const newTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpConn
   messageCount: 0,
   sending: null,
   sendQueue: [],
-  receiving: { m: 0, next: 0 },
+  receiving: startOfMessage(0),
 })
 
 /**
@@ -119,14 +132,11 @@ const armRetransmitTimer = ({ flow, sending }: TcpConnection, out: Out): void =>
 const sendUnacked = (connection: TcpConnection, segments: 'all' | 'first', out: Out): void => {
   const { sending } = connection
   if (sending === null) return
-  const { m, total, message } = sending
+  const { m: messageNumber, total, message } = sending
   const segmentBytes = maxPayloadBytes(connection)
-  for (let from = sending.acked; from < total; from += segmentBytes) {
-    sendSegment(
-      connection,
-      { k: 'data', m, from, length: Math.min(segmentBytes, total - from), total, message: { ...message } },
-      out,
-    )
+  for (let offset = sending.acked; offset < total; offset += segmentBytes) {
+    const length = Math.min(segmentBytes, total - offset)
+    sendSegment(connection, { k: 'data', m: messageNumber, from: offset, length, total, message: { ...message } }, out)
     if (segments === 'first') break
   }
   armRetransmitTimer(connection, out)
@@ -141,9 +151,9 @@ const startNext = (connection: TcpConnection, out: Out): void => {
   sendUnacked(connection, 'all', out)
 }
 
-/** Sends a message of `total` bytes, or queues it until the earlier ones are acknowledged. */
-export const sendWebMessage = (connection: TcpConnection, message: WebMessage, total: number, out: Out): void => {
-  connection.sendQueue.push({ total, message })
+/** Sends a message, or queues it until the earlier ones are acknowledged. */
+export const sendWebMessage = (connection: TcpConnection, message: WebMessage, sizeBytes: number, out: Out): void => {
+  connection.sendQueue.push({ total: sizeBytes, message })
   startNext(connection, out)
 }
 
@@ -174,19 +184,19 @@ const receiveData = (
   segment: Extract<PacketSegment, { k: 'data' }>,
   out: Out,
 ): WebMessage | null => {
-  const { m, from, length, total, message } = segment
-  // `m` numbers the peer's HTTP messages. The peer starts a new message only once the previous one is acknowledged.
-  if (m === connection.receiving.m + 1) connection.receiving = { m, next: 0 }
+  const { m: messageNumber, from: offset, length, total, message } = segment
+  // The peer starts a new message only once the previous one is acknowledged.
+  if (messageNumber === connection.receiving.m + 1) connection.receiving = startOfMessage(messageNumber)
   const { receiving } = connection
-  if (m > receiving.m) return null
-  if (m < receiving.m) {
-    sendSegment(connection, { k: 'ack', m, next: total }, out)
+  if (messageNumber > receiving.m) return null
+  if (messageNumber < receiving.m) {
+    sendSegment(connection, { k: 'ack', m: messageNumber, next: total }, out)
     return null
   }
-  const previousNext = receiving.next
-  if (from <= receiving.next) receiving.next = Math.max(receiving.next, from + length)
-  sendSegment(connection, { k: 'ack', m, next: receiving.next }, out)
-  return previousNext < total && receiving.next >= total ? message : null
+  const wasIncomplete = receiving.next < total
+  if (offset <= receiving.next) receiving.next = Math.max(receiving.next, offset + length)
+  sendSegment(connection, { k: 'ack', m: messageNumber, next: receiving.next }, out)
+  return wasIncomplete && receiving.next >= total ? message : null
 }
 
 /** Handles an ICMP "packet too big" by lowering the path MTU and resending. */
@@ -210,16 +220,15 @@ export const receiveSegment = (connection: TcpConnection, segment: PacketSegment
 
 /**
  * Handles the expiry of the `rto:` timer: resends the first unacknowledged segment, if any, and restarts the timer with
- * twice the delay. Returns false once `MAX_RETRANSMISSIONS` resends have timed out. The caller should then abandon the
- * connection.
+ * twice the delay. The result tells the caller what to do with the connection.
  */
-export const handleRetransmitTimeout = (connection: TcpConnection, out: Out): boolean => {
+export const handleRetransmitTimeout = (connection: TcpConnection, out: Out): 'keep' | 'abandon' => {
   const { sending } = connection
-  if (sending === null) return true
-  if (sending.timeouts >= MAX_RETRANSMISSIONS) return false
+  if (sending === null) return 'keep'
+  if (sending.timeouts >= MAX_RETRANSMISSIONS) return 'abandon'
   sending.timeouts += 1
   sendUnacked(connection, 'first', out)
-  return true
+  return 'keep'
 }
 
 /** Forgets a connection, and stops retransmitting on it. */

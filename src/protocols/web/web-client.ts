@@ -10,8 +10,6 @@
  * The client sends text as bytes. Options control whether it declares the charset (`declares`), whether it switches to
  * an encoding that the server names in a 415 response (`negotiates`; content negotiation, RFC 9110, section 12), and
  * whether it sends a new field that old servers do not know (`newField`).
- *
- * A `read` of the key `ping`, unlike a `get`, sends an ICMP echo instead of an HTTP request.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -39,21 +37,21 @@ import { canEncode, decodeBytes, encodeText, TEXT_ENCODINGS, type TextEncoding }
 
 export const webClientOptions = defineOptions({
   via: nodeListOption({
-    doc: 'The middleboxes on its path, nearest first; the last one is in front of the servers.',
+    doc: "The middleboxes on the client's path, nearest first; the last one is in front of the servers.",
   }),
-  timeoutMs: numberOption({ min: 0.001, default: 3000, doc: 'How long it waits for an answer.' }),
+  timeoutMs: numberOption({ min: 0.001, default: 3000, doc: 'How long the client waits for an answer.' }),
   keepAliveMs: numberOption({
     min: 0,
     default: 300_000,
-    doc: 'It reuses a connection that has been idle for less than this; 0 for a new connection each time.',
+    doc: 'The client reuses a connection that has been idle for less than this; 0 for a new connection each time.',
   }),
-  charset: enumOption(TEXT_ENCODINGS, { doc: 'The encoding that it writes and reads.' }),
-  declares: booleanOption({ default: false, doc: 'It declares which encoding it uses.' }),
+  charset: enumOption(TEXT_ENCODINGS, { doc: 'The encoding that the client writes and reads.' }),
+  declares: booleanOption({ default: false, doc: 'The client declares which encoding it uses.' }),
   negotiates: booleanOption({
     default: false,
-    doc: 'It changes to an encoding that the server reads, when the server names one.',
+    doc: 'The client changes to an encoding that the server supports, when the server names one.',
   }),
-  newField: booleanOption({ default: false, doc: 'It sends the field that version 2 has added.' }),
+  newField: booleanOption({ default: false, doc: 'The client sends the field that version 2 of the API has added.' }),
   ...tcpOptions.declared,
 })
 
@@ -157,6 +155,9 @@ const startRequest = (state: WebClientState, pending: PendingRequest, now: numbe
   openConnection(state, pending.request.id, out)
 }
 
+/** There is no kind of operation for an ICMP echo, so labs ask for one as a `read` of the key `ping`. */
+const isPing = ({ kind, key }: ClientRequest): boolean => kind === 'read' && key === 'ping'
+
 const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRequest, now: number, out: Out): void => {
   const { self, config, serverEncodings, pending } = state.memory
   // If a server has already listed the encodings that it supports, avoid another 415.
@@ -165,7 +166,7 @@ const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRe
   const newRequest: PendingRequest = { request: { id, kind, key, input }, charset, retried: false }
   pending[id] = newRequest
   out.setTimer(`timeout:${id}`, afterMs(config.timeoutMs))
-  if (kind === 'read' && key === 'ping') {
+  if (isPing(newRequest.request)) {
     const endpoint = { flow: `${self}:ping`, client: self, via: config.via, server: null, isClientSide: true }
     sendSegment(endpoint, { k: 'echo', op: id }, out)
   } else if (kind === 'put' && !canEncode(String(input ?? ''), charset))
@@ -177,14 +178,14 @@ const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRe
 const handleUnsupportedEncoding = (
   state: WebClientState,
   connection: PooledConnection,
-  { op, reads, reason }: WebResponse,
+  { op, reads: serverEncodings, reason }: WebResponse,
   out: Out,
 ): void => {
   const { memory } = state
   const pending = memory.pending[op]
   if (pending === undefined) return
-  if (reads !== null) memory.serverEncodings = [...reads]
-  const fallback = reads?.find(encoding => encoding !== pending.charset)
+  if (serverEncodings !== null) memory.serverEncodings = [...serverEncodings]
+  const fallback = serverEncodings?.find(encoding => encoding !== pending.charset)
   if (!memory.config.negotiates || fallback === undefined || pending.retried) {
     completeRequest(state, op, { outcome: 'fail', reason: `415 ${reason}` }, out)
   } else if (!canEncode(String(pending.request.input ?? ''), fallback)) {
@@ -276,7 +277,7 @@ const handleTimer = (state: WebClientState, timer: WebClientTimer, now: number, 
   if (timer.startsWith('timeout:')) handleTimeout(state, name, out)
   else if (connection === undefined) return
   else if (connection.phase === 'opening') sendSyn(connection, config, out)
-  else if (!handleRetransmitTimeout(connection, out)) handleReset(state, connection, now, out)
+  else if (handleRetransmitTimeout(connection, out) === 'abandon') handleReset(state, connection, now, out)
 }
 
 const on = (

@@ -42,18 +42,21 @@ export const webServerOptions = defineOptions({
     doc: 'Version 2 knows a field that version 1 does not.',
   }),
   unknownFields: enumOption(['refused', 'ignored'], {
-    doc: 'Whether it refuses a request with a field that it does not know, or ignores the field.',
+    doc: 'Whether the server refuses a request with a field that it does not know, or ignores the field.',
   }),
   charset: enumOption(TEXT_ENCODINGS, {
-    doc: 'The encoding that it answers in, and that it assumes when a client does not say which it uses.',
+    doc: 'The encoding that the server answers in, and that it assumes when a client does not say which it uses.',
   }),
-  reads: textListOption<TextEncoding>({ default: ['utf-8'], doc: 'The encodings that it can read.' }),
-  declares: booleanOption({ default: false, doc: 'It declares the encoding of each response.' }),
+  reads: textListOption<TextEncoding>({
+    default: ['utf-8'],
+    doc: 'The encodings that the server supports: it reads requests in them, and answers in one of them if a client does not accept `charset`.',
+  }),
+  declares: booleanOption({ default: false, doc: 'The server declares the encoding of each response.' }),
   largeBytes: numberOption({
     integer: true,
     min: 1,
     default: 6000,
-    doc: 'The size of its answer to a GET of report, in bytes.',
+    doc: 'The size of the response to a GET of the key `report`, in bytes.',
   }),
   ...tcpOptions.declared,
 })
@@ -66,11 +69,13 @@ type WebServerConfig = ConfigOf<typeof webServerOptions>
  */
 type StoredText = { readonly text: string; readonly op: RequestId; readonly n: number }
 
-/**
- * `puts` counts the PUTs that the server has stored. `gifts` counts those in which it also understood `newField`, the
- * field that version 2 of the API adds. Lessons present that field as a customer's wish for gift wrapping.
- */
-type WebServerDisk = { texts: { [key: string]: StoredText }; puts: number; gifts: number }
+type WebServerDisk = {
+  texts: { [key: string]: StoredText }
+  /** The number of PUTs stored. */
+  puts: number
+  /** How many of those were orders with gift wrapping (`newField`) that the server understood. */
+  gifts: number
+}
 type WebServerMemory = {
   readonly self: NodeId
   config: WebServerConfig
@@ -104,17 +109,18 @@ const errorResponse = (op: RequestId, status: 400 | 406 | 415, reason: string): 
 
 const put = ({ disk, memory }: WebServerState, request: WebRequest, out: Out): WebResponse => {
   const { config } = memory
-  const { op, key, body, charset, newField } = request
-  if (newField && config.version < 2) {
+  const { reads: supportedEncodings } = config
+  const { op, key, body, charset, newField: wantsGiftWrapping } = request
+  if (wantsGiftWrapping && config.version < 2) {
     if (config.unknownFields === 'refused') return errorResponse(op, 400, 'unknown field')
     out.note('field ignored', { op })
   }
-  if (charset !== null && !config.reads.includes(charset))
-    return { ...errorResponse(op, 415, `reads ${config.reads.join(', ')}`), reads: [...config.reads] }
+  if (charset !== null && !supportedEncodings.includes(charset))
+    return { ...errorResponse(op, 415, `reads ${supportedEncodings.join(', ')}`), reads: [...supportedEncodings] }
   const over = Object.hasOwn(disk.texts, key) ? (disk.texts[key]?.op ?? null) : null
   disk.puts += 1
   disk.texts[key] = { text: decodeBytes(body ?? [], charset ?? config.charset), op, n: disk.puts }
-  if (newField && config.version >= 2) disk.gifts += 1
+  if (wantsGiftWrapping && config.version >= 2) disk.gifts += 1
   out.note(NOTES.applied, { key, op, over })
   return okResponse(op)
 }
@@ -127,13 +133,14 @@ const put = ({ disk, memory }: WebServerState, request: WebRequest, out: Out): W
  */
 const get = ({ disk, memory }: WebServerState, { op, key, accepts }: WebRequest): WebResponse => {
   const { config } = memory
+  const { reads: supportedEncodings } = config
   if (key === 'report') return { ...okResponse(op), size: config.largeBytes }
   const stored = Object.hasOwn(disk.texts, key) ? disk.texts[key] : undefined
   if (stored === undefined) return okResponse(op)
   const acceptsServerCharset = accepts === null || accepts.includes(config.charset)
   const encoding: TextEncoding | undefined = acceptsServerCharset
     ? config.charset
-    : accepts.find(accepted => config.reads.includes(accepted))
+    : accepts.find(accepted => supportedEncodings.includes(accepted))
   if (encoding === undefined) return errorResponse(op, 406, `writes ${config.charset}`)
   const body = encodeText(stored.text, encoding)
   return { ...okResponse(op), body, charset: config.declares || accepts !== null ? encoding : null, size: body.length }
@@ -200,7 +207,7 @@ const handleTimer = (state: WebServerState, timer: WebServerTimer, out: Out): vo
   const { memory } = state
   const end = memory.connections[timerSuffix(timer)]
   if (end === undefined) return
-  if (!handleRetransmitTimeout(end, out)) {
+  if (handleRetransmitTimeout(end, out) === 'abandon') {
     out.note('gave a connection up', { flow: end.flow })
     removeConnection(state.memory.connections, end.flow, out)
   }
@@ -253,8 +260,8 @@ const view = ({ disk, memory }: WebServerState): NodeView => {
 }
 
 /**
- * An HTTP server that stores texts by key. A client may use an API version or a text encoding that the server does not
- * support. `webServerOptions` has the details.
+ * An HTTP server that stores texts by key, such as the orders of a shop. A client may use an API version or a text
+ * encoding that the server does not support. `webServerOptions` has the details.
  */
 export const webServer: Protocol<WebServerDisk, WebServerMemory, Packet, WebServerTimer, Partial<WebServerConfig>> = {
   name: 'web-server',

@@ -6,8 +6,8 @@ import type { AnyProtocol } from '../../../src/kernel/protocol.ts'
 import {
   availableBackends,
   backendPoolOptions,
-  chooseBackend,
   createBackendPool,
+  takeNextBackend,
 } from '../../../src/protocols/services/backend-pool.ts'
 import { loadBalancer } from '../../../src/protocols/services/balancer.ts'
 import { singleServer } from '../../../src/protocols/services/server.ts'
@@ -220,7 +220,7 @@ test('turns: over any servers and any that are out, nobody is asked twice before
       for (const [i, node] of names.entries())
         if (out[i]) (rotation.statusByBackend[node] as { healthy: boolean }).healthy = false
       const able = availableBackends(rotation, config)
-      const round = () => able.map(() => chooseBackend(rotation, config, []))
+      const round = () => able.map(() => takeNextBackend(rotation, config, []))
       expect(new Set(round())).toEqual(new Set(able))
       expect(round().toSorted()).toEqual([...able].toSorted())
     }),
