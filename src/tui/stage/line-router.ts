@@ -45,6 +45,8 @@ export interface LineAnchor extends Point {
  */
 export const ROUTING_COST = { column: 3, row: 6, shared: 1, bend: 10, crossing: 40, overlap: 400 } as const
 
+const UNREACHED_COST = 2 ** 30
+
 /** Returns the A* heuristic: a lower bound on the cost from a cell to the nearest of `targets`. */
 const remainingCostHeuristic = (
   targets: readonly LineAnchor[],
@@ -145,7 +147,7 @@ export class LineRouter {
     const costByEndState = new Map(
       ends.map(({ x, y, outward, cost }) => [4 * this.#cellAt(x, y) + (outward ^ 2), cost]),
     )
-    const costs = new Int32Array(4 * this.#directionMasks.length).fill(2 ** 30)
+    const costs = new Int32Array(4 * this.#directionMasks.length).fill(UNREACHED_COST)
     const previous = new Int32Array(costs.length)
     const buckets: number[][] = []
     const isDone = new Uint8Array(costs.length)
@@ -155,9 +157,11 @@ export class LineRouter {
       const cell = this.#cellAt(x + DX[direction]!, y + DY[direction]!)
       if (cell < 0) return
       const state = 4 * cell + direction
-      // A blocked cell, such as a card's border, can be entered only if it is one of `ends`. Even that is ruled out on
-      // a line's first step (`from < 0`), because a line needs at least one cell for a message to travel on.
-      const total = cost + (this.#blocked[cell] ? ((from < 0 ? undefined : costByEndState.get(state)) ?? 2 ** 30) : 0)
+      const isFirstStep = from < 0
+      // A line enters a blocked cell, such as a card's border, only to end there. It cannot end on its first step,
+      // because a message needs at least one cell to travel on.
+      if (this.#blocked[cell] && (isFirstStep || !costByEndState.has(state))) return
+      const total = cost + (this.#blocked[cell] ? costByEndState.get(state)! : 0)
       if (total >= costs[state]! || isDone[state]) return
       costs[state] = total
       previous[state] = from

@@ -33,10 +33,8 @@ const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * The most links, cut in both directions, that are drawn as lines among fully connected machines.
- *
- * The working links of such machines normally share one line (a bus), which would mislead if there were more cuts than
- * this. No lines on the map are merged then, and each of these cut links gets only a caption such as `n1 ╳ n4`.
+ * A bus implies that all its machines reach each other, so only this many two-way cuts among them are drawn as
+ * exceptions. With more, every link on the map gets a line of its own, and those cuts get only captions (`n1 ╳ n4`).
  */
 const MAX_CUT_LINES = 3
 
@@ -114,12 +112,12 @@ const bundleFans = (links: readonly MapConnection[], minLinks: number): readonly
  */
 export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): readonly MapConnection[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
-  const used = view.cuts.filter(({ isLinkUnused }) => !isLinkUnused)
+  const relevantCuts = view.cuts.filter(({ isBetweenNonNeighbours }) => !isBetweenNonNeighbours)
   const sideOf = (id: string): boolean | undefined => wall?.sideByNode.get(id)
   const found = new Map<string, MapConnection>()
   for (const pair of [
     ...view.workingLinks,
-    ...(used.length > 0 || wall ? used : view.cuts),
+    ...(relevantCuts.length > 0 || wall ? relevantCuts : view.cuts),
     ...view.selectableLinks,
     ...view.messages,
   ]) {
@@ -141,7 +139,8 @@ export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): rea
   return [...found.values()]
 }
 
-const isCut = ({ state }: MapConnection): boolean => state === 'cut' || state === 'cut-one-way'
+/** A `partitioned` link has no marker of its own, because the partition's line runs across it. */
+const hasCutMarker = ({ state }: MapConnection): boolean => state === 'cut' || state === 'cut-one-way'
 
 /**
  * The map's links, grouped by how they are drawn. A client's home server is the server that the lab file attaches it to
@@ -191,16 +190,14 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
     clients.flatMap(({ id, homeServer }) => (homeServer === null ? [] : [[id, homeServer]])),
   )
   const cliques = findCliques(ids, links)
-  const uncut = new Set(links.filter(link => !isCut(link)).map(pairKey))
-  // An island is a group of machines that the map shows as connected. Links that a partition cuts (`partitioned`) count
-  // as connections here, because they are drawn unbroken, with the partition's line across them.
-  const islands = connectedGroupsOf(ids, (from, to) => uncut.has(pairKey({ from, to })))
+  const unmarked = new Set(links.filter(link => !hasCutMarker(link)).map(pairKey))
+  const visuallyConnectedGroups = connectedGroupsOf(ids, (from, to) => unmarked.has(pairKey({ from, to })))
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOf = (id: string): string | undefined => {
-    const [clique, island] = [cliques, islands].map(groups =>
+    const [clique, connectedGroup] = [cliques, visuallyConnectedGroups].map(groups =>
       groups.findIndex(group => group.includes(homeServerByClient.get(id) ?? id)),
     )
-    return clique === -1 ? undefined : `bus ${clique} ${island}`
+    return clique === -1 ? undefined : `bus ${clique} ${connectedGroup}`
   }
   const groups: LinksByCategory = {
     clientsToHomeServer: [],
@@ -223,9 +220,9 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
     const clientWithHome = [from, to].find(id => homeServerByClient.has(id))
     if (homeServerByClient.get(from) === to || homeServerByClient.get(to) === from)
       groups.clientsToHomeServer.push(link)
-    else if (isCut(link) && busOfIsolated !== undefined)
+    else if (hasCutMarker(link) && busOfIsolated !== undefined)
       groups.buses.push({ ...link, bundle: busOfIsolated, isBus: true })
-    else if (isCut(link)) groups.cuts.push(link)
+    else if (hasCutMarker(link)) groups.cuts.push(link)
     else if (clientWithHome !== undefined)
       groups.clientsBypassingHomeServer.push({
         ...link,

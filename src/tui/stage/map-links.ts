@@ -41,9 +41,10 @@ const DASHED_GLYPHS = '   ╰ ╎╭├ ╯╌┴╮┤┬┼'
  * cells, and a cell is dashed and red only if all the links that are visible in it are cut.
  */
 export const drawMapLinks = ({ canvas, view, drawnLinks }: MapDrawContext): void => {
-  const busy = new Set([...view.workingLinks.filter(({ isInUse }) => isInUse), ...view.messages].map(pairKey))
-  // A link's `letter` is the key that would select it. Only the selected link can have none.
-  const selected = view.selectableLinks.filter(({ letter }) => letter === null).map(pairKey)
+  const busy = new Set(
+    [...view.workingLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(pairKey),
+  )
+  const selected = view.selectableLinks.filter(link => link.selected).map(pairKey)
   for (const { x, y, linksThrough } of cellsOf(drawnLinks).values()) {
     // Where two lines cross without merging, the vertical one hides the horizontal one, so that they do not seem to
     // join.
@@ -169,8 +170,8 @@ export const markCutLinks = (context: MapDrawContext): void => {
 }
 
 /**
- * Marks each selectable link with the letter that selects it, and the selected link (null `letter`) with a cursor. A
- * link that has no cell to itself gets a caption that names its ends instead.
+ * Marks each selectable link with its letter or, if it has none, with the cursor. A link that has no cell to itself
+ * gets a caption that names its ends instead.
  */
 export const markSelectableLinks = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph

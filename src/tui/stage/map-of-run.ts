@@ -19,7 +19,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { cardLinesOf, cleanCardLines, fillCardTemplate, maxCardLines, wordTranslatorOf } from './map-card-text.ts'
 import type { MapCard, MapClient, MapMessage, MapView, NodePair } from './map-view.ts'
-import { mapLinksOfRun } from './network-of-run.ts'
+import { networkLinksOfRun } from './network-of-run.ts'
 import { currentStoryLineIndex, type DrawableLab, openingUs } from './running-lab.ts'
 
 const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
@@ -166,8 +166,8 @@ const mapClientOf = (
 }
 
 /**
- * The id under which a node is drawn. Clients that share a position on the map are drawn as one, under the id of the
- * first of them. Any other node keeps its own id.
+ * The id under which a node is drawn: its own or, for a client in a crowd, that of the crowd's first member.
+ * `resolveMap` gives all members of a crowd the same position object.
  */
 const representativeOf = ({ lab, clients }: Session, id: string): string => {
   const spot = lab.map[id]
@@ -198,8 +198,8 @@ const mapClientsOf = (
   })
 }
 
-/** The label of a message whose protocol provides none. */
-const DEFAULT_MESSAGE_LABELS: { readonly [purpose in MessagePurpose]: string } = {
+/** The fallback for `MessageInfo.word`. */
+const DEFAULT_MESSAGE_WORDS: { readonly [purpose in MessagePurpose]: string } = {
   request: 'request',
   reply: 'reply',
   replicate: 'copy',
@@ -211,7 +211,7 @@ const DEFAULT_MESSAGE_LABELS: { readonly [purpose in MessagePurpose]: string } =
 }
 
 const messageLabelOf = ({ lab }: Session, { word, purpose }: MessageInfo): string =>
-  sanitizeLine(wordTranslatorOf(lab)(word ?? DEFAULT_MESSAGE_LABELS[purpose]))
+  sanitizeLine(wordTranslatorOf(lab)(word ?? DEFAULT_MESSAGE_WORDS[purpose]))
 
 /** A lost message stays on the map until the story has advanced by this many lines. */
 const LOST_MESSAGE_STORY_LINES = 2
@@ -285,7 +285,7 @@ export const mapOfRun = (
   const [cardSet] = shownNames(views, 'cards')
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
-  const { workingLinks, cuts } = mapLinksOfRun(session, running.showsBackgroundTraffic)
+  const { workingLinks, cuts } = networkLinksOfRun(session, running.showsBackgroundTraffic)
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
   const withRepresentatives = <Link extends NodePair>(link: Link): Link => ({
@@ -302,7 +302,7 @@ export const mapOfRun = (
     selectableLinks: servers.flatMap((from, index) =>
       servers.slice(index + 1).flatMap(to => {
         const { selected, letter } = selectionStateOf(selectionState, { type: 'link', from, to })
-        return selected || letter !== null ? [{ from, to, letter }] : []
+        return selected || letter !== null ? [{ from, to, selected, letter }] : []
       }),
     ),
     placeNames: lab.titles,

@@ -9,10 +9,7 @@ import { countRowsOfCards, minMapRows } from './place-cards.ts'
 
 /** The lines of text to reserve in each machine's card if the view has no `maxCardLines`. */
 const DEFAULT_CARD_LINES = 4
-/**
- * The most links that can be labelled on the map with the letter that selects them. More links probably share a drawn
- * line, so their letters go in a legend below the map.
- */
+/** With more lettered links than this, some probably overlap on the map, so all the letters go in a legend instead. */
 const MAX_LETTERS_ON_LINES = 3
 
 /** Memoized, because the map often stays unchanged for many frames while another panel is animating. */
@@ -44,16 +41,26 @@ const splitOffLegend = (
   height: number,
 ): { readonly map: MapView; readonly mapRows: number; readonly legend: readonly Line[] } => {
   const legend = legendOf(view, width).slice(0, height)
-  const selectableLinks = view.selectableLinks.filter(({ letter }) => letter === null || legend.length === 0)
+  const selectableLinks =
+    legend.length === 0
+      ? view.selectableLinks
+      : view.selectableLinks.filter(({ selected }) => selected).map(link => ({ ...link, letter: null }))
   return { map: { ...view, selectableLinks }, mapRows: height - legend.length, legend }
 }
 
-/**
- * Makes a panel of the map. By default, its minimum height is what fits `minCardLines` lines of text on each card. The
- * map asks for at most `maxRows` rows, unless those lines need more. A legend below the map adds its rows to both
- * limits.
- */
-export const mapPanel = (view: MapView, maxRows: number, minHeightOverride?: number, minCardLines = 1): Panel => ({
+interface MapMinimum {
+  /** The lines of text that must fit on each card (default 1). */
+  readonly minCardLines?: number
+  /** Replaces the minimum height that follows from `minCardLines` and the legend. */
+  readonly minPanelRows?: number | undefined
+}
+
+/** The map as a panel. It exceeds `maxRows` only for a legend below the map, or to fit `minCardLines`. */
+export const mapPanel = (
+  view: MapView,
+  maxRows: number,
+  { minCardLines = 1, minPanelRows }: MapMinimum = {},
+): Panel => ({
   heightRange: width => {
     const cardRowCount = countRowsOfCards(view)
     const textLinesPerCard = view.maxCardLines ?? DEFAULT_CARD_LINES
@@ -64,9 +71,10 @@ export const mapPanel = (view: MapView, maxRows: number, minHeightOverride?: num
     // and at least two in total.
     const fullHeight =
       heightWithOneLineCards + cardRowCount * (textLinesPerCard - 1) + 2 * Math.max(1, cardRowCount - 1)
-    const max = Math.max(legibleHeight, Math.min(fullHeight, maxRows))
-    const legend = legendOf(view, width).length
-    return { min: Math.min(max + legend, minHeightOverride ?? legibleHeight + legend), max: max + legend }
+    const legendRows = legendOf(view, width).length
+    const legiblePanelRows = legibleHeight + legendRows
+    const max = Math.max(legibleHeight, Math.min(fullHeight, maxRows)) + legendRows
+    return { min: Math.min(max, minPanelRows ?? legiblePanelRows), max }
   },
   draw: (width, height, theme) => {
     const { map, mapRows, legend } = splitOffLegend(view, width, height)

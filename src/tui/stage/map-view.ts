@@ -57,6 +57,7 @@ export interface MapMessage {
   readonly letter: string | null
 }
 
+/** The two nodes of a link. Their order matters only where a subtype says so. */
 export interface NodePair {
   readonly from: string
   readonly to: string
@@ -64,8 +65,8 @@ export interface NodePair {
 
 /** A link that is cut in the direction from `from` to `to`. */
 export interface MapCut extends NodePair {
-  /** Whether the link would be absent from the map without this cut, because its nodes do not talk to each other. */
-  readonly isLinkUnused?: boolean
+  /** True if the nodes would not be linked even without the cut, and have no recent traffic. */
+  readonly isBetweenNonNeighbours?: boolean
 }
 
 /** An uncut link between two nodes that are configured to talk to each other, or have exchanged messages. */
@@ -74,14 +75,15 @@ export interface WorkingLink extends NodePair {
    * Whether a message is on the link, or was sent over it within the last simulated second. Background traffic counts
    * only while it is shown.
    */
-  readonly isInUse?: boolean
+  readonly hasRecentTraffic?: boolean
   /** The one-way delay, such as `75 ms` or `2–250 ms`. Set only if its median is at least `SLOW_LINK_MS`. */
   readonly delay?: string | undefined
 }
 
 /** A link that the learner has selected, or can select by typing a letter. */
 interface SelectableLink extends NodePair {
-  /** The letter that selects this link. Null if it has none, in which case it is the selected link. */
+  readonly selected: boolean
+  /** The letter that the learner can type to select this link. Null unless the sandbox is offering such letters. */
   readonly letter: string | null
 }
 
@@ -92,7 +94,6 @@ export interface MapView {
   readonly messages: readonly MapMessage[]
   readonly cuts: readonly MapCut[]
   readonly workingLinks: readonly WorkingLink[]
-  /** The selected link, and any links that are labelled with a letter that the learner can type to select them. */
   readonly selectableLinks: readonly SelectableLink[]
   /** Geographical labels, such as cities, spread along the upper edge from left to right. */
   readonly placeNames: readonly string[]

@@ -71,8 +71,8 @@ export const formatLinkDelay = (latencies: readonly Distribution[]): string | un
   return `${[...new Set(ends)].join('–')} ${min < 1000 ? 'ms' : 's'}`
 }
 
-/** A link counts as in use for this long after a message, so that it does not flicker under load. */
-const IN_USE_US = 1_000_000
+/** A message counts as recent for this long, so that its link does not flicker under load. */
+const RECENT_TRAFFIC_US = 1_000_000
 /**
  * How many of the latest events to search for messages. It equals `MIN_EVENTS` in lab/session/recording.ts, the number
  * of recent events that a session keeps even after a rewind. The map therefore looks the same however the learner
@@ -81,40 +81,40 @@ const IN_USE_US = 1_000_000
 const RECENT_EVENTS = 256
 
 /**
- * The `pairKey` of each pair of nodes that has a message in flight, or has exchanged one in the last `IN_USE_US`.
- * Messages sent before the latest `configure` action do not count, because it may have changed which nodes talk to each
- * other.
+ * The `pairKey` of each pair of nodes that has a message in flight, or has exchanged one in the last
+ * `RECENT_TRAFFIC_US`. Messages sent before the latest `configure` action do not count, because it may have changed
+ * which nodes talk to each other.
  */
-const pairsInUse = (
+const pairsWithRecentTraffic = (
   { trace, nowUs, messagesInFlight }: Session,
   includesBackgroundTraffic: boolean,
 ): ReadonlySet<string> => {
   const messages = messagesInFlight.map(({ message }) => message)
   for (const { atUs, effects, cause } of trace.slice(-RECENT_EVENTS).reverse()) {
-    if (atUs < nowUs - IN_USE_US || (cause.type === 'act' && cause.kind === 'configure')) break
+    if (atUs < nowUs - RECENT_TRAFFIC_US || (cause.type === 'act' && cause.kind === 'configure')) break
     for (const effect of effects) if (effect.type === 'sent') messages.push(effect.message)
   }
   return new Set(messages.filter(({ info }) => includesBackgroundTraffic || !isBackgroundTraffic(info)).map(pairKey))
 }
 
 /**
- * Whether a machine may talk to all machines that have the same role in the lab file. The map links such machines
- * before any message is sent. A `term` is taken as the sign of a protocol with elections, such as Raft, whose members
- * all talk to each other.
+ * Whether a machine's protocol lets it talk to all its peers, judging by what the protocol shows on its card. Protocols
+ * with elections, such as Raft, show a `term`; quorums, CRDTs and the like show `replica`; a blockchain shows `miner`.
  */
 const isFullyMeshed = ({ role, term }: NodeView): boolean =>
   term !== undefined || role === 'replica' || role === 'miner'
 
 /**
- * The working links and the cut links that the map draws now. Two nodes are linked if they are replicas of one another,
- * if the configuration of one names the other, or, in most cases, if they have exchanged messages. A client that is
- * attached to a server (`at`) is always linked to that server, and to other servers only while it has traffic with
- * them.
+ * The working links and the cut links that the map draws now. Two nodes are linked if any of these holds:
  *
- * A link with recent traffic is flagged `isInUse`. Background traffic, such as heartbeats, counts for that flag only if
- * `includesBackgroundTraffic` is set.
+ * - They have the same role in the lab file, and a machine with that role `isFullyMeshed`.
+ * - The configuration of one names the other.
+ * - They have exchanged messages, and no knob can configure their link.
+ *
+ * A client that is attached to a server (`at`) is always linked to that server, and to other servers only while it has
+ * traffic with them. Background traffic counts as recent traffic only with `includesBackgroundTraffic`.
  */
-export const mapLinksOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
+export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: boolean): NetworkLinks => {
   const { lab, spec, servers, clients, world } = session
   const nodes = new Map(lab.nodes.map(node => [node.id, node]))
   const configured = new Map(
@@ -124,15 +124,14 @@ export const mapLinksOfRun = (session: Session, includesBackgroundTraffic: boole
   const follows = (a: NodeId, b: NodeId): boolean =>
     paths.some(hops => hops.some((hop, at) => hop === a && hops[at + 1] === b))
   const neighboursUnderAnyKnobValue = configurableNeighboursOf(lab, spec)
-  const inUse = pairsInUse(session, includesBackgroundTraffic)
+  const activePairs = pairsWithRecentTraffic(session, includesBackgroundTraffic)
   const fullyMeshedRoles = new Set(servers.filter(id => isFullyMeshed(session.view(id))).map(id => nodes.get(id)?.role))
   const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
   const areLinked = (a: NodeId, b: NodeId): boolean => {
     if (nodes.get(a)?.role === nodes.get(b)?.role && fullyMeshedRoles.has(nodes.get(a)?.role)) return true
     if (configured.get(a)?.includes(b) || configured.get(b)?.includes(a)) return true
     if (follows(a, b) || follows(b, a)) return true
-    // Nodes that have exchanged messages stay linked, unless a knob can make one node's configuration name the other.
-    // Such a pair follows the current configuration, which was checked above.
+    // A link that a knob can configure follows only the current configuration, which was checked above.
     return (
       (hasSent(a, b) || hasSent(b, a)) &&
       !neighboursUnderAnyKnobValue.get(a)?.has(b) &&
@@ -143,15 +142,15 @@ export const mapLinksOfRun = (session: Session, includesBackgroundTraffic: boole
   const cuts: MapCut[] = []
   const add = (from: NodeId, to: NodeId, isLinked: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
-    const isInUse = inUse.has(pairKey({ from, to }))
-    const isLinkUnused = !isLinked && !isInUse
-    if (isForwardCut) cuts.push({ from, to, isLinkUnused })
-    if (isBackwardCut) cuts.push({ from: to, to: from, isLinkUnused })
-    if (!isLinkUnused && !isForwardCut && !isBackwardCut)
+    const hasRecentTraffic = activePairs.has(pairKey({ from, to }))
+    const isBetweenNonNeighbours = !isLinked && !hasRecentTraffic
+    if (isForwardCut) cuts.push({ from, to, isBetweenNonNeighbours })
+    if (isBackwardCut) cuts.push({ from: to, to: from, isBetweenNonNeighbours })
+    if (!isBetweenNonNeighbours && !isForwardCut && !isBackwardCut)
       workingLinks.push({
         from,
         to,
-        isInUse,
+        hasRecentTraffic,
         delay: formatLinkDelay([latencyOf(session, from, to), latencyOf(session, to, from)]),
       })
   }

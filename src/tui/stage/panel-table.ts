@@ -45,6 +45,7 @@ export interface StageContext {
   readonly minStoryRows?: number
 }
 
+/** A panel, with the section of the stage that it belongs to. */
 export interface StagePanel extends Panel {
   readonly kind: StageSectionKind
 }
@@ -58,10 +59,15 @@ const DEFAULT_MAP_ROWS = 11
 /** The most rows for a map that has no diagram or chart next to it. A taller map would only have longer links. */
 const MAX_MAP_ROWS = 21
 
-/** The map's height if each machine's card has two rows of text and two of border, capped at `DEFAULT_MAP_ROWS`. */
+const TWO_LINE_CARD_ROWS = 4
+
+/**
+ * The map's height if each row of nodes, even one with only clients, is as tall as a card with two lines of text, and
+ * one row is left spare.
+ */
 const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
   const nodeRowCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
-  return Math.min(DEFAULT_MAP_ROWS, 4 * nodeRowCount + 1)
+  return Math.min(DEFAULT_MAP_ROWS, TWO_LINE_CARD_ROWS * nodeRowCount + 1)
 }
 
 const maxMapRows = (context: StageContext, view: MapView): number => {
@@ -74,14 +80,11 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
 const MIN_STORY_ROWS = 4
 
 /**
- * A larger minimum height for the map, used when the stage and the prose are not side by side. The map then takes every
- * row except the `MIN_STORY_ROWS` left for the story, up to its maximum height. Undefined means the usual minimum,
- * which also applies whenever the page shows a diagram or chart.
+ * On a screen that shows one pane at a time, a map without a diagram or chart takes all the rows that the story can
+ * spare, up to its maximum height. Elsewhere this is undefined, and the map has its usual minimum.
  */
 const mapMinHeightOverride = (context: StageContext): number | undefined =>
-  context.layout.isSideBySide || hasDiagramOrChart(context) || asksFor(context, 'lanes')
-    ? undefined
-    : context.layout.rows - MIN_STORY_ROWS
+  context.layout.isSideBySide || hasDiagramOrChart(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
 const pageContextOf = ({
   running: { fromUs: setupEndUs, session },
@@ -103,9 +106,9 @@ const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
 const SECTION_BUILDERS: { readonly [name in StageSectionKind]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
     const view = mapOfRun(context.running, context.selectionState, context.views, context.highlightedNames)
-    // The last argument is `minCardLines`. A map that only fills spare rows, without the page asking for it, is worth
-    // showing only if two lines of text fit on each card.
-    return [mapPanel(view, maxMapRows(context, view), mapMinHeightOverride(context), asksFor(context, 'map') ? 1 : 2)]
+    // A map that only fills spare rows is worth showing only if two lines of text fit on each card.
+    const minCardLines = asksFor(context, 'map') ? 1 : 2
+    return [mapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: mapMinHeightOverride(context) })]
   },
   panel: context =>
     shownNames(context.views, 'panel')
@@ -157,8 +160,8 @@ const allocationOrderOf = (context: StageContext, kind: StageSectionKind): numbe
 }
 
 /**
- * Creates the panels for the stage, from top to bottom. They are the panels that the page asks for, plus any that are
- * added for a large screen or a screen reader. `layOutStack` decides which of them fit.
+ * Creates the stage's panels, from top to bottom. Each of the page's `views` asks for a section, a large screen or a
+ * screen reader may add more, and each section has one or more panels. `layOutStack` decides which of them fit.
  */
 export const createStagePanels = (context: StageContext, screenReader: boolean): readonly StagePanel[] => {
   const required = requiredSections(context.views)

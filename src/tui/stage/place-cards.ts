@@ -146,10 +146,10 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
         columns > CARD_WIDTH.roomy && [...placement.clients.values()].some(box => !areApart([box, ...cards], 7, 0))
       return areApart(cards, gapFor(columns), 0) && !crowdsClients && keepsFrames(placement)
     }) ?? CARD_WIDTH.min
-  // With all cards in one row, reserve two terminal rows so that a client's link can go round one card to reach
-  // another. As a heuristic, this is skipped if there is only one client.
-  const bypass = countRowsOfCards(view) === 1 && view.cards.length > 1 && view.clients.length > 1 ? 2 : 0
-  const tallest = Math.min(lines + 2, Math.floor((size.height - mapMarginRows(view) - bypass) / countRowsOfCards(view)))
+  // With all cards in one row, a client's link that skips a card has to pass above or below it.
+  const reservesBypass = countRowsOfCards(view) === 1 && view.cards.length > 1 && view.clients.length > 1
+  const rowsForCards = size.height - mapMarginRows(view) - (reservesBypass ? 2 : 0)
+  const tallest = Math.min(lines + 2, Math.floor(rowsForCards / countRowsOfCards(view)))
   const placement =
     descending(tallest, 4)
       .map(height => arrange(view, size, { width, height }))

@@ -93,13 +93,10 @@ const routeInOrder = (
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // Within a bundle, the lowest rank is routed first, which normally means the shortest link. A bus (one line that
-  // joins fully connected machines) is the exception. Its working links go longest first, so that the rest can branch
-  // off that trunk. Its cut links follow, so that no working link branches off a cut one.
+  // Within a bundle, the lowest rank is routed first. The longest working link of a bus becomes its trunk, and its cut
+  // links follow the working ones, so that none of its working links branches off a cut one.
   const rank = (link: MapConnection): number =>
-    !link.isBus || link.state !== 'works' || placement.clients.has(link.from) || placement.clients.has(link.to)
-      ? lengthOf(link)
-      : -lengthOf(link)
+    link.isBus && link.state === 'works' ? -lengthOf(link) : lengthOf(link)
   const drawnLinks = new Map<string, DrawnLink>()
   for (const bundle of new Set(links.map(link => link.bundle)))
     for (const link of links.filter(candidate => candidate.bundle === bundle).sort((a, b) => rank(a) - rank(b))) {

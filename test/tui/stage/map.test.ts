@@ -86,11 +86,30 @@ test('every link of a mesh shows the letter that selects it', () => {
   const selectableLinks = view.workingLinks.map(({ from, to }, index) => ({
     from,
     to,
+    selected: false,
     letter: 'abcdefghij'.charAt(index),
   }))
   const panel = mapPanel({ ...view, selectableLinks }, 11)
   const drawn = panel.draw(46, panel.heightRange(46).min, theme).map(plainText).join('\n')
   expect(drawn.match(/[a-j] n\d–n\d/g)).toHaveLength(10)
+})
+
+test.each([2, 5])('among %i machines, the selected link keeps its colour while letters are offered', count => {
+  const view = viewOf(mesh(count))
+  const accentedText = (selectedIndex: number): string => {
+    const selectableLinks = view.workingLinks.map(({ from, to }, index) => ({
+      from,
+      to,
+      selected: index === selectedIndex,
+      letter: 'abcdefghij'.charAt(index),
+    }))
+    const spans = mapPanel({ ...view, selectableLinks }, 11)
+      .draw(46, 15, theme)
+      .flat()
+    return plainText(spans.filter(({ style = 'plain' }) => tonesOf(style).includes('accent')))
+  }
+  expect(accentedText(-1)).not.toMatch(/[─│]/)
+  expect(accentedText(0)).toMatch(/[─│]/)
 })
 
 test('a mesh with many single cuts lists them', () => {
