@@ -21,7 +21,7 @@ export interface ChartBar {
 /** A row of column headers, followed by the data rows. The first column holds the rows' names. */
 type Table = readonly (readonly string[])[]
 
-/** The data of one chart, which shows bars, a table of numbers, or rates over time. */
+/** The data of one chart. It has exactly one of bars, a table and rates, so `bars` is empty for the other two. */
 export interface ChartView {
   readonly title: string
   readonly bars: readonly ChartBar[]
@@ -31,8 +31,7 @@ export interface ChartView {
   readonly rates?: RatesView
 }
 
-const tableOfRun = (session: Session, { table }: LabChart): Table => {
-  if (table === null) return []
+const tableOfRun = (session: Session, table: NonNullable<LabChart['table']>): Table => {
   const cell = (selector: MeasureSelector, column: number): string => {
     const value = session.measure(selector)
     return value === null ? '' : formatQuantity(value, table.columns[column]?.unit ?? 'count')
@@ -59,11 +58,11 @@ export const chartsOfRun = (session: Session, ids: readonly string[] = []): read
     .filter(({ id }) => (id === null ? ids.length === 0 : ids.includes(id)))
     .map(chart => ({
       ...barsOf(session, chart),
-      table: tableOfRun(session, chart),
+      ...(chart.table !== null && { table: tableOfRun(session, chart.table) }),
       ...(chart.rates.length > 0 && { rates: ratesOfRun(session, chart) }),
     }))
 
-const barsOf = (session: Session, { title, unit, bars }: LabChart): Omit<ChartView, 'table'> => ({
+const barsOf = (session: Session, { title, unit, bars }: LabChart): ChartView => ({
   title,
   bars: bars.map(({ label, quantity }) => {
     const value = typeof quantity === 'number' ? quantity : session.measure(quantity)
@@ -101,8 +100,8 @@ export const barText = (
 }
 
 /**
- * Draws as many charts as fit, one below the other. Above each bar, its label is on the left and its value on the
- * right. `timeText` goes at the right end of the first heading.
+ * Draws as many charts as fit, one below the other. If the first to be drawn has bars or rates and does not fit, it is
+ * reduced to its labels and values. `timeText` goes at the right end of the first heading.
  */
 export const drawCharts = (
   views: readonly ChartView[],
@@ -113,23 +112,21 @@ export const drawCharts = (
 ): Line[] => {
   const rows: Line[] = []
   for (const { title, bars, rates, max = Math.max(...bars.map(({ value }) => value ?? 0)), table = [] } of views) {
+    const heading = headingRule(title, rows.length === 0 ? timeText : '', width, theme)
+    const labelledBars = bars.map(({ label, value, valueText }) => ({
+      label: alignLeftAndRight(line(label), line(valueText, 'strong'), width, theme),
+      bar: line(barText(value ?? 0, max, width, theme), 'accent'),
+    }))
+    const ratePlots = rates && drawRates(rates, width, height - rows.length - 1, theme)
     const chartLines = [
-      headingRule(title, rows.length === 0 ? timeText : '', width, theme),
-      ...bars.flatMap(({ label, value, valueText }) => [
-        alignLeftAndRight(line(label), line(valueText, 'strong'), width, theme),
-        line(barText(value ?? 0, max, width, theme), 'accent'),
-      ]),
+      heading,
+      ...labelledBars.flatMap(({ label, bar }) => [label, bar]),
       ...tableLines(table, width),
-      ...(rates ? drawRates(rates, width, height - rows.length - 1, theme) : []),
+      ...(ratePlots?.lines ?? []),
     ]
-    // A chart that does not fit is left out. However, if nothing has been drawn yet and the chart has no table, its
-    // heading, labels and values are still drawn, without the bars.
+    const labelLines = ratePlots?.labelLines ?? labelledBars.map(({ label }) => label)
     if (rows.length + chartLines.length <= height) rows.push(...chartLines, blankLine)
-    else if (rows.length === 0 && table.length === 0)
-      rows.push(
-        ...chartLines.filter((_, row) => row === 0 || (row % 2 === 1 && row < chartLines.length - 1)),
-        blankLine,
-      )
+    else if (rows.length === 0 && table.length === 0) rows.push(heading, ...labelLines, blankLine)
   }
   return [...rows, ...Array.from({ length: Math.max(0, height - rows.length) }, () => blankLine)].slice(0, height)
 }

@@ -78,7 +78,7 @@ const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition =
  * Handles a letter that the lab binds to a knob or to commands. A knob that cannot change mid-run, or that has
  * `restartsOnKeyPress`, restarts the run.
  *
- * Every other bound letter acts on the current run. Playback resumes if it had stopped by itself, but stays paused if
+ * Every other bound letter acts on the current run. Playback resumes if it had paused by itself, but stays paused if
  * the learner paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the letter's
  * commands as concurrent with the latest event.
  */

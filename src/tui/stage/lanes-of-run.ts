@@ -30,7 +30,7 @@ const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: read
   const homeServerOf = (id: string): string => lab.nodes.find(node => node.id === id)?.at ?? id
   return {
     lanes,
-    words: lab.words,
+    arrowLabelOverrides: lab.words,
     laneCutsOf: memoizeLast((cuts: CutLinks) => computeLaneCuts(cuts, lanes, servers, homeServerOf)),
   }
 })

@@ -39,8 +39,8 @@ export interface LanesView {
    * the side nearer the server that it is attached to.
    */
   readonly lanes: readonly Lane[]
-  /** Replacement texts for the labels on message arrows, keyed by the message's `info.word`. */
-  readonly words?: { readonly [word: string]: string }
+  /** Keyed by the default label, `MessageInfo.word`. */
+  readonly arrowLabelOverrides?: { readonly [word: string]: string }
   /**
    * Works out how to show these cut links among the lanes: as dividers for partitions, and as markers for the remaining
    * links.
@@ -118,8 +118,9 @@ const placeArrow = (
   if (from === undefined || to === undefined || from === to) return []
   const crossed = arrow.lost ? partitionColumns.filter(column => column < from !== column < to) : []
   const end = to > from ? Math.min(to - 1, ...crossed) : Math.max(to + 1, ...crossed)
-  const carried = arrow.message.info.word ?? ''
-  return end === from ? [] : [{ from, end, lost: arrow.lost, label: sanitizeLine(view.words?.[carried] ?? carried) }]
+  const word = arrow.message.info.word ?? ''
+  const label = sanitizeLine(view.arrowLabelOverrides?.[word] ?? word)
+  return end === from ? [] : [{ from, end, lost: arrow.lost, label }]
 }
 
 /** Arrows can share a row, so all shafts are drawn before any arrowhead. A label is drawn only if it fits in full. */

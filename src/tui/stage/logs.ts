@@ -9,8 +9,8 @@ const requestOf = (cause: TraceCause): string | undefined =>
   cause.type === 'invoke' ? cause.request.id : cause.type === 'deliver' ? cause.message.info.op : undefined
 
 /**
- * Rewrites the story so far as the machines' log files, merged by timestamps from each machine's own clock. Lines that
- * no machine would log are left out, such as the learner's actions, lost messages and findings.
+ * Turns the story, up to its current line, into the machines' log files, merged by timestamps from each machine's own
+ * clock. Lines that no machine would log are left out, such as the learner's actions, lost messages and findings.
  *
  * With `groupByRequest`, the lines are tagged with their request's id and sorted by that id. The timestamps are
  * ignored, so each request's lines keep their true order.

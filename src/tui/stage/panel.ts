@@ -6,15 +6,15 @@ export interface HeightRange {
   /** The smallest height at which the panel is useful. */
   readonly min: number
   /**
-   * The preferred height. Every panel gets its preferred height before any panel grows further. The default is the
-   * smaller of `max` and `DEFAULT_ROWS`.
+   * The preferred height, raised to `min` if it is less. Every panel gets its preferred height before any panel grows
+   * further. The default is the smaller of `max` and `DEFAULT_ROWS`.
    */
   readonly ideal?: number
   /** The most rows that the panel can use. Infinite for a panel that takes whatever is left. */
   readonly max: number
 }
 
-/** Anything that can be shown on the stage. */
+/** Anything that can be shown on the stage: the map, the story or a chart, as well as one of a lab file's `panels`. */
 export interface Panel {
   /** An optional panel appears only if the required panels can have their ideal height. */
   readonly isOptional?: boolean

@@ -20,16 +20,12 @@ interface PlaybackTimers {
   readonly sinceStoryLineMs: number
 }
 
-/**
- * A run that is playing. `spaceKeepsPlaying` is true for `SPACE_KEEPS_PLAYING_MS` after the learner presses a key that
- * the lab defines. A learner who presses `space` straight afterwards wants to see the key's effect, so `space` does not
- * pause the run then.
- */
+/** A run that is playing. For `spaceKeepsPlaying`, see `SPACE_KEEPS_PLAYING_MS`. */
 export type PlayingRun<Run> = Run & PlaybackTimers & { readonly playing: true; readonly spaceKeepsPlaying: boolean }
 
 /**
- * A run that is not playing. `autoStopped` is true if it ran out of things to show, and false if the learner paused it.
- * Pressing a key that the lab defines resumes an auto-stopped run, but not a paused one.
+ * `autoPaused` is true if the run ran out of things to show, and false if the learner paused it. Only an auto-paused
+ * run resumes when the learner presses a key that the lab defines.
  */
 export type StoppedRun<Run> = Run & { readonly playing: false; readonly autoStopped: boolean }
 
@@ -42,20 +38,13 @@ export interface AdvanceRequest {
   readonly us: number
   /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
   readonly isFastForwarding: boolean
-  /**
-   * The playback speed as a multiple of the initial speed. `us` has already been multiplied by it.
-   *
-   * The replay of an exercise adds at most this many story lines per tick, so at first the learner sees the code for
-   * every line.
-   */
+  /** Starts at 1, and grows while the learner watches. `us` has already been multiplied by it. */
   readonly speedup: number
 }
 
 /** What playback needs from a kind of run: a live simulation, or the replay of an exercise. */
 export interface PlaybackDriver<Run> {
-  /**
-   * Copies the run without the fields that `Playback` adds, so that no old timer or flag survives a start or a stop.
-   */
+  /** Copies the run without the fields that `Playback` adds, so that no old timer or flag survives a start or pause. */
   withoutPlaybackState(run: Run): Run
   /** How many lines the story has. Playback pauses for reading when this grows. */
   storyLineCount(run: Run): number
@@ -81,7 +70,7 @@ export interface PlaybackDriver<Run> {
 
 const ZERO_TIMERS: PlaybackTimers = { quietMs: 0, watchedMs: 0, readingLeftMs: 0, sinceStoryLineMs: 0 }
 
-/** Sets a run playing at its initial speed. For `spaceKeepsPlaying`, see `PlayingRun`. */
+/** Sets a run playing at its initial speed. */
 export const startPlayback = <Run>(
   driver: PlaybackDriver<Run>,
   run: Run,
@@ -93,33 +82,30 @@ export const startPlayback = <Run>(
   playing: true,
 })
 
-/**
- * Pauses a run's playback. Pass `autoStopped` if the run has nothing left to show, and omit it if the learner paused
- * it.
- */
-export const stopPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run, autoStopped = false): StoppedRun<Run> => ({
+export const stopPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): StoppedRun<Run> => ({
   ...driver.withoutPlaybackState(run),
   playing: false,
-  autoStopped,
+  autoStopped: false,
 })
 
 /**
- * Applies a playback key to a run, or returns null for any other key. The space bar, whose action is named `'run'`,
- * toggles playback, but does not pause while `spaceKeepsPlaying` is set. Left and right move by one visible event, and
- * up and down by one story line. Moving pauses playback.
+ * Applies a playback key, or returns null for any other key. Space (`'run'`) plays or pauses. Left and right move by
+ * one visible event, and up and down by one story line. Moving pauses playback.
  */
 export const applyPlaybackAction = <Run>(
   driver: PlaybackDriver<Run>,
-  run: Playback<Run>,
+  playback: Playback<Run>,
   action: KeyAction | undefined,
 ): Playback<Run> | null => {
   if (action === 'run')
-    return !run.playing || run.spaceKeepsPlaying ? startPlayback<Run>(driver, run) : stopPlayback<Run>(driver, run)
+    return !playback.playing || playback.spaceKeepsPlaying
+      ? startPlayback<Run>(driver, playback)
+      : stopPlayback<Run>(driver, playback)
   if (action === 'left' || action === 'right')
-    return stopPlayback(driver, driver.stepEvent(run, action === 'left' ? -1 : 1))
+    return stopPlayback(driver, driver.stepEvent(playback, action === 'left' ? -1 : 1))
   if (action !== 'up' && action !== 'down') return null
-  const next = driver.stepStoryLine(run, action === 'up' ? -1 : 1)
-  return next === run ? run : stopPlayback(driver, next)
+  const next = driver.stepStoryLine(playback, action === 'up' ? -1 : 1)
+  return next === playback ? playback : stopPlayback(driver, next)
 }
 
 /** The real seconds that a message should take to cross the screen, whatever its simulated latency. */
@@ -135,21 +121,22 @@ const QUIET_US_PER_S = 400_000
  */
 const REPETITIVE_AFTER_MS = 3000
 const REAL_TIME_US_PER_S = 1_000_000
+/** A faster message is paced as if it had this latency. */
+const MIN_PACED_LATENCY_US = 200
 
 /**
- * The pace in simulated microseconds per real second. A fixed pace applies if there is one. Otherwise the fastest
- * visible message should take about `MESSAGE_TRAVEL_S`, subject to `REPETITIVE_AFTER_MS`. Null if there is no fixed
- * pace and no visible message.
+ * The driver's fixed pace or, if that is 0, the pace at which the fastest visible message takes `MESSAGE_TRAVEL_S`.
+ * Null if no message is visible either.
  */
 const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: PlayingRun<Run>): number | null => {
   const fixed = driver.fixedPaceUsPerS(run)
   if (fixed > 0) return fixed
   const latencies = driver.latenciesUs(run)
   if (latencies.length === 0) return null
-  const followablePace = Math.max(200, Math.min(...latencies)) / MESSAGE_TRAVEL_S
-  return run.sinceStoryLineMs > REPETITIVE_AFTER_MS && !driver.showsBackgroundTraffic(run)
-    ? Math.max(followablePace, REAL_TIME_US_PER_S)
-    : followablePace
+  const followablePace = Math.max(MIN_PACED_LATENCY_US, Math.min(...latencies)) / MESSAGE_TRAVEL_S
+  // Background traffic adds no story lines, but a learner who has asked to see it wants to follow it.
+  const isRepetitive = run.sinceStoryLineMs > REPETITIVE_AFTER_MS && !driver.showsBackgroundTraffic(run)
+  return isRepetitive ? Math.max(followablePace, REAL_TIME_US_PER_S) : followablePace
 }
 
 const advanceAtPace = <Run>(
@@ -175,8 +162,8 @@ const advanceAtPace = <Run>(
 /** How long playback waits, at its initial speed, for the learner to read a new story line. */
 const READING_MS = 900
 /**
- * For this long after the learner presses a key that the lab defines, `space` is taken to mean "play", so it does not
- * pause the run.
+ * A key that the lab defines starts playback by itself, but a learner who presses `space` straight afterwards means
+ * "play". So for this long after such a key, `space` does not pause.
  */
 const SPACE_KEEPS_PLAYING_MS = 1500
 /** After playing for this long without a key press, a run starts to double its speed every `SPEED_DOUBLING_MS`. */
@@ -223,7 +210,7 @@ export const tickPlaybackWithoutAutoStop = <Run>(
 export const seemsToLoopForever = ({ watchedMs, sinceStoryLineMs }: PlaybackTimers): boolean =>
   watchedMs > SPEEDUP_AFTER_MS + MAX_SPEED_DOUBLINGS * SPEED_DOUBLING_MS && sinceStoryLineMs > REPETITIVE_AFTER_MS
 
-/** Advances a run if it is playing, and stops it once there is nothing more to see or read. */
+/** Advances a run if it is playing, and pauses it once there is nothing more to see or read. */
 export const tickPlayback = <Run>(
   driver: PlaybackDriver<Run>,
   run: Playback<Run>,
@@ -231,5 +218,7 @@ export const tickPlayback = <Run>(
 ): Playback<Run> => {
   if (!run.playing) return run
   const next = tickPlaybackWithoutAutoStop<Run>(driver, run, elapsedMs)
-  return run.readingLeftMs <= 0 && driver.isDone(next) ? stopPlayback<Run>(driver, next, true) : next
+  return run.readingLeftMs <= 0 && driver.isDone(next)
+    ? { ...stopPlayback<Run>(driver, next), autoStopped: true }
+    : next
 }

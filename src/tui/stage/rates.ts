@@ -61,20 +61,28 @@ const MAX_SERIES_ROWS = 5
 
 /**
  * Trims a long idle period from the end of the series, so that the chart stops scrolling when the last non-zero count
- * reaches its middle.
+ * reaches its middle. It never trims into the lab's duration, or into the first chart's width of intervals.
  */
 const withoutIdleTail = (view: RatesView, width: number): RatesView => {
   const idle = Math.min(...view.series.map(({ counts }) => counts.length - 1 - counts.findLastIndex(Boolean)))
-  const excess = Math.min(idle - Math.floor(width / 2), view.endInterval - Math.max(width, view.intervalsInFullRun))
+  const idlePastMiddle = idle - Math.floor(width / 2)
+  const minEndInterval = Math.max(width, view.intervalsInFullRun)
+  const excess = Math.min(idlePastMiddle, view.endInterval - minEndInterval)
   if (excess <= 0) return view
   const series = view.series.map(oneSeries => ({ ...oneSeries, counts: oneSeries.counts.slice(0, -excess) }))
   return { ...view, endInterval: view.endInterval - excess, series }
 }
 
+interface RatePlots {
+  readonly lines: readonly Line[]
+  /** Those of `lines` that give a series' label and total. */
+  readonly labelLines: readonly Line[]
+}
+
 /**
  * Draws a column chart for each series, above a shared time axis. The charts scroll when the run outgrows the width.
  */
-export const drawRates = (view: RatesView, width: number, height: number, theme: Theme): Line[] => {
+export const drawRates = (view: RatesView, width: number, height: number, theme: Theme): RatePlots => {
   const { series, endInterval, intervalsInFullRun, intervalUs } = withoutIdleTail(view, width)
   const slots = Math.min(width, MAX_CHART_INTERVALS, Math.max(intervalsInFullRun, endInterval))
   const first = Math.max(0, endInterval - slots)
@@ -106,16 +114,17 @@ export const drawRates = (view: RatesView, width: number, height: number, theme:
   const middle = peak === 0 || highest ? '' : ` ${scale} `
   const rule = theme.glyph.horizontal.repeat(Math.max(0, width - from.length - to.length - middle.length))
   const half = Math.floor(rule.length / 2)
-  return [
-    ...series.flatMap(oneSeries => [
-      alignLeftAndRight(
-        line(oneSeries.label),
-        [...(oneSeries === highest ? line(`${scale}, `, 'dim') : []), ...line(totalOf(oneSeries), 'strong')],
-        width,
-        theme,
-      ),
-      ...Array.from({ length: rows }, (_, row) => rowOf(oneSeries, rows - 1 - row)),
-    ]),
-    line(`${from}${rule.slice(0, half)}${middle}${rule.slice(half)}${to}`, 'dim'),
-  ]
+  const labelOf = (oneSeries: Series): Line =>
+    alignLeftAndRight(
+      line(oneSeries.label),
+      [...(oneSeries === highest ? line(`${scale}, `, 'dim') : []), ...line(totalOf(oneSeries), 'strong')],
+      width,
+      theme,
+    )
+  const plots = series.flatMap(oneSeries => [
+    labelOf(oneSeries),
+    ...Array.from({ length: rows }, (_, row) => rowOf(oneSeries, rows - 1 - row)),
+  ])
+  const axis = line(`${from}${rule.slice(0, half)}${middle}${rule.slice(half)}${to}`, 'dim')
+  return { lines: [...plots, axis], labelLines: series.map(labelOf) }
 }

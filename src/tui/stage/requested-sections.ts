@@ -3,16 +3,18 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
- * The sections that the stage can have, named as in a page's `show:` list.
+ * The sections that a page can show besides the map and the story, named as in its `show:` list.
  *
  * - `panel`: the lab file's own diagrams, which a page requests with `panel=NAME`.
  * - `lanes`: the space-time diagram.
  * - `tradeoff`: the plot of stale reads against latency.
  * - `bars`: the charts.
  */
-export type StageSectionKind = 'map' | 'panel' | 'lanes' | 'tradeoff' | 'bars' | 'story'
+type DiagramOrChart = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 
-export const isDiagramOrChart = (kind: StageSectionKind): boolean => kind !== 'map' && kind !== 'story'
+export type StageSectionKind = 'map' | 'story' | DiagramOrChart
+
+export const isDiagramOrChart = (kind: StageSectionKind): kind is DiagramOrChart => kind !== 'map' && kind !== 'story'
 
 const sectionOf = (view: ViewName): StageSectionKind | undefined => {
   if (view === 'story' || view === 'logs' || view === 'ids' || view === 'causes') return 'story'
@@ -31,18 +33,19 @@ export const requestedSections = (showList: readonly ViewName[]): readonly Stage
 /**
  * The sections of the stage that a page cannot do without. The rest appear only if there is room.
  *
- * Usually every section in the page's `show:` list is required. The exception is a page that has a space-time diagram
- * (`lanes`) or a chart (`tradeoff`, `bars`), but no diagram of the lab's own (`panel=NAME`). Such a page may be in the
- * legacy format, which drew at most two sections. The cases below copy that format's choices, so that the page looks as
- * its author saw it.
+ * These are the requested sections, except beside `lanes`, `tradeoff` or `bars`. There, the first release drew at most
+ * two sections, and just those are required, so that old pages look as their authors saw them. The rule depends only on
+ * the `show:` list, so it applies to new pages too, unless they have a `panel=NAME`.
  */
 export const requiredSections = (showList: readonly ViewName[]): readonly StageSectionKind[] => {
   const requested = requestedSections(showList)
   if (requested.includes('panel')) return requested
   const main = (['lanes', 'tradeoff', 'bars'] as const).find(name => requested.includes(name))
   if (main === undefined) return requested
-  if (main !== 'lanes' && showList.includes('map')) return ['map', main]
-  if (main !== 'lanes' && showList.includes('logs')) return ['story']
+  const isChart = main !== 'lanes'
+  if (isChart && showList.includes('map')) return ['map', main]
+  // In the first release, the logs replaced a chart.
+  if (isChart && showList.includes('logs')) return ['story']
   return showList.includes('story') ? [main, 'story'] : [main]
 }
 

@@ -21,10 +21,11 @@ import {
   tickPlaybackWithoutAutoStop,
 } from './playback.ts'
 
-/** A lab's simulation (`session`) with what the stage needs to show it. `RunningLab` adds whether it is playing. */
+/** A run of a lab, with what the stage needs to show it. */
 interface DisplayedRun {
   /** When the learner starts watching, in simulated time. Earlier events are set-up, and are left out of the story. */
   readonly fromUs: number
+  /** The simulation, at the moment that is on the screen. */
   readonly session: Session
   /** The commands that are scheduled whenever the run starts or restarts, such as those of a page's demonstration. */
   readonly script: readonly ScheduledCommand[]
@@ -36,14 +37,11 @@ interface DisplayedRun {
   readonly story: readonly StoryLine[]
 }
 
-/** A lab that is open on the stage, whether playing or paused. */
+/** A run of a lab on the stage, whether playing or paused. `playLab`, `tickLab` and the like act on this. */
 export type RunningLab = Playback<DisplayedRun>
 
-/**
- * The fields of a `RunningLab` that are needed to draw its run. The `PlaybackTimers` are left out, because they change
- * with every frame.
- */
-export type DrawableLab = Pick<RunningLab, 'session' | 'playing' | 'showsBackgroundTraffic' | 'story' | 'fromUs'>
+/** What is needed to draw a `RunningLab`. The `PlaybackTimers` are left out, because they change with every frame. */
+export type DrawableLab = Omit<DisplayedRun, 'script'> & { readonly playing: boolean }
 
 const withoutPlaybackState = ({
   session,
@@ -59,29 +57,17 @@ const withoutPlaybackState = ({
   fromUs,
 })
 
-/**
- * Starts a lab's playback. Pass `spaceKeepsPlaying` if the learner has just pressed a key that the lab defines. They
- * want to see its effect, so the space bar then cannot pause the run for `SPACE_KEEPS_PLAYING_MS`.
- */
+/** For `spaceKeepsPlaying`, see `SPACE_KEEPS_PLAYING_MS`. */
 export const playLab = (run: DisplayedRun, spaceKeepsPlaying = false): PlayingRun<DisplayedRun> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 
-/**
- * Pauses a lab's playback. Pass `autoStopped` if the reason is that nothing is left to show. Such a run resumes when
- * the learner presses a key that the lab defines, such as one that sends a request. A run that the learner paused stays
- * paused.
- */
-export const stopLab = (run: DisplayedRun, autoStopped = false): StoppedRun<DisplayedRun> =>
-  stopPlayback(labPlaybackDriver, run, autoStopped)
+export const stopLab = (run: DisplayedRun): StoppedRun<DisplayedRun> => stopPlayback(labPlaybackDriver, run)
 
-/**
- * Pauses playback. A run that has already stopped is returned unchanged, so it keeps its `autoStopped` flag, which
- * `stopLab` would clear.
- */
+/** Unlike `pauseLab`, this keeps the `autoPaused` flag of a run that is already paused. */
 export const stopLabIfPlaying = (running: RunningLab): StoppedRun<DisplayedRun> =>
   running.playing ? stopLab(running) : running
 
-/** Whether playback stopped by itself because there was nothing more to see. False if the learner paused it. */
+/** Whether playback paused by itself because there was nothing more to see. */
 export const isAutoStopped = (running: RunningLab): boolean => !running.playing && running.autoStopped
 
 /**
@@ -105,8 +91,8 @@ export const createRunningLab = (
 ): RunningLab => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
- * Restarts the lab with these knob settings, paused where the learner first started watching. Knobs without a keyboard
- * key are left out of `settings`, because only the script changes them, and it runs again.
+ * Restarts the run, paused where the learner first started watching. Ignores the settings of knobs that have no key,
+ * because only the script sets those, and the restart replays the script.
  */
 export const restartLab = (
   { session, script, showsBackgroundTraffic, fromUs }: RunningLab,
@@ -132,8 +118,8 @@ const openSession = (
 }
 
 /**
- * Moves a displayed run to another moment of its simulation (`session`), for example after stepping or undoing. The
- * story is updated, except after a plain rewind, where the lines about later events stay visible.
+ * Replaces the simulation, for example after a step or an undo. The story is updated, except after a plain rewind,
+ * where the lines about later events stay visible.
  */
 export const withSession = <Run extends DisplayedRun>(run: Run, session: Session): Run => {
   const story = storyAfterSetup(session, run.fromUs)
@@ -159,32 +145,34 @@ const latenciesUs = ({ session, showsBackgroundTraffic }: DisplayedRun): readonl
       : [arrivesUs - message.sentUs],
   )
 
-/** Playback stops by itself if no client awaits a reply and nothing visible has happened for this long (`quietMs`). */
-const AUTO_STOP_MS = 2500
+/**
+ * Playback pauses by itself if no client awaits a reply and nothing visible has happened for this long. Like `quietMs`,
+ * this is real time multiplied by the speed-up.
+ */
+const AUTO_PAUSE_MS = 2500
 
 /**
- * Replaces `AUTO_STOP_MS` while a scheduled command has yet to fire. Idle playback accelerates, so this covers about a
+ * Replaces `AUTO_PAUSE_MS` while a scheduled command has yet to fire. Idle playback accelerates, so this covers about a
  * simulated minute. A command that has not fired by then is assumed to be waiting for the learner to act.
  */
-const AUTO_STOP_WITH_PENDING_MS = 2 * AUTO_STOP_MS
+const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
 
 /**
  * Whether nothing worth watching will happen until the learner acts. Simulated time should then stop, or cache entries
  * and the like would expire while the learner reads.
  */
-const shouldAutoStop = ({ session, quietMs }: PlayingRun<DisplayedRun>): boolean => {
+const shouldAutoPause = ({ session, quietMs }: PlayingRun<DisplayedRun>): boolean => {
   const waiting = session.commandLog.filter(({ state }) => state === 'waiting')
-  // Never stop while a key press is scheduled for a later time, or while a command that a key press delayed has yet to
-  // run.
   const timed = waiting.filter(({ command }) => command.when.type === 'at')
-  if (timed.some(({ isScheduledByKeyPress, command }) => isScheduledByKeyPress || command.do.verb === 'key'))
-    return false
+  const hasTimedKeyPress = timed.some(({ command }) => command.do.verb === 'key')
+  const hasTimedEffectOfKeyPress = timed.some(({ isScheduledByKeyPress }) => isScheduledByKeyPress)
+  if (hasTimedKeyPress || hasTimedEffectOfKeyPress) return false
   const isWaiting = waiting.length > 0
   // A paused client is waiting for the learner to resume it, not for a reply.
   const awaitsReply = (op: Operation): boolean => isOpen(op) && session.status(op.client) !== 'paused'
   return (
     session.isIdle ||
-    (quietMs > (isWaiting ? AUTO_STOP_WITH_PENDING_MS : AUTO_STOP_MS) && !session.history.some(awaitsReply))
+    (quietMs > (isWaiting ? AUTO_PAUSE_WITH_PENDING_MS : AUTO_PAUSE_MS) && !session.history.some(awaitsReply))
   )
 }
 
@@ -219,7 +207,7 @@ export const tickLabWithoutAutoStop = (
   elapsedMs: number,
 ): PlayingRun<DisplayedRun> => tickPlaybackWithoutAutoStop(labPlaybackDriver, running, elapsedMs)
 
-/** Advances a playing lab by `elapsedMs` of real time, and stops it once there is nothing more to see. */
+/** Advances a playing lab by `elapsedMs` of real time, and pauses it once there is nothing more to see. */
 export const tickLab = (running: RunningLab, elapsedMs: number, shouldEndTick?: TickEndCondition): RunningLab =>
   tickPlayback<DisplayedRun>(
     { ...labPlaybackDriver, advance: (run, request) => advance(run, request, shouldEndTick) },
@@ -227,13 +215,15 @@ export const tickLab = (running: RunningLab, elapsedMs: number, shouldEndTick?: 
     elapsedMs,
   )
 
+const seekPastEvent = (session: Session, eventIndex: number): Session => session.seek({ index: eventIndex + 1 })
+
 /** How many events one press of the right arrow may simulate in search of an event that shows on the map. */
 const MAX_EVENTS_PER_ARROW_PRESS = 5000
 
 /**
  * Moves to the next or previous event that shows on the map, and pauses. A step back also stops at events that show
- * only in the story. A step forwards leaves the run where it is if neither a visible event nor the end of the run comes
- * within `MAX_EVENTS_PER_ARROW_PRESS` events.
+ * only in the story, so it does not always undo a step forwards. A step forwards leaves the run where it is if neither
+ * a visible event nor the end of the run comes within `MAX_EVENTS_PER_ARROW_PRESS` events.
  */
 export const stepLab = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
   const isVisible = (event: TraceEvent): boolean => isVisibleEvent(event, run.showsBackgroundTraffic)
@@ -246,16 +236,12 @@ export const stepLab = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
     return stopLab(hasArrived ? withSession(run, next) : run)
   }
   // Of the events that show on the map or in the story, the latest is on the screen now. Go to the one before it.
-  const [, before] = [...run.session.trace.filter(isVisible), ...run.session.story]
+  const [, previousEventIndex = -1] = [...run.session.trace.filter(isVisible), ...run.session.story]
     .map(({ index }) => index)
     .filter((index, at, all) => all.indexOf(index) === at)
     .sort((a, b) => b - a)
-  return stopLab(withSession(run, run.session.seek({ index: before === undefined ? 0 : before + 1 })))
+  return stopLab(withSession(run, seekPastEvent(run.session, previousEventIndex)))
 }
-
-/** Moves the run to just after the event that a story line describes, and pauses playback there. */
-const goToStoryLine = (run: DisplayedRun, line: StoryLine): RunningLab =>
-  stopLab(withSession(run, run.session.seek({ index: line.index + 1 })))
 
 /**
  * The position in `story` of the latest line that has already happened, or -1.
@@ -274,7 +260,7 @@ const stepStoryLine = (run: DisplayedRun, direction: 1 | -1): DisplayedRun => {
     direction === 1
       ? story.find(({ index }) => index > currentEventIndex)
       : story.findLast(({ index }) => index < currentEventIndex)
-  return line === undefined ? run : goToStoryLine(run, line)
+  return line === undefined ? run : stopLab(withSession(run, seekPastEvent(run.session, line.index)))
 }
 
 /** Lets the generic playback functions play a live simulation. */
@@ -285,7 +271,7 @@ export const labPlaybackDriver: PlaybackDriver<DisplayedRun> = {
   fixedPaceUsPerS: ({ session }) => workloadPaceUsPerS(session),
   latenciesUs,
   advance,
-  isDone: lab => lab.session.ended || shouldAutoStop(lab) || seemsToLoopForever(lab),
+  isDone: lab => lab.session.ended || shouldAutoPause(lab) || seemsToLoopForever(lab),
   stepEvent: stepLab,
   stepStoryLine,
 }

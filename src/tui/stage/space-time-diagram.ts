@@ -146,13 +146,15 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
   const footerRows = Math.max(...lanes.map(({ storedValues = [] }) => storedValues.length))
   const [header, footer] = [new Canvas(width, 1, theme), new Canvas(width, footerRows, theme)]
   const body = new Canvas(width, height - 1 - (footerRows === 0 ? 0 : footerRows + 1), theme)
-  // The last row is reserved for messages still in flight. If events have scrolled off the top, the first row says so.
-  const hidden = events.length < body.height ? 0 : events.length - body.height + 2
-  const step = 2 * events.length < body.height ? 2 : 1
+  // The last row is kept for messages still in flight. If events do not fit, the first row counts those left out.
+  const overflows = events.length > body.height - 1
+  const hiddenEventCount = overflows ? events.length - (body.height - 2) : 0
+  const rowsPerEvent = 2 * events.length < body.height ? 2 : 1
+  const firstEventRow = overflows ? 1 : rowsPerEvent - 1
   const placed = events.map((event, at): PlacedEvent => {
     const label = labelOf(event) || ' '
     const left = leftOf(event.node, label)
-    const y = step * (at + 1) - Math.max(1, hidden)
+    const y = firstEventRow + rowsPerEvent * (at - hiddenEventCount)
     return { event, x: columnOf(event.node), y, left, right: left + stringWidth(label) - 1 }
   })
   const paths = pathsOf(placed, columnOf, gap)
@@ -168,8 +170,8 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
     body.text(left, y, labelOf(event), event.name === '' ? 'plain' : 'strong')
     body.text(left, y, sanitizeLine(event.name), ['accent', 'strong'])
   }
-  if (hidden > 0)
-    body.text(0, 0, `${formatCount(hidden, 'earlier event')}: ${glyph.left} steps back`.padEnd(width), 'dim')
+  if (overflows)
+    body.text(0, 0, `${formatCount(hiddenEventCount, 'earlier event')}: ${glyph.left} steps back`.padEnd(width), 'dim')
   const rule = footerRows === 0 ? [] : [headingRule('what each one stores', '', width, theme)]
   return [...header.lines(), ...body.lines(), ...rule, ...footer.lines()]
 }

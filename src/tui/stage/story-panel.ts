@@ -53,16 +53,18 @@ export const drawTimeline = (
   ...drawTimelineRows(story.lines, story.current, lanes, width, height - 1, theme),
 ]
 
-/** The default minimum height of a story panel without a sequence diagram. It fits a heading and three rows of text. */
-const MIN_ROWS = 4
+/** Fits a heading and three rows of text. */
+const MIN_STORY_ROWS = 4
+/** Fits a heading, the lanes' names and four rows of text. */
+const MIN_TIMELINE_ROWS = 6
 
 /** The story as a panel. With `lanes`, a sequence diagram is drawn beside the text. */
 export const storyPanel = (
   story: StoryView,
   lanes: LanesView | null,
-  minRows = lanes === null ? MIN_ROWS : MIN_ROWS + 2,
+  minRows = lanes === null ? MIN_STORY_ROWS : MIN_TIMELINE_ROWS,
 ): Panel => ({
-  heightRange: () => ({ min: minRows, ideal: MIN_ROWS, max: Number.POSITIVE_INFINITY }),
+  heightRange: () => ({ min: minRows, ideal: Math.max(minRows, MIN_STORY_ROWS), max: Number.POSITIVE_INFINITY }),
   draw: (width, height, theme) =>
     lanes === null ? drawStory(story, width, height, theme) : drawTimeline(story, lanes, width, height, theme),
   describe: theme => describeStory(story, theme),

@@ -2,15 +2,15 @@ import { DEFAULT_VIEWS } from '../../course/lesson/lab-view.ts'
 import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { layoutOf, type Pane, type Size } from '../screen/layout.ts'
+import { layoutOf, type Pane, type ScreenSize } from '../screen/layout.ts'
 import { isDiagramOrChart, requestedSections, showsRun } from './requested-sections.ts'
 
 /**
- * What the stage shows. The `tab` key cycles through these modes.
+ * What the stage shows. The `tab` key cycles through these modes, which are named as in the footer.
  *
- * - `page`: the panels that the lesson's page asks for.
- * - `map`: the map and the story, instead of the page's diagram or chart.
- * - `timeline`: the story with a sequence diagram beside it.
+ * - `page`: the panels that the lesson's page, or the sandbox, asks for.
+ * - `map`: the map and the story, instead of a diagram or chart.
+ * - `timeline`: the story with a sequence diagram beside it. It is unrelated to a lab's panel of `kind: timeline`.
  */
 export type StageMode = 'page' | 'map' | 'timeline'
 
@@ -30,18 +30,19 @@ export interface TabDestination {
  * - the prose, if the screen is too small to show it beside the stage.
  */
 export const nextTabDestination = (
-  mode: StageMode,
+  stageMode: StageMode,
   showList: readonly ViewName[],
   lab: Lab,
-  { size, focus }: { readonly size: Size; readonly focus: Pane },
+  { size, focus }: { readonly size: ScreenSize; readonly focus: Pane },
 ): TabDestination | null => {
   const { isSideBySide, isWide } = layoutOf(size)
   const hasRun = showsRun(showList, lab)
   if (showList.length === 0 || (isSideBySide && !hasRun)) return null
   if (!isSideBySide && focus === 'prose') return { view: 'page', focus: 'stage', label: 'picture' }
-  if (mode === 'timeline' || !hasRun) return { view: 'page', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
+  if (stageMode === 'timeline' || !hasRun)
+    return { view: 'page', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const showsAll = isWide && showList.includes('map') && showList.includes('story')
-  if (mode === 'page' && requestedSections(showList).some(isDiagramOrChart) && !showsAll)
+  if (stageMode === 'page' && requestedSections(showList).some(isDiagramOrChart) && !showsAll)
     return {
       view: 'map',
       focus: 'stage',
@@ -50,24 +51,19 @@ export const nextTabDestination = (
   return { view: 'timeline', focus: 'stage', label: 'timeline' }
 }
 
-/**
- * The footer's hint for `tab`, or an empty list if `tab` leads nowhere. A crowded footer drops low-priority hints
- * first. This hint has a low priority only if `tab` merely offers the `timeline` mode as an extra.
- */
+const TAB_HINT_PRIORITY = { extra: 0, essential: 4 }
+
+/** The footer's hint for `tab`, or an empty list if `tab` leads nowhere. */
 export const tabHints = (
   destination: TabDestination | null,
-  mode: StageMode,
+  stageMode: StageMode,
   isSideBySide: boolean,
-): readonly KeyHint[] =>
-  destination === null
-    ? []
-    : [
-        {
-          key: 'tab',
-          label: destination.label,
-          priority: isSideBySide && mode === 'page' && destination.view === 'timeline' ? 0 : 4,
-        },
-      ]
+): readonly KeyHint[] => {
+  if (destination === null) return []
+  // The page's prose and panels are both visible, and `tab` only adds another form of the story.
+  const isExtra = isSideBySide && stageMode === 'page' && destination.view === 'timeline'
+  return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
+}
 
 /**
  * The views that the stage draws in this mode, given the views that the page asks for (`showList`).
@@ -75,7 +71,9 @@ export const tabHints = (
  * The `timeline` mode needs only `story`, because the story panel adds the nodes' lanes when it is alone on the stage.
  * The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).
  */
-export const viewsInStageMode = (mode: StageMode, showList: readonly ViewName[]): readonly ViewName[] => {
-  if (mode === 'page') return showList
-  return mode === 'timeline' ? ['story'] : [...DEFAULT_VIEWS, ...showList.filter(name => name.startsWith('cards='))]
+export const viewsInStageMode = (stageMode: StageMode, showList: readonly ViewName[]): readonly ViewName[] => {
+  if (stageMode === 'page') return showList
+  return stageMode === 'timeline'
+    ? ['story']
+    : [...DEFAULT_VIEWS, ...showList.filter(name => name.startsWith('cards='))]
 }

@@ -59,15 +59,14 @@ const findLabelPlace = (
   taken: readonly Footprint[],
 ): Footprint | undefined => {
   const { x, y } = point
-  // `across` is the left edge of a label above or below its point. Such a label extends to the left, to leave room for
-  // the next point's label.
-  const across = Math.max(bounds.left + 1, Math.min(bounds.right - width, x + 2 - width))
+  // A label above or below its point extends to the left, to leave room for the next point's label.
+  const rightAlignedX = Math.max(bounds.left + 1, Math.min(bounds.right - width, x + 2 - width))
   return [
     { x: x + 2, y, width },
     { x: x - 1 - width, y, width },
-    { x: across, y: y - 1, width },
-    { x: across, y: y + 1, width },
-    { x: across, y: y - 2, width },
+    { x: rightAlignedX, y: y - 1, width },
+    { x: rightAlignedX, y: y + 1, width },
+    { x: rightAlignedX, y: y - 2, width },
   ].find(
     place =>
       place.x >= bounds.left &&

@@ -17,11 +17,11 @@ const scaleOf = ({ parts, max, limit }: Gauge): number => {
 }
 
 /**
- * The column of the marker for a gauge's limit, in a bar `width` columns wide, or 0 if there is no limit. The marker is
- * inserted as a column of its own, so that it covers none of the bar.
+ * The column of the marker for a gauge's limit, if it has one, in a bar `width` columns wide. The marker is inserted as
+ * a column of its own, so that it covers none of the bar.
  */
-export const gaugeLimitColumn = (gauge: Gauge, width: number): number =>
-  Math.max(0, Math.round(((gauge.limit?.amount ?? 0) / scaleOf(gauge)) * (width - 1)))
+export const gaugeLimitColumn = (gauge: Gauge, width: number): number | undefined =>
+  gauge.limit && Math.max(0, Math.round((gauge.limit.amount / scaleOf(gauge)) * (width - 1)))
 
 /** Rounds the parts' widths to whole cells. Each non-empty part gets at least one, at the expense of the largest. */
 const cellCounts = (exact: readonly number[]): readonly number[] => {
@@ -42,7 +42,8 @@ export const gaugePartStartColumns = (gauge: Gauge, width: number): readonly (nu
   cellCounts(exactCells(gauge, width)).map((count, index, counts) => {
     if (count === 0) return undefined
     const start = sum(counts.slice(0, index))
-    return gauge.limit && start >= gaugeLimitColumn(gauge, width) ? start + 1 : start
+    const limitColumn = gaugeLimitColumn(gauge, width)
+    return limitColumn !== undefined && start >= limitColumn ? start + 1 : start
   })
 
 /** Draws a gauge's bar, `width` columns wide. The order of `names`, the legend's entries, decides the fill patterns. */
@@ -61,7 +62,7 @@ export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, 
   })
   // Named parts are filled with patterns. A shaded remainder would look like one more part, so it gets dots.
   const unfilledGlyph = names.length > 0 ? glyph.dot : glyph.shade
-  const end = gauge.limit ? gaugeLimitColumn(gauge, width) : length
+  const end = gaugeLimitColumn(gauge, width) ?? length
   const bar = Array.from({ length }, (_, x): Span => filled[x] ?? { text: x < end ? unfilledGlyph : ' ', style: 'dim' })
   return gauge.limit ? bar.toSpliced(end, 0, { text: glyph.heavyVertical, style: 'strong' }) : bar
 }

@@ -110,7 +110,7 @@ const partCallouts = (
 }
 
 const limitLine = (gauge: Gauge, { width, barLeft, barWidth }: Layout, { glyph }: Theme): Line => {
-  const column = barLeft + gaugeLimitColumn(gauge, barWidth)
+  const column = barLeft + (gaugeLimitColumn(gauge, barWidth) ?? 0)
   const label = labelSpan({ text: gauge.limit?.label ?? '' })
   const length = lineWidth([label]) + 1
   return column + length < width || column < length

@@ -26,11 +26,8 @@ export interface PlacedText {
 export interface PlacedRow {
   readonly texts: readonly PlacedText[]
   readonly height: number
-  /**
-   * Whether a box is drawn around the row's cells. With false, the space for a box is still reserved, so that nothing
-   * moves when one appears. With undefined, no space is reserved.
-   */
-  readonly framed?: boolean | undefined
+  /** Whether a box is drawn around the row's cells. */
+  readonly isFramed?: boolean
   /** Whether request and reply arrows (`GridRow.exchange`) run between this row and the next. */
   readonly hasArrowsToNextRow?: boolean
 }
@@ -52,6 +49,8 @@ export interface GridLayout {
   readonly gap: number
   readonly header: PlacedRow
   readonly rows: readonly PlacedRow[]
+  /** Whether space is kept for boxes around rows, so that nothing moves when one appears. */
+  readonly reservesRowFrames: boolean
   readonly hiddenColumnsAtRight: number
 }
 
@@ -134,9 +133,8 @@ const columnWidths = (shape: GridShape, room: number): readonly number[] => {
 }
 
 /**
- * The first and last index of the grid columns that fit into `room`. The range starts with the column in focus, such as
- * a log's newest entry. It grows by one column to the left, then as far as possible to the right, and then as far as
- * possible to the left.
+ * The first and last index of the grid columns that fit into `room`. The range includes the column in focus, such as a
+ * log's newest entry, and if possible the one before it. Beyond those, it prefers later columns to earlier ones.
  */
 const visibleRange = (shape: GridShape, widths: readonly number[], room: number): readonly [number, number] => {
   const end = widths.length - 1
@@ -186,17 +184,11 @@ const withExchange = (row: PlacedRow, exchange: GridRow['exchange'], width: numb
   }
 }
 
-/**
- * Whether the grid keeps space for boxes around rows. It does if any row sets `framed`, even to false, which means that
- * the row has no box now but may get one later.
- */
-export const reservesRowFrames = ({ rows }: GridShape | GridLayout): boolean =>
-  rows.some(({ framed }) => framed !== undefined)
-
 /** Decides which columns are shown and how wide they are, and wraps their text. */
 export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
   const count = shape.columns.length
-  const room = width - (shape.frame || shape.divider || reservesRowFrames(shape) ? 1 : 0)
+  const reservesRowFrames = shape.rows.some(({ framed }) => framed !== undefined)
+  const room = width - (shape.frame || shape.divider || reservesRowFrames ? 1 : 0)
   const [naturalHead = 0, ...natural] = columnWidths(shape, room - count - (shape.noteWidth ? shape.noteWidth + 1 : 0))
   const omitted = shape.sequence?.earlier ?? 0
   const scrolls = omitted > 0 || naturalHead + sum(natural) + count > room
@@ -228,8 +220,9 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
         row.exchange,
         width,
       ),
-      framed: row.framed,
+      isFramed: row.framed === true,
     })),
+    reservesRowFrames,
     hiddenColumnsAtRight: count - first - columns.length + (shape.sequence?.later ?? 0),
   }
 }

@@ -6,7 +6,7 @@ import type { Line, Span } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
-import { type GridLayout, layOutGrid, type PlacedRow, reservesRowFrames, wrapLabel } from './grid-layout.ts'
+import { type GridLayout, layOutGrid, type PlacedRow, wrapLabel } from './grid-layout.ts'
 import { labelChip, labelSpan } from './label.ts'
 
 /**
@@ -31,13 +31,13 @@ const bodyHeight = ({ header, rows }: GridLayout): number =>
 
 /**
  * The total number of separator lines to insert between the grid's rows if there is room. Separators hold the outline
- * of a `framed` row, and keep apart rows that have filled cells or wrapped text. A grid with arrows between its rows
+ * of a framed row, and keep apart rows that have filled cells or wrapped text. A grid with arrows between its rows
  * gets none, because an arrow must touch the rows at both its ends.
  */
 const separatorLineCount = (layout: GridLayout): number => {
   const { rows } = layout
   if (rows.some(({ hasArrowsToNextRow }) => hasArrowsToNextRow)) return 0
-  if (reservesRowFrames(layout)) return rows.length + 1
+  if (layout.reservesRowFrames) return rows.length + 1
   return rows.some(({ height, texts }) => height > 1 || texts.some(({ filled }) => filled)) ? rows.length - 1 : 0
 }
 
@@ -56,12 +56,12 @@ const drawRowFrames = (
   if (first === undefined || last === undefined) return
   const across = (y: number, left: string, fill: string, right: string): void =>
     canvas.text(first.x - 1, y, left + fill.repeat(Math.max(0, last.x + last.width - first.x)) + right, 'highlight')
-  for (const [index, { framed, height }] of rows.entries()) {
-    if (!framed) continue
+  for (const [index, { isFramed, height }] of rows.entries()) {
+    if (!isFramed) continue
     const top = tops[index]!
     for (let y = top - Number(hasSeparatorLines); y < top + height; y++) across(y, glyph.vertical, ' ', glyph.vertical)
     if (!hasSeparatorLines) continue
-    if (!rows[index - 1]?.framed) across(top - 1, glyph.topLeft, glyph.horizontal, glyph.topRight)
+    if (!rows[index - 1]?.isFramed) across(top - 1, glyph.topLeft, glyph.horizontal, glyph.topRight)
     across(top + height, glyph.bottomLeft, glyph.horizontal, glyph.bottomRight)
   }
 }
@@ -163,7 +163,7 @@ const drawGrid = (shape: GridShape, layout: GridLayout, width: number, height: n
   drawColumnFrames(canvas, shape, layout, bottom, theme)
   drawDivider(canvas, shape, layout, bottom, theme)
   drawRow(canvas, layout.header, 0, theme)
-  const tops = [layout.header.height + (reservesRowFrames(layout) ? Math.sign(spacing) : 0)]
+  const tops = [layout.header.height + (layout.reservesRowFrames ? Math.sign(spacing) : 0)]
   for (const row of rows) tops.push(tops.at(-1)! + row.height + Math.sign(spacing))
   drawRowFrames(canvas, { ...layout, rows }, tops, spacing > 0, theme)
   for (const [index, row] of rows.entries()) drawRow(canvas, row, tops[index]!, theme)

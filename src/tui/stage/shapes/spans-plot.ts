@@ -58,14 +58,15 @@ export interface SpanSubrow {
 const fitsText = ({ left, right, lines }: BarBox): boolean => maxTextWidth(lines) + 2 <= right - left
 
 /**
- * The text of a bar with `isOpen`, followed by its remark (`note`) right-aligned inside the bar. Undefined if the two
- * do not fit. Also undefined unless the remark is dim, because inside the bar it would lose its own colour.
+ * A bar's text with its `note` right-aligned inside the bar, or undefined if the note has to go outside. Only a dim
+ * note can go inside, because it loses its own colour there.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: BarBox): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
   const blanks = right - left - 2 - stringWidth(text + note)
-  const fits = bar.isOpen && !bar.isThin && text !== '' && note !== '' && second === undefined && blanks >= 3
-  return fits && bar.note?.tint === 'dim' ? text + ' '.repeat(blanks) + note : undefined
+  const isUnfinishedBlock = bar.isOpen && !bar.isThin
+  const fitsOnOneLine = text !== '' && note !== '' && second === undefined && blanks >= 3
+  return isUnfinishedBlock && fitsOnOneLine && bar.note?.tint === 'dim' ? text + ' '.repeat(blanks) + note : undefined
 }
 
 const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void => {
@@ -93,7 +94,7 @@ const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void 
 }
 
 /**
- * Draws one line of a chart's bars, with its symbols for single moments, in the `height` screen lines from `top`.
+ * Draws a subrow's bars and `marks` in the `height` screen lines from `top`.
  *
  * Labels outside the bars compete for space. The bars' remarks (`note`) are placed first, and then any bar's own `text`
  * that does not fit inside it. In both groups, later bars go first.
