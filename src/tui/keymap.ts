@@ -59,7 +59,7 @@ export interface KeyBinding {
   readonly keys: readonly string[]
   readonly action: KeyAction
   readonly scope: KeyScope
-  /** Shown in the help menu (`?`) and in the search results. */
+  /** Shown in the help menu (`?`) and in the search results. Keys with the same description share a row of the help. */
   readonly description: string
 }
 

@@ -36,6 +36,7 @@ export type Tone =
 /** The appearance of a piece of text: one tone, or several combined, such as `['message', 'dim']`. */
 export type Style = Tone | readonly Tone[]
 
+const BLACK = 30
 const YELLOW = 33
 /** The terminal's own yellow is hard to read on white, so yellow text is drawn in a dark amber. */
 const AMBER = '38;5;136'
@@ -112,17 +113,23 @@ export const prominenceOf = (style: Style): number => {
   return tones.includes('plain') ? 1 : 2
 }
 
+const isIntensity = (code: number): boolean => code === 1 || code === 2
+const isColour = (code: number): boolean => code >= 30
+/** Text colours are 30 to 37 and 90 to 97, and the matching bright backgrounds are 100 to 107. */
+const brightBackgroundOf = (colour: number): number => 100 + (colour % 10)
+
 /**
  * The SGR sequences that turn a style on. Each code gets its own sequence, because Ink handles those faster than
  * combined ones such as `1;36`. Only the last intensity (bold or dim) and the last colour are kept.
  */
 const sgrPrefixOf = (style: Style, codes: Readonly<Record<Tone, readonly number[]>>): string => {
   const all = [...new Set(tonesOf(style).flatMap(tone => codes[tone]))]
-  const intensity = all.findLast(code => code === 1 || code === 2)
-  const colour = all.findLast(code => code > 29)
-  // Black on a bright background (SGR 100 to 107) is legible whatever the terminal's own background.
-  if (colour !== undefined && tonesOf(style).includes('filled')) return `\x1b[30m\x1b[${100 + (colour % 10)}m`
-  const kept = all.filter(code => (code <= 2 ? code === intensity : code <= 29 || code === colour))
+  const intensity = all.findLast(isIntensity)
+  const colour = all.findLast(isColour)
+  // Black on a bright background is legible whatever the terminal's own background.
+  if (colour !== undefined && tonesOf(style).includes('filled'))
+    return `\x1b[${BLACK}m\x1b[${brightBackgroundOf(colour)}m`
+  const kept = all.filter(code => code === intensity || code === colour || !(isIntensity(code) || isColour(code)))
   return kept.map(code => `\x1b[${code === YELLOW ? AMBER : code}m`).join('')
 }
 

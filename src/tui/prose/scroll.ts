@@ -9,13 +9,13 @@ export interface ScrollWindow {
   /** The hints for the keys that scroll to the rest of the text. */
   readonly keys: KeyHint[]
   /**
-   * The index of the first visible line after this key is pressed. The up and down arrows scroll by a whole screenful.
-   * The result may be past the end, which `scrollWindow` corrects.
+   * The index of the first visible line after this key. Up and down scroll by a screenful, less `OVERLAP_ROWS`. The
+   * result may be past the end, which `scrollWindow` corrects.
    */
   topAfter(key: string): number
 }
 
-/** How many rows stay visible when the text scrolls by a screenful. */
+/** How many rows stay visible from one screenful to the next. */
 const OVERLAP_ROWS = 2
 
 /** The part of `lines` that is visible when scrolled down by `scrolled` rows. A screen reader gets the whole text. */

@@ -6,7 +6,7 @@ import type { ScheduledQuestion } from '../../course/review/due.ts'
 import type { Settings } from '../../progress/settings.ts'
 import type { Theme } from '../theme.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
-import type { Pane, Size } from './layout.ts'
+import type { Pane, ScreenSize } from './layout.ts'
 
 export interface SandboxLabEntry {
   readonly name: string
@@ -18,7 +18,7 @@ export interface SandboxLabEntry {
 export interface ScreenContext {
   /** The wall-clock time of the latest `AppMessage`, such as a key press, in ms since the Unix epoch. */
   readonly nowMs: number
-  readonly size: Size
+  readonly size: ScreenSize
   readonly theme: Theme
   readonly course: CourseIndex
   readonly labs: readonly SandboxLabEntry[]

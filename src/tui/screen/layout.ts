@@ -1,7 +1,10 @@
-/** A size in terminal cells. `isProjected` is set only on the size of the whole screen. */
+/** A size in terminal cells. */
 export interface Size {
   readonly columns: number
   readonly rows: number
+}
+
+export interface ScreenSize extends Size {
   /** Whether the screen is on a workshop's projector, which shows one pane at a time however much room there is. */
   readonly isProjected?: boolean
 }
@@ -36,7 +39,7 @@ export interface Layout {
    * Whether `isSideBySide` holds and the terminal has at least 28 rows. The stage then fills its spare rows with
    * pictures that the lesson page does not ask for.
    */
-  readonly isTall?: boolean
+  readonly isTall: boolean
 }
 
 /** The footer's height: one row for the notice and two for key hints. */
@@ -50,7 +53,7 @@ export const stageStartColumn = ({ proseColumns }: Layout): number => MARGIN_COL
  * The layout for a terminal size. The prose and the stage are side by side if the terminal is at least 80x23, which is
  * what tmux leaves of an 80x24 terminal. With fewer than 24 rows, there is no blank row under the title.
  */
-export const layoutOf = ({ columns, rows, isProjected }: Size): Layout => {
+export const layoutOf = ({ columns, rows, isProjected }: ScreenSize): Layout => {
   const paneTopRow = rows < 24 ? 1 : 2
   const body = rows - paneTopRow - FOOTER_ROWS
   if (isProjected || columns < 80 || rows < 23) {
@@ -62,6 +65,7 @@ export const layoutOf = ({ columns, rows, isProjected }: Size): Layout => {
       stageColumns: fullWidth,
       isSideBySide: false,
       isWide: false,
+      isTall: false,
     }
   }
   const isWide = columns >= 110 && rows >= 32

@@ -37,8 +37,8 @@ interface ScreenProps {
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Tests whether the panes' content fits in `rows` rows, when the footer needs an extra row. If it fits, the panes
-   * give up their bottom row. Otherwise they move up into the blank row below the title.
+   * Asked when the footer needs extra rows. If true, the panes shrink to `rows`. If false or omitted, they first move
+   * up into the blank row below the title.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
@@ -51,34 +51,37 @@ type FooterProps = Pick<ScreenProps, 'context' | 'keys' | 'aside' | 'notice' | '
 
 const NO_STAGE: readonly Line[] = []
 
-/** Lays out the footer, and computes how many rows it leaves for the page. */
+/** The footer's usual height above its bottom row: one row for the notice, and one for the page's key hints. */
+const USUAL_FOOTER_ROWS = 2
+
+/**
+ * Lays out the footer, and computes how many rows it leaves for the panes. A tall footer drops its aside, pushes the
+ * panes up into the blank row below the title, and only then shortens them.
+ */
 const layOutFooter = ({ context, keys, aside = null, notice = context.notice, contentFitsIn }: FooterProps) => {
   const { size, theme } = context
   const layout = layoutOf(size)
   const linesOf = (text: string | null): readonly Line[] => (text ? wrapText(text, size.columns - 2, size.columns) : [])
   const noticeLines = linesOf(notice)
-  // The panes keep their height as long as the footer fits in its usual 2 rows plus the `paneTopRow - 1` blank rows
-  // below the title.
-  const rowsWithoutShrinkingPanes = layout.paneTopRow + 1
-  const maxKeyRows = Math.min(2, rowsWithoutShrinkingPanes - noticeLines.length)
+  const usualBlankRows = layout.paneTopRow - 1
+  const footerBudget = USUAL_FOOTER_ROWS + usualBlankRows
+  const maxKeyRows = Math.min(2, footerBudget - noticeLines.length)
   const keyLines =
     keys === undefined ? [] : theme.screenReader ? [keys] : layOutKeyHints(keys, size.columns, maxKeyRows)
-  const asideLines =
-    linesOf(aside).length + noticeLines.length + keyLines.length <= rowsWithoutShrinkingPanes ? linesOf(aside) : []
-  const noticeRows = Math.max(
-    keyLines.length < rowsWithoutShrinkingPanes ? 1 : 0,
-    asideLines.length + noticeLines.length,
-  )
-  const spare = rowsWithoutShrinkingPanes - noticeRows - keyLines.length
-  const wantedBlank = layout.paneTopRow - 1
-  const staysPut = spare < wantedBlank && contentFitsIn?.(layout.rows + spare - wantedBlank)
-  const blankRows = staysPut ? wantedBlank : Math.max(0, Math.min(wantedBlank, spare))
-  return { asideLines, noticeLines, noticeRows, keyLines, blankRows, rows: layout.rows + spare - blankRows }
+  const asideLines = linesOf(aside).length + noticeLines.length + keyLines.length <= footerBudget ? linesOf(aside) : []
+  // If there is room, a row is kept for the notice even without one, so that the panes do not move when one appears.
+  const minNoticeRows = keyLines.length < footerBudget ? 1 : 0
+  const noticeRows = Math.max(minNoticeRows, asideLines.length + noticeLines.length)
+  const rowsIfUnmoved = layout.rows + USUAL_FOOTER_ROWS - noticeRows - keyLines.length
+  const lostRows = Math.max(0, layout.rows - rowsIfUnmoved)
+  const rowsMovedUp = lostRows === 0 || contentFitsIn?.(rowsIfUnmoved) ? 0 : Math.min(lostRows, usualBlankRows)
+  const blankRows = usualBlankRows - rowsMovedUp
+  return { asideLines, noticeLines, noticeRows, keyLines, blankRows, rows: rowsIfUnmoved + rowsMovedUp }
 }
 
 /**
- * The row on which the panes start, assuming that the page's key hints take one row. The result is smaller if a long
- * notice in `context` pushes the panes up.
+ * `Layout.paneTopRow`, or less if a long notice in `context` pushes the panes up. Assumes that the page's key hints
+ * take one row, as even an empty list of them does.
  */
 export const paneStartRow = (context: ScreenContext): number => 1 + layOutFooter({ context, keys: [] }).blankRows
 

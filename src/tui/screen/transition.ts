@@ -5,7 +5,7 @@ import type { Pane } from './layout.ts'
 /** A screen's reaction to a key press or a timer tick: its next state, and what it wants the app to do. */
 export interface Transition<State, OpenedScreen = never> {
   readonly state: State
-  /** A message to show above the key hints, until the next key. */
+  /** A message to show above the key hints until the next key. Null clears the current one; omitting it keeps it. */
   readonly notice?: string | null
   readonly focus?: Pane
   readonly events?: readonly NewProgressEvent[]

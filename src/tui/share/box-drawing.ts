@@ -16,8 +16,12 @@ const CENTRE_Y_PX = 9
 const ARMS = ['lr', 'ud', 'dr', 'dl', 'ur', 'ul', 'udr', 'udl', 'dlr', 'ulr', 'udlr'] as const
 const LIGHT = '─│┌┐└┘├┤┬┴┼'
 const HEAVY = '━┃┏┓┗┛┣┫┳┻╋'
-/** The rounded forms of `┌┐└┘`, whose arms start at index 2 of `ARMS`. */
-const ROUND = '╭╮╰╯'
+const ARMS_BY_ROUND_CORNER = new Map([
+  ['╭', 'dr'],
+  ['╮', 'dl'],
+  ['╰', 'ur'],
+  ['╯', 'ul'],
+])
 
 /**
  * The rectangles for strokes from a cell's centre to its edges. `arms` has a letter for each direction, as in `ARMS`.
@@ -55,7 +59,7 @@ const JOINTS = new Map([
 export const rectsOfCharacter = (character: string): readonly CellRect[] => {
   if (LIGHT.includes(character)) return armRects(ARMS[LIGHT.indexOf(character)], 1)
   if (HEAVY.includes(character)) return armRects(ARMS[HEAVY.indexOf(character)], 2)
-  if (ROUND.includes(character)) return armRects(ARMS[ROUND.indexOf(character) + 2], 1, 0)
+  if (ARMS_BY_ROUND_CORNER.has(character)) return armRects(ARMS_BY_ROUND_CORNER.get(character), 1, 0)
   if (character === '║') return [CENTRE_X_PX - 1, CENTRE_X_PX + 2].map((x): CellRect => [x, 0, 1, CELL_HEIGHT_PX])
   if (character === '═') return [CENTRE_Y_PX - 1, CENTRE_Y_PX + 2].map((y): CellRect => [0, y, CELL_WIDTH_PX, 1])
   const joint = JOINTS.get(character)

@@ -36,6 +36,7 @@ const layout: Layout = {
   stageColumns: SCREENCAST_SIZE.columns,
   isSideBySide: true,
   isWide: true,
+  isTall: false,
 }
 
 /** How long the last frame stays before a screencast ends or loops. */

@@ -9,18 +9,19 @@ export const SHARE_OPTIONS = [
   { format: 'summary', label: 'text', menuText: 'Copy a summary of what happened' },
 ] as const
 
+/** The run code that the share dialogue displays, or null if the dialogue is closed. */
+type SharedRunCode = string | null
+
 /**
- * Handles a key press in the share dialogue. Its state is the run code that it displays, and a null state closes it.
- *
- * If there is a `lab`, the keys 1 to 3 export the run in one of the `SHARE_OPTIONS`. Any other key closes the dialogue.
- * `views` lists what an animation shows, such as `map`.
+ * The keys 1 to 3 export the run in one of the `SHARE_OPTIONS`, and any other key closes the dialogue. `lab` is
+ * undefined unless a lesson or the sandbox is open. `views` lists what an animation shows, such as `map`.
  */
 export const onShareKey = (
   runCode: string,
   pressedKey: string,
   lab: Lab | undefined,
   views: readonly ViewName[],
-): Transition<string | null> => {
+): Transition<SharedRunCode> => {
   const option = SHARE_OPTIONS[Number(pressedKey) - 1]
   if (option === undefined || lab === undefined) return { state: null }
   const { label, format } = option

@@ -21,6 +21,8 @@ const US_LAYOUT_KEYS = new Map([
 /**
  * Maps the symbols that AZERTY's digit keys type without shift to their digits. The digit is only suggested in a hint,
  * and never substituted. On other layouts these symbols are typos, and a typo must not answer a question.
+ *
+ * 6 is `-` in France and `§` in Belgium. The keys for 2, 7, 9 and 0 type letters, which are in `US_LAYOUT_KEYS`.
  */
 const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 

@@ -41,10 +41,7 @@ export const namedKey = (name: string, modifiers: number): Key => {
   return name === 'space' && prefix === '' ? { id: 'space', text: ' ' } : { id }
 }
 
-/**
- * The key for a code point and xterm's modifier bits (shift 1, alt 2, ctrl 4, super 8). Undefined if the code point is
- * not a key.
- */
+/** The key for a code point, with `modifiers` as in `namedKey`. Undefined if the code point is not a key. */
 export const characterKey = (code: number, modifiers: number): Key | undefined => {
   const name = NAMED_BY_CODE.get(code)
   if (name !== undefined) return namedKey(name, modifiers)
@@ -53,12 +50,10 @@ export const characterKey = (code: number, modifiers: number): Key | undefined =
   if (code < 32) return namedKey(String.fromCharCode(code + 64).toLowerCase(), modifiers | CTRL)
   // Ignore C1 controls, the private use area (where kitty puts keys that have no name here), and the replacement
   // character for invalid UTF-8.
-  if (code < 160 && code > 126) return undefined
+  if (code >= 0x80 && code <= 0x9f) return undefined
   if ((code >= 0xe000 && code <= 0xf8ff) || code === 0xfffd) return undefined
   const character = String.fromCodePoint(code)
-  const shifted = modifiers & SHIFT && modifiers & (CTRL | ALT | SUPER) ? character : character.toUpperCase()
-  const text = modifiers & SHIFT ? shifted : character
-  if (!(modifiers & (CTRL | ALT | SUPER))) return { id: text, text }
-  const shift = modifiers & SHIFT ? 'shift+' : ''
-  return { id: `${modifiers & CTRL ? 'ctrl+' : ''}${modifiers & (ALT | SUPER) ? 'alt+' : ''}${shift}${text}` }
+  if (modifiers & (CTRL | ALT | SUPER)) return namedKey(character, modifiers)
+  const text = modifiers & SHIFT ? character.toUpperCase() : character
+  return { id: text, text }
 }
