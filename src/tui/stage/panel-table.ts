@@ -167,11 +167,13 @@ export const createStagePanels = (context: StageContext, screenReader: boolean):
   const required = requiredSections(context.views)
   const wanted = [...requestedSections(context.views), ...addedSectionsOf(context, screenReader)]
   return SECTION_KINDS.filter(kind => wanted.includes(kind)).flatMap(kind =>
-    SECTION_BUILDERS[kind](context).map(panel => ({
-      ...panel,
-      kind,
-      allocationOrder: allocationOrderOf(context, kind),
-      isOptional: !required.includes(kind),
-    })),
+    SECTION_BUILDERS[kind](context).map(
+      (panel): StagePanel => ({
+        ...panel,
+        kind,
+        allocationOrder: allocationOrderOf(context, kind),
+        isOptional: !required.includes(kind),
+      }),
+    ),
   )
 }

@@ -18,7 +18,7 @@ import type { StoryView } from './story-rows.ts'
  */
 export const useDrawableLab = ({ session, story, playing, showsBackgroundTraffic, fromUs }: RunningLab): DrawableLab =>
   useMemo(
-    () => ({ session, story, playing, showsBackgroundTraffic, fromUs }),
+    (): DrawableLab => ({ session, story, playing, showsBackgroundTraffic, fromUs }),
     [session, story, playing, showsBackgroundTraffic, fromUs],
   )
 
