@@ -21,9 +21,18 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import { NOTES } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
-import { type Call, callForLocalRequest } from '../shared/call.ts'
+import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
+import {
+  type CommitDiskSync,
+  commitAwaitSyncOption,
+  noteDecisionAfterSync,
+  releaseAnnouncements,
+  requestSync,
+  sendAfterSync,
+} from './durability.ts'
 import { describeTwoPhaseCommitMessage, type TwoPhaseCommitMessage } from './messages.ts'
 
 export const commitCoordinatorOptions = defineOptions({
@@ -38,6 +47,7 @@ export const commitCoordinatorOptions = defineOptions({
     default: 500,
     doc: 'How often a decision is repeated to participants that have not confirmed it.',
   }),
+  awaitSync: commitAwaitSyncOption,
 })
 
 type CoordinatorConfig = ConfigOf<typeof commitCoordinatorOptions>
@@ -47,15 +57,17 @@ type Decision = { readonly commits: boolean; unacknowledged: NodeId[] }
 /** A transaction whose votes are still being collected. `from` is its client. */
 type UndecidedTransaction = { readonly from: NodeId; readonly call: Call; yesVoters: NodeId[] }
 
-export type CoordinatorDisk = { decisions: { [op: string]: Decision } }
-export type CoordinatorMemory = {
+/** A transaction is identified by `op`, the id of its client's operation. */
+export type CommitCoordinatorDisk = { decisions: { [op: string]: Decision } }
+export type CommitCoordinatorMemory = {
   readonly self: NodeId
   config: CoordinatorConfig
   undecided: { [op: string]: UndecidedTransaction }
+  readonly diskSync: CommitDiskSync
 }
 /** `votes:<op>` aborts a transaction whose votes are overdue, and `repeat:<op>` resends its decision. */
 type CoordinatorTimer = `votes:${string}` | `repeat:${string}`
-type CoordinatorState = ProtocolState<CoordinatorDisk, CoordinatorMemory>
+type CoordinatorState = ProtocolState<CommitCoordinatorDisk, CommitCoordinatorMemory>
 type Out = Outbox<TwoPhaseCommitMessage, CoordinatorTimer>
 
 /**
@@ -78,19 +90,12 @@ const startTransaction = (state: CoordinatorState, from: NodeId, call: Call, out
     out.send(participant, { t: 'prepare', work: { op, kind, key, input } })
 }
 
-const replyToClient = ({ memory }: CoordinatorState, to: NodeId, call: Call, commits: boolean, out: Out): void =>
-  replyToCall(
-    memory.self,
-    out,
-    to,
-    call,
-    commits ? { outcome: 'ok', output: null } : { outcome: 'fail', reason: 'aborted' },
-  )
+const replyToClient = ({ memory }: CoordinatorState, to: NodeId, call: Call, commits: boolean, out: Out): void => {
+  const result: CallReply['result'] = commits ? { outcome: 'ok', output: null } : { outcome: 'fail', reason: 'aborted' }
+  sendAfterSync(memory, to, { t: 'answer', op: call.op, attempt: call.attempt, result }, out)
+}
 
-/**
- * Phase two: records the decision, then announces it to the participants and the client. The announcement does not wait
- * for the disk to sync, so this coordinator is safe only with an instantaneous disk.
- */
+/** Phase two: records the decision, then announces it to the participants and the client. */
 const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: Out): void => {
   const { disk, memory } = state
   const transaction = memory.undecided[op]
@@ -98,8 +103,8 @@ const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: O
   delete memory.undecided[op]
   out.cancelTimer(`votes:${op}`)
   disk.decisions[op] = { commits, unacknowledged: [...memory.config.participants] }
-  out.sync()
-  out.note(NOTES.decided, { about: op, value: commits ? 'commit' : 'abort' })
+  requestSync(memory, out)
+  noteDecisionAfterSync(memory, op, commits, out)
   sendDecision(state, op, out)
   replyToClient(state, transaction.from, transaction.call, commits, out)
 }
@@ -109,7 +114,7 @@ const sendDecision = ({ disk, memory }: CoordinatorState, op: RequestId, out: Ou
   const decision = disk.decisions[op]
   if (decision === undefined || decision.unacknowledged.length === 0) return
   for (const participant of decision.unacknowledged)
-    out.send(participant, { t: 'outcome', op, commits: decision.commits })
+    sendAfterSync(memory, participant, { t: 'outcome', op, commits: decision.commits }, out)
   out.setTimer(`repeat:${op}`, afterMs(memory.config.repeatMs))
 }
 
@@ -121,12 +126,12 @@ const receiveVote = (state: CoordinatorState, from: NodeId, op: RequestId, yes: 
   if (!yes || isUnanimous) decide(state, op, yes, out)
 }
 
-const receiveAck = ({ disk }: CoordinatorState, from: NodeId, op: RequestId, out: Out): void => {
+const receiveAck = ({ disk, memory }: CoordinatorState, from: NodeId, op: RequestId, out: Out): void => {
   const decision = disk.decisions[op]
   if (decision === undefined) return
   decision.unacknowledged = decision.unacknowledged.filter(participant => participant !== from)
   if (decision.unacknowledged.length === 0) out.cancelTimer(`repeat:${op}`)
-  out.sync()
+  requestSync(memory, out)
 }
 
 /**
@@ -140,9 +145,9 @@ const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: Re
   if (memory.undecided[op] !== undefined) return
   if (disk.decisions[op] === undefined) {
     disk.decisions[op] = { commits: false, unacknowledged: [] }
-    out.sync()
+    requestSync(memory, out)
   }
-  out.send(from, { t: 'outcome', op, commits: disk.decisions[op].commits })
+  sendAfterSync(memory, from, { t: 'outcome', op, commits: disk.decisions[op].commits }, out)
 }
 
 const receive = (state: CoordinatorState, from: NodeId, m: TwoPhaseCommitMessage, out: Out): void => {
@@ -177,10 +182,12 @@ const on = (
       state.memory.config = commitCoordinatorOptions.withDefaults(event.config)
       break
     case 'synced':
+      releaseAnnouncements(state.memory, out)
       break
     default:
       assertNever(event)
   }
+  syncIfDirty(state.memory, out, null)
 }
 
 const view = ({ disk, memory }: CoordinatorState): NodeView => {
@@ -196,17 +203,22 @@ const view = ({ disk, memory }: CoordinatorState): NodeView => {
 
 /** The coordinator of two-phase commit, with presumed abort. */
 export const commitCoordinator: Protocol<
-  CoordinatorDisk,
-  CoordinatorMemory,
+  CommitCoordinatorDisk,
+  CommitCoordinatorMemory,
   TwoPhaseCommitMessage,
   CoordinatorTimer,
   Partial<CoordinatorConfig>
 > = {
   name: 'commit-coordinator',
-  revision: 2,
+  revision: 3,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { decisions: {} },
-    memory: { self, config: commitCoordinatorOptions.withDefaults(config), undecided: {} },
+    memory: {
+      self,
+      config: commitCoordinatorOptions.withDefaults(config),
+      undecided: {},
+      diskSync: createDiskSyncState(null),
+    },
   }),
   on,
   view,

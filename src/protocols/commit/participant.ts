@@ -9,14 +9,22 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type Call, callForLocalRequest } from '../shared/call.ts'
+import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
+import {
+  type CommitDiskSync,
+  commitAwaitSyncOption,
+  noteDecisionAfterSync,
+  releaseAnnouncements,
+  requestSync,
+  sendAfterSync,
+} from './durability.ts'
 import {
   describeTwoPhaseCommitMessage,
   type PreparedTransaction,
@@ -25,12 +33,13 @@ import {
 } from './messages.ts'
 
 export const commitParticipantOptions = defineOptions({
-  refuses: booleanOption({ default: false, doc: 'It votes no, as if it could not do its part.' }),
+  refuses: booleanOption({ default: false, doc: 'The participant votes no, as if it could not do its part.' }),
   askMs: numberOption({
     min: 0.001,
     default: 1000,
-    doc: 'How often it asks for the decision after it has promised to commit.',
+    doc: 'How often the participant asks for the decision after it has promised to commit.',
   }),
+  awaitSync: commitAwaitSyncOption,
 })
 
 type ParticipantConfig = ConfigOf<typeof commitParticipantOptions>
@@ -40,15 +49,20 @@ type ParticipantConfig = ConfigOf<typeof commitParticipantOptions>
  * whose decision it has not yet learnt. Each of them locks its key. `committed` holds the transactions that it has
  * carried out, so that a duplicate `prepare` message cannot make it carry one out twice.
  */
-export type ParticipantDisk = UnreplicatedStore & {
+export type CommitParticipantDisk = UnreplicatedStore & {
   prepared: { [op: string]: PreparedTransaction }
   committed: { [op: string]: true }
 }
 type PendingRead = { readonly from: NodeId; readonly call: Call }
-export type ParticipantMemory = { readonly self: NodeId; config: ParticipantConfig; blockedReads: PendingRead[] }
+export type CommitParticipantMemory = {
+  readonly self: NodeId
+  config: ParticipantConfig
+  blockedReads: PendingRead[]
+  readonly diskSync: CommitDiskSync
+}
 /** `ask:<op>` asks the coordinator for the decision on a prepared transaction. */
 type ParticipantTimer = `ask:${string}`
-type ParticipantState = ProtocolState<ParticipantDisk, ParticipantMemory>
+type ParticipantState = ProtocolState<CommitParticipantDisk, CommitParticipantMemory>
 type Out = Outbox<TwoPhaseCommitMessage, ParticipantTimer>
 
 const isLocked = ({ disk }: ParticipantState, key: string): boolean =>
@@ -61,17 +75,18 @@ const prepare = (state: ParticipantState, coordinator: NodeId, work: Transaction
   const yes = hasPromised || (!memory.config.refuses && !isLocked(state, key))
   if (yes && !hasPromised) {
     disk.prepared[op] = { work, coordinator }
-    out.sync()
+    requestSync(memory, out)
     out.note('promises', { op })
     out.setTimer(`ask:${op}`, afterMs(memory.config.askMs))
   }
-  out.send(coordinator, { t: 'vote', op, yes })
+  sendAfterSync(memory, coordinator, { t: 'vote', op, yes }, out)
 }
 
 const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, commits: boolean, out: Out): void => {
   const { disk, memory } = state
   const transaction = disk.prepared[op]
-  out.send(from, { t: 'done', op })
+  if (transaction !== undefined) requestSync(memory, out)
+  sendAfterSync(memory, from, { t: 'done', op }, out)
   if (transaction === undefined) return
   delete disk.prepared[op]
   out.cancelTimer(`ask:${op}`)
@@ -79,8 +94,7 @@ const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, com
     executeUnreplicated(disk, transaction.work, out)
     disk.committed[op] = true
   }
-  out.sync()
-  out.note(NOTES.decided, { about: op, value: commits ? 'commit' : 'abort' })
+  noteDecisionAfterSync(memory, op, commits, out)
   const unblocked = memory.blockedReads.filter(({ call }) => !isLocked(state, call.key))
   memory.blockedReads = memory.blockedReads.filter(pendingRead => !unblocked.includes(pendingRead))
   for (const pendingRead of unblocked) serveRead(state, pendingRead, out)
@@ -130,10 +144,12 @@ const on = (
       memory.config = commitParticipantOptions.withDefaults(event.config)
       break
     case 'synced':
+      releaseAnnouncements(memory, out)
       break
     default:
       assertNever(event)
   }
+  syncIfDirty(memory, out, null)
 }
 
 const view = ({ disk }: ParticipantState): NodeView => ({
@@ -147,17 +163,22 @@ const view = ({ disk }: ParticipantState): NodeView => ({
 
 /** A participant in two-phase commit, which holds data and locks a key from its yes vote until the decision. */
 export const commitParticipant: Protocol<
-  ParticipantDisk,
-  ParticipantMemory,
+  CommitParticipantDisk,
+  CommitParticipantMemory,
   TwoPhaseCommitMessage,
   ParticipantTimer,
   Partial<ParticipantConfig>
 > = {
   name: 'commit-participant',
-  revision: 3,
+  revision: 4,
   boot: (self, _peers, disk, config) => ({
     disk: disk ?? { applied: 0, values: {}, prepared: {}, committed: {} },
-    memory: { self, config: commitParticipantOptions.withDefaults(config), blockedReads: [] },
+    memory: {
+      self,
+      config: commitParticipantOptions.withDefaults(config),
+      blockedReads: [],
+      diskSync: createDiskSyncState(null),
+    },
   }),
   on,
   view,
