@@ -50,6 +50,7 @@ import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
 import { applyManualFailover, armFailoverTimer, replaceSilentPrimary } from './failover.ts'
 import { compareEpochs, describePrimaryBackupMessage, formatEpoch, type PrimaryBackupMessage } from './messages.ts'
 import {
+  armAsyncFallbackTimer,
   cancelAsyncFallbackTimer,
   fallBackToAsynchronous,
   receiveBackupReply,
@@ -148,6 +149,7 @@ const reconfigure = (state: PrimaryBackupState, config: Partial<PrimaryBackupCon
   cancelAsyncFallbackTimer(state, out)
   armFailoverTimer(state, out)
   replyToCommittedWrites(state, out)
+  armAsyncFallbackTimer(state, out)
 }
 
 const handleSynced = (state: PrimaryBackupState, now: number, out: Out): void => {
@@ -227,7 +229,7 @@ export const primaryBackup: Protocol<
   Partial<PrimaryBackupConfig>
 > = {
   name: 'primary-backup',
-  revision: 3,
+  revision: 4,
   boot: bootPrimaryBackup,
   on: (state, event, out) => {
     handle(state, event, out)

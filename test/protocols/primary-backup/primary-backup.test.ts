@@ -39,6 +39,16 @@ describe('when a client hears that its write is done', () => {
     expect(run.notes('back to semi-synchronous')).toHaveLength(1)
     expect(values(run)).toEqual([2, 2, 2])
   })
+
+  test.each([
+    ['another option changes', { mode: 'semi-synchronous', fallbackMs: 1000 }, { reads: 'local' }],
+    ['the fallback is turned on', { mode: 'synchronous' }, { mode: 'semi-synchronous', fallbackMs: 1000 }],
+  ])('a waiting write falls back after %s', (_, config, change) => {
+    const run = lab(config).cut(['n1'], ['n2', 'n3'])
+    const write = run.ask('alice', 'write', 'x', 1)
+    run.run(500).configure('n1', change).run(2000)
+    expect(whenDone(run, write)).toBe(1505)
+  })
 })
 
 describe('reads', () => {
