@@ -97,6 +97,8 @@ type PendingOperation = {
   itemsReceived: number
   calls: number
   inFlight: number
+  /** The ids of the calls that have had a reply, so that a duplicate of that reply is ignored. */
+  answeredCalls: { [callId: string]: true }
   value: Json
   version: number
   /**
@@ -261,6 +263,7 @@ const onRequest = (memory: ApiClientMemory, request: ClientRequest, now: number,
     itemsReceived: 0,
     calls: 0,
     inFlight: 0,
+    answeredCalls: {},
     value: cached?.value ?? null,
     version: cached?.version ?? 0,
     minVersion: 0,
@@ -278,7 +281,8 @@ const onRequest = (memory: ApiClientMemory, request: ClientRequest, now: number,
 
 const onReply = (memory: ApiClientMemory, from: NodeId, m: ApiReply, now: number, out: Out): void => {
   const pending = memory.open[m.op]
-  if (pending === undefined) return
+  if (pending === undefined || pending.answeredCalls[m.id]) return
+  pending.answeredCalls[m.id] = true
   pending.inFlight -= 1
   pending.itemsReceived += pending.kind === 'write' ? 1 : m.count
   pending.value = m.value
@@ -364,7 +368,7 @@ const view = ({ memory }: ApiClientState): NodeView => {
  */
 export const apiClient: Protocol<null, ApiClientMemory, ApiMessage, ApiClientTimer, Partial<ApiClientConfig>> = {
   name: 'api-client',
-  revision: 2,
+  revision: 3,
   boot: (_self, _peers, _disk, config) => ({
     disk: null,
     memory: {

@@ -1,10 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { nodeId } from '../../../src/kernel/ids.ts'
+import { nodeId, requestId } from '../../../src/kernel/ids.ts'
 import { apiOptions, apiServer } from '../../../src/protocols/api/api.ts'
 import { apiClient } from '../../../src/protocols/api/api-client.ts'
 import { edgeCache } from '../../../src/protocols/api/edge.ts'
+import type { ApiRequest } from '../../../src/protocols/api/messages.ts'
 import { encodePayload } from '../../../src/protocols/api/payload.ts'
+import { bench } from '../../support/driver.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 import { bytesTo, load, replies, shop } from './api-lab.ts'
 
@@ -30,6 +32,33 @@ describe('a page of 100 items', () => {
   test('takes 100 ns an item where everything is at hand', () => {
     expect(load(shop({ items: 1000, atHand: true }))).toBeCloseTo(0.1, 3)
   })
+})
+
+test('a duplicated reply neither stands in for a missing one nor makes room for another call', () => {
+  const [app, store] = [nodeId('app'), nodeId('store')]
+  const client = bench(apiClient, app, [], { servers: [store], items: 3 })
+  const answer = (request: unknown) => {
+    const { id, op, key, count } = request as ApiRequest
+    return client.receive(store, {
+      t: 'reply',
+      id,
+      op,
+      key,
+      count,
+      status: 200,
+      value: 1,
+      version: 1,
+      bytes: 0,
+      readNs: 0,
+    })
+  }
+  const request = { id: requestId(app, 1), kind: 'read', key: 'page', input: null } as const
+  const first = client.feed({ type: 'request', request }).sent[0]?.message
+  const second = answer(first).sent[0]?.message
+  expect(answer(first).sent).toEqual([])
+  const third = answer(second).sent[0]?.message
+  expect(answer(second).timers).toEqual({})
+  expect(answer(third).timers).toHaveProperty('read:app#1')
 })
 
 describe('a page that is kept', () => {
