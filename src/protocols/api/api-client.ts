@@ -36,38 +36,49 @@ import { afterUs, timerSuffix } from '../shared/timer.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
 
 export const apiClientOptions = defineOptions({
-  servers: nodeListOption({ doc: 'The servers that it may call; it uses the first.' }),
-  atHand: booleanOption({ default: false, doc: 'It keeps all data in local memory and makes no calls.' }),
+  servers: nodeListOption({ doc: 'The servers that the client may call; it uses the first.' }),
+  atHand: booleanOption({ default: false, doc: 'The client keeps all data in local memory and makes no calls.' }),
   items: numberOption({ integer: true, min: 1, default: 1, doc: 'How many items a page has.' }),
   itemsPerCall: numberOption({
     integer: true,
     min: 0,
     default: 1,
-    doc: 'How many items it asks for in one call; 0 for all.',
+    doc: 'How many items the client asks for in one call; 0 for all.',
   }),
   callsInFlight: numberOption({ integer: true, min: 1, default: 1, doc: 'How many calls may be in flight at once.' }),
   chained: booleanOption({
     default: false,
-    doc: 'Each item names the next, so it can only ask for one after the other.',
+    doc: 'Each item names the next, so the client can only ask for one after the other.',
   }),
-  coarse: booleanOption({ default: false, doc: 'It makes one call per page, and the server collects the items.' }),
-  fields: textListOption({ doc: 'The fields that it asks for; empty for all.' }),
+  coarse: booleanOption({
+    default: false,
+    doc: 'The client makes one call per page, and the server collects the items.',
+  }),
+  fields: textListOption({ doc: 'The fields that the client asks for; empty for all.' }),
   format: enumOption(['json', 'binary'], { doc: 'How answers are encoded.' }),
-  gzip: booleanOption({ default: false, doc: 'It asks for compressed answers.' }),
+  gzip: booleanOption({ default: false, doc: 'The client asks for compressed answers.' }),
   cacheMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'How long it reuses a cached page without a request; 0 for no cache.',
+    doc: 'How long the client reuses a cached page without a request; 0 for no cache.',
   }),
-  conditional: booleanOption({ default: false, doc: 'For a cached page, it asks only whether the page has changed.' }),
-  delta: booleanOption({ default: false, doc: 'For a cached page, it asks only for the changes.' }),
+  conditional: booleanOption({
+    default: false,
+    doc: 'For a cached page, the client asks only whether the page has changed.',
+  }),
+  delta: booleanOption({ default: false, doc: 'For a cached page, the client asks only for the changes.' }),
   connection: enumOption(['kept', 'new'], {
-    doc: 'Whether it keeps a connection open, or opens a new one for every page, which takes two round trips.',
+    doc: 'Whether the client keeps a connection open, or opens a new one for every page, which takes two round trips.',
   }),
-  headBytes: numberOption({ integer: true, min: 0, default: 500, doc: "The size of a request's headers, in bytes." }),
+  headBytes: numberOption({
+    integer: true,
+    min: 0,
+    default: 500,
+    doc: "The size of a request's HTTP headers, in bytes.",
+  }),
   many: booleanOption({
     default: false,
-    doc: 'It represents many clients: each response is parsed on its own processor.',
+    doc: 'The node stands for many clients: each response is parsed on its own processor.',
   }),
 })
 
@@ -121,18 +132,17 @@ type ApiClientMemory = {
   /** When the CPU will have finished its queued work, in nanoseconds of the node's clock. */
   cpuBusyUntilNs: number
 }
-/** Fires when the client has finished the CPU work of the operation whose id follows the colon. */
+/** `read:<op>` completes the operation `op`, be it a read or a write, once the client has parsed its last reply. */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>
 
-/**
- * Queues `ns` nanoseconds of work on the CPU; `now` is in microseconds. With the option `many`, this node stands for
- * many clients with a CPU each, so the work does not wait for earlier work.
- */
-const spendCpu = (memory: ApiClientMemory, ns: number, now: number): void => {
+/** Queues `ns` nanoseconds of work on the CPU. */
+const spendCpu = (memory: ApiClientMemory, ns: number, nowUs: number): void => {
+  const { many: hasCpuPerReply } = memory.config
+  const nowNs = nowUs * 1000
   memory.cpuNs += ns
-  memory.cpuBusyUntilNs = (memory.config.many ? now * 1000 : Math.max(memory.cpuBusyUntilNs, now * 1000)) + ns
+  memory.cpuBusyUntilNs = (hasCpuPerReply ? nowNs : Math.max(memory.cpuBusyUntilNs, nowNs)) + ns
 }
 
 /**
@@ -169,12 +179,7 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
   out.complete(op as RequestId, { outcome: 'ok', output, ...(servedBy === null ? {} : { servedBy }) })
 }
 
-/**
- * Starts the CPU work that remains once all replies are in. Parsing the last reply takes `parseNs`.
- *
- * If the options changed during the fetch, some items may now count as local data, and cost `IN_MEMORY_ITEM_NS` each.
- * These are the extra items if `items` was raised, or all items if `atHand` was turned on.
- */
+/** Starts the CPU work that remains once all replies are in. Parsing the last reply takes `parseNs`. */
 const startFinalProcessing = (
   memory: ApiClientMemory,
   op: string,
@@ -184,8 +189,10 @@ const startFinalProcessing = (
   out: Out,
 ): void => {
   pending.phase = 'processing'
-  const { atHand, items } = memory.config
-  const inMemoryItems = pending.kind === 'write' ? 0 : atHand ? items : items - pending.itemsToFetch
+  // A read has in-memory items only if a knob was turned during the fetch. As an approximation, the new options then
+  // apply, and whatever this fetch does not account for is taken to be in memory.
+  const { atHand: keepsAllInMemory, items } = memory.config
+  const inMemoryItems = pending.kind === 'write' ? 0 : keepsAllInMemory ? items : items - pending.itemsToFetch
   scheduleFinish(memory, op, parseNs + Math.max(0, inMemoryItems) * IN_MEMORY_ITEM_NS, now, out)
 }
 
@@ -193,7 +200,8 @@ const createRequest = (memory: ApiClientMemory, op: string, pending: PendingOper
   const { config } = memory
   const { conditional, delta, fields, format, gzip, connection, headBytes } = config
   const cached = lookup(memory.cache, pending.key)
-  const have = pending.kind === 'read' && (conditional || delta) && cached !== undefined ? cached.version : null
+  const cachedVersion =
+    pending.kind === 'read' && (conditional || delta) && cached !== undefined ? cached.version : null
   pending.calls += 1
   return {
     t: 'ask',
@@ -207,8 +215,8 @@ const createRequest = (memory: ApiClientMemory, op: string, pending: PendingOper
     fields: [...fields],
     format,
     gzip,
-    have,
-    delta: delta && have !== null,
+    have: cachedVersion,
+    delta: delta && cachedVersion !== null,
     cold: connection === 'new',
     bytes: headBytes,
   }
@@ -232,9 +240,9 @@ const sendCalls = (memory: ApiClientMemory, op: string, pending: PendingOperatio
   }
 }
 
-const sendHello = (op: string, n: number, { config }: ApiClientMemory, out: Out): void => {
+const sendHello = (op: string, roundTrip: number, { config }: ApiClientMemory, out: Out): void => {
   const to = config.servers[0]
-  if (to !== undefined) out.send(to, { t: 'hello', op: op as RequestId, n })
+  if (to !== undefined) out.send(to, { t: 'hello', op: op as RequestId, n: roundTrip })
 }
 
 const startFetch = (memory: ApiClientMemory, op: string, pending: PendingOperation, out: Out): void => {

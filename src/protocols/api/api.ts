@@ -26,32 +26,41 @@ import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOpti
 import { afterUs, timerSuffix } from '../shared/timer.ts'
 import { findIdleWorker } from '../shared/work-queue.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, bytesFact, describeApiMessage } from './messages.ts'
-import { contentKinds, type EncodedPayload, encodePayload, type PayloadPart } from './payload.ts'
+import { contentKinds, type EncodingCost, estimateEncodingCost, type PayloadPart } from './payload.ts'
 
 const fieldPattern = new RegExp(`^\\S+ (${contentKinds.join('|')}) \\d+$`)
 
-/**
- * The options of `apiServer`. Each entry of `fields` gives a field's name, its kind of content, and its size in bytes
- * when encoded as JSON, as in `photo sealed 24000`. The kind `sealed` means encrypted, and stands for any
- * incompressible content.
- */
 export const apiOptions = defineOptions({
   fields: {
     ...textListOption({
       default: ['all json 100'],
-      doc: 'What an item is made of: the name of each field, what it contains (json, text, base64 or sealed), and its size in bytes as JSON.',
+      doc: 'What an item is made of: the name of each field, what it contains (json, text, base64 for an image, or sealed for incompressible bytes), and its size in bytes as JSON.',
     }),
     expects: `a list of fields such as "photo sealed 24000"; contents are ${contentKinds.join(', ')}`,
     accepts: value =>
       Array.isArray(value) && value.every(field => typeof field === 'string' && fieldPattern.test(field)),
   },
-  cores: numberOption({ integer: true, min: 0, default: 0, doc: 'How many processor cores it has; 0 for any number.' }),
-  callUs: numberOption({ min: 0, default: 0, doc: 'CPU time per request, excluding its body, in microseconds.' }),
+  cores: numberOption({
+    integer: true,
+    min: 0,
+    default: 0,
+    doc: 'How many processor cores the server has; 0 for no limit, so that no request queues.',
+  }),
+  callUs: numberOption({
+    min: 0,
+    default: 0,
+    doc: 'The fixed CPU time for each request, on top of finding and encoding its items, in microseconds.',
+  }),
   itemUs: numberOption({ min: 0, default: 0, doc: 'CPU time to look up one item, in microseconds.' }),
-  headBytes: numberOption({ integer: true, min: 0, default: 500, doc: "The size of a response's headers, in bytes." }),
+  headBytes: numberOption({
+    integer: true,
+    min: 0,
+    default: 500,
+    doc: "The size of a response's HTTP headers, in bytes.",
+  }),
   keepEncoded: booleanOption({
     default: false,
-    doc: 'It caches encoded responses until somebody writes the page.',
+    doc: 'The server caches the encoded responses for a key until somebody writes that key.',
   }),
 })
 
@@ -83,7 +92,7 @@ type ApiMemory = {
   /**
    * The cache of encoded replies. A cache key combines the resource's key, its version and the request's parameters.
    */
-  encoded: { [cacheKey: string]: EncodedPayload }
+  encoded: { [cacheKey: string]: EncodingCost }
   /** The most memory that the replies being built have taken at any one time. */
   peakBytes: number
 }
@@ -101,11 +110,11 @@ const DELTA_BYTES_PER_VERSION = 300
 const resourceOf = ({ resources }: ApiDisk, key: string): Resource =>
   (Object.hasOwn(resources, key) ? resources[key] : undefined) ?? { value: null, version: 0, op: null }
 
-const bodyOf = (
+const bodyCostOf = (
   { config, encoded }: ApiMemory,
   request: ApiRequest,
   version: number,
-): { body: EncodedPayload; isCached: boolean } => {
+): { body: EncodingCost; isCached: boolean } => {
   const cacheKey = JSON.stringify([
     request.key,
     version,
@@ -122,7 +131,7 @@ const bodyOf = (
     const isWanted = request.fields.length === 0 || request.fields.includes(name)
     return isWanted ? [{ content: content as PayloadPart['content'], bytes: Number(bytes) * request.count }] : []
   })
-  const body = encodePayload(parts, request.format, request.gzip)
+  const body = estimateEncodingCost(parts, request.format, request.gzip)
   if (config.keepEncoded) encoded[cacheKey] = { ...body }
   return { body, isCached: false }
 }
@@ -141,7 +150,7 @@ const prepareReadReply = (
   const { config } = memory
   const { id, op, key, count } = request
   const { value, version } = resourceOf(disk, key)
-  const createReply = (status: ApiReply['status'], bytes: number, readNs = 0): ApiReply => ({
+  const createReply = (status: ApiReply['status'], bytes: number, decodeNs = 0): ApiReply => ({
     t: 'reply',
     id,
     op,
@@ -151,20 +160,20 @@ const prepareReadReply = (
     version,
     count,
     bytes: config.headBytes + bytes,
-    readNs,
+    readNs: decodeNs,
   })
   const callNs = config.callUs * 1000
   if (request.have === version) return { reply: createReply(304, 0), ns: callNs, bufferBytes: 0 }
   const findNs = callNs + config.itemUs * 1000 * count
   if (request.delta && request.have !== null) {
-    const { wireBytes, decodeNs, encodeNs } = encodePayload(
+    const { wireBytes, decodeNs, encodeNs } = estimateEncodingCost(
       [{ content: 'json', bytes: DELTA_BYTES_PER_VERSION * (version - request.have) }],
       request.format,
       false,
     )
     return { reply: createReply(226, wireBytes, decodeNs), ns: findNs + encodeNs, bufferBytes: wireBytes }
   }
-  const { body, isCached } = bodyOf(memory, request, version)
+  const { body, isCached } = bodyCostOf(memory, request, version)
   // A compressed body takes memory both before and after compression.
   const bufferBytes =
     body.uncompressedBytes === body.wireBytes ? body.uncompressedBytes : body.uncompressedBytes + body.wireBytes

@@ -24,7 +24,7 @@ import { afterMs, afterUs, timerSuffix } from '../shared/timer.ts'
 import { bytesFact, formatBytes } from './messages.ts'
 
 export const bulkTransferOptions = defineOptions({
-  to: nodeOption({ default: '', doc: 'The node that it sends to; empty for a node that only receives.' }),
+  to: nodeOption({ default: '', doc: "The receiver of this node's transfers; empty for a node that only receives." }),
   totalBytes: numberOption({ min: 1, default: 10_000_000, doc: 'The size of a transfer, in bytes.' }),
   windowBytes: numberOption({
     min: 1,
@@ -34,9 +34,9 @@ export const bulkTransferOptions = defineOptions({
   rateBytesPerS: numberOption({
     min: 0,
     default: 0,
-    doc: 'Its maximum sending rate, in bytes per second; 0 for no limit.',
+    doc: "The sender's maximum sending rate, in bytes per second; 0 for no limit.",
   }),
-  ratio: numberOption({ min: 1, default: 1, doc: 'The compression ratio of the data that it sends.' }),
+  ratio: numberOption({ min: 1, default: 1, doc: 'The compression ratio of the data that the sender sends.' }),
 })
 
 type BulkConfig = ConfigOf<typeof bulkTransferOptions>

@@ -21,18 +21,23 @@ import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
 
 export const edgeOptions = defineOptions({
-  origin: nodeOption({ default: '', doc: 'The origin that it calls on a cache miss.' }),
-  ttlMs: numberOption({ min: 0, default: 60_000, doc: 'How long it serves a response from its cache.' }),
+  origin: nodeOption({ default: '', doc: 'The origin that the edge calls on a cache miss.' }),
+  ttlMs: numberOption({ min: 0, default: 60_000, doc: 'How long the edge serves a response from its cache.' }),
   invalidate: booleanOption({
     default: true,
-    doc: 'After forwarding a write, it revalidates its copies of the written page, as HTTP requires.',
+    doc: 'After forwarding a write, the edge revalidates its copies of the written page, as HTTP requires.',
   }),
   retryMs: numberOption({
     min: 0,
     default: 0,
     doc: 'How long the edge waits before it repeats a read that the origin has not answered; 0 for never.',
   }),
-  headBytes: numberOption({ integer: true, min: 0, default: 500, doc: "The size of a response's headers, in bytes." }),
+  headBytes: numberOption({
+    integer: true,
+    min: 0,
+    default: 500,
+    doc: "The size of a response's HTTP headers, in bytes.",
+  }),
 })
 
 type EdgeConfig = ConfigOf<typeof edgeOptions>

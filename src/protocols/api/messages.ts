@@ -7,10 +7,10 @@ import type { Fact } from '../../kernel/view.ts'
 import { messageInfo } from '../shared/call-message.ts'
 import type { PayloadFormat } from './payload.ts'
 
-/** A client's handshake message. `n` is 1 for the TCP handshake (RFC 9293), then 2 for TLS 1.3 (RFC 8446). */
 export interface HandshakeHello {
   readonly t: 'hello'
   readonly op: RequestId
+  /** Which round trip of the handshake this is: 1 for TCP (RFC 9293), 2 for TLS 1.3 (RFC 8446). */
   readonly n: number
 }
 /** The server's reply to the `HandshakeHello` with the same `n`. */
@@ -26,6 +26,7 @@ export interface HandshakeWelcome {
  */
 export interface ApiRequest {
   readonly t: 'ask'
+  /** Identifies this call. The client's operation, `op`, may make several. */
   readonly id: string
   readonly op: RequestId
   readonly kind: 'read' | 'write'
@@ -47,7 +48,7 @@ export interface ApiRequest {
   readonly delta: boolean
   /** Whether the connection is new, so that the server must send its reply with slow start. */
   readonly cold: boolean
-  /** The size of the message. The model counts only the request's headers, and ignores the body of a write. */
+  /** The size of the request's headers. The model gives a size only to the bodies of replies. */
   readonly bytes: number
 }
 
@@ -73,9 +74,7 @@ export interface ApiReply {
    * `ReplyChunk`s are not included.
    */
   readonly bytes: number
-  /**
-   * The CPU time that the client needs to decode this reply, that is, to decompress and parse its body. In nanoseconds.
-   */
+  /** The client's CPU time to decompress and parse the body, in nanoseconds. */
   readonly readNs: number
 }
 
@@ -95,8 +94,11 @@ export interface ReplyChunkAck {
 
 export type ApiMessage = HandshakeHello | HandshakeWelcome | ApiRequest | ApiReply | ReplyChunk | ReplyChunkAck
 
-const formatRange = ({ from, count }: ApiRequest): string =>
-  count === 1 ? (from === 0 ? '' : ` #${from + 1}`) : ` #${from + 1}-${from + count}`
+const formatRange = ({ from: offset, count }: ApiRequest): string =>
+  count === 1 ? (offset === 0 ? '' : ` #${offset + 1}`) : ` #${offset + 1}-${offset + count}`
+
+const formatCondition = ({ have: cachedVersion }: ApiRequest): string =>
+  cachedVersion === null ? '' : ` if not v${cachedVersion}`
 
 /** A fact (a labelled value in a node's view) that shows a size in B or kB: `351 kB`. */
 export const bytesFact = (label: string, bytes: number): Fact =>
@@ -119,13 +121,15 @@ const STATUS_LABELS: { readonly [status in HttpStatus]: string } = {
 export const describeApiMessage = (m: ApiMessage): MessageInfo => {
   switch (m.t) {
     case 'hello':
-      return messageInfo(`open ${m.n}`, 'control', 0, m.op)
-    case 'welcome':
-      return messageInfo(`opened ${m.n}`, 'control', 0, m.op)
+    case 'welcome': {
+      const { n: roundTrip } = m
+      return messageInfo(`${m.t === 'hello' ? 'open' : 'opened'} ${roundTrip}`, 'control', 0, m.op)
+    }
     case 'ask': {
-      const tag = m.have === null ? '' : ` if not v${m.have}`
       const label =
-        m.kind === 'write' ? `PUT ${m.key}=${JSON.stringify(m.input)}` : `GET ${m.key}${formatRange(m)}${tag}`
+        m.kind === 'write'
+          ? `PUT ${m.key}=${JSON.stringify(m.input)}`
+          : `GET ${m.key}${formatRange(m)}${formatCondition(m)}`
       return { label, purpose: 'request', bytes: m.bytes, costUs: 0, op: m.op }
     }
     case 'reply': {

@@ -15,11 +15,13 @@
  * size.
  */
 
-/**
- * The kinds of content in a payload, which differ in how well they compress: JSON records, prose (`text`), an image
- * encoded as `base64`, and ciphertext (`sealed`), which also stands for any other incompressible bytes.
- */
-export const contentKinds = ['json', 'text', 'base64', 'sealed'] as const
+/** The kinds of content in a payload, which differ in how well they compress. Lab files use these names. */
+export const contentKinds = [
+  'json', // records
+  'text', // prose
+  'base64', // an image in base64
+  'sealed', // incompressible bytes, such as ciphertext
+] as const
 type ContentKind = (typeof contentKinds)[number]
 /** How a body is encoded. `binary` stands for Protocol Buffers and the like. */
 export type PayloadFormat = 'json' | 'binary'
@@ -64,10 +66,7 @@ const GZIP_SIZES: { readonly [content in ContentKind]: readonly (readonly [befor
   ],
 }
 
-/**
- * The size of each kind of content in a binary format like Protocol Buffers, as a fraction of its size as JSON.
- * `sealed` content is ciphertext or other incompressible data.
- */
+/** The size of each kind of content in the binary format, as a fraction of its size as JSON. */
 const BINARY_SIZE_RATIO: { readonly [content in ContentKind]: number } = { json: 0.5, text: 1, base64: 0.75, sealed: 1 }
 
 const ENCODE_NS_PER_BYTE: { readonly [content in ContentKind]: number } = {
@@ -109,8 +108,7 @@ const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: nu
     ? interpolateGzipSize('sealed', formattedBytes)
     : Math.min(interpolateGzipSize(content, jsonBytes), interpolateGzipSize('sealed', formattedBytes))
 
-/** The size and CPU cost of an encoded response body. */
-export interface EncodedPayload {
+export interface EncodingCost {
   readonly wireBytes: number
   readonly uncompressedBytes: number
   readonly encodeNs: number
@@ -121,15 +119,12 @@ export interface EncodedPayload {
 const sumBy = <Item>(parts: readonly Item[], amountOf: (part: Item) => number): number =>
   parts.reduce((total, part) => total + amountOf(part), 0)
 
-/**
- * Computes the size and CPU cost of a body in the given format, with or without gzip. An empty body is not encoded and
- * costs nothing.
- */
-export const encodePayload = (
+/** An empty body is not encoded and costs nothing. */
+export const estimateEncodingCost = (
   jsonParts: readonly PayloadPart[],
   format: PayloadFormat,
   gzip: boolean,
-): EncodedPayload => {
+): EncodingCost => {
   const binary = format === 'binary'
   const parts = jsonParts
     .filter(({ bytes }) => bytes > 0)

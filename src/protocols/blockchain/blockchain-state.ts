@@ -8,7 +8,7 @@ export const blockchainOptions = defineOptions({
     min: 0,
     max: 100,
     default: 25,
-    doc: 'Its share of all hash power, in per cent; 0 for a merchant, who does not mine.',
+    doc: "The node's share of all hash power, in per cent; 0 for a merchant, who does not mine.",
   }),
   blockMs: numberOption({
     min: 1,
@@ -22,7 +22,7 @@ export const blockchainOptions = defineOptions({
     doc: 'How many confirmations a payment needs, counting its own block as the first.',
   }),
   mining: enumOption(['honest', 'private'], {
-    doc: 'Whether it mines in the open, or in secret in order to double-spend.',
+    doc: 'Whether the node mines in the open, or in secret in order to double-spend.',
   }),
 })
 

@@ -129,9 +129,8 @@ const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => 
 }
 
 /**
- * Starts mining the next block, unless the node has no hash power. The short `draw` timer supplies a random number,
- * from which `scheduleNextBlock` computes the mining time. Mining times are memoryless, so there is no need to start
- * again when the tip changes.
+ * Starts mining the next block, unless the node has no hash power. Mining times are memoryless, so there is no need to
+ * start again when the tip changes.
  */
 const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
   out.cancelTimer('mine')
@@ -139,6 +138,8 @@ const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
     out.cancelTimer('draw')
     return
   }
+  // A protocol's only randomness is a timer's delay, so the time that this short timer takes serves as a uniform
+  // sample.
   memory.drawTimerSetAtUs = now
   out.setTimer('draw', { minUs: 1, maxUs: MAX_RANDOM_DELAY_US })
 }

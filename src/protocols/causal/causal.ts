@@ -48,13 +48,16 @@ export const causalOptions = defineOptions({
 
 type CausalConfig = ConfigOf<typeof causalOptions>
 
-/** For each writer (a node between two restarts), the largest n such that its writes 1 to n have all been applied. */
-type VectorClock = { readonly [writer: string]: number }
+/** A node between two restarts: the node's name, with a new suffix after each restart. */
+type IncarnationId = string
+
+/** For each writer, the largest n such that its writes 1 to n have all been applied. */
+type VectorClock = { readonly [writer: IncarnationId]: number }
 
 type Write = {
-  /** The writer's incarnation id: its node's name, with a new suffix after each restart. */
-  readonly by: string
-  /** The write's sequence number, counted from 1 for each incarnation id (`by`). */
+  /** The writer. */
+  readonly by: IncarnationId
+  /** The write's sequence number, counted from 1 for each writer. */
   readonly n: number
   /**
    * The write's causal dependencies, which must be applied first. This is the writer's vector clock just before the
@@ -68,31 +71,21 @@ type Write = {
   readonly op: RequestId
 }
 
+type ReplicatedWrite = { readonly t: 'write'; readonly write: Write }
 /**
- * A message of the causal store. Apart from a client's call and its reply, there are two exchanges: `write` replicates
- * a write and `have` acknowledges it; `anew` asks for a resync after a restart and `all` answers.
+ * The sender has received writes 1 to `n` of the writer `by`, though it may not have applied them. `op` is the write
+ * whose arrival prompted this message, and serves only to label it in the trace.
  */
-export type CausalMessage =
-  | Call
-  | CallReply
-  | { readonly t: 'write'; readonly write: Write }
-  /**
-   * A cumulative acknowledgement: the sender has received writes 1 to `n` of the writer `by`, though it may not have
-   * applied them. `op` is the write whose arrival prompted this message, and serves only to label it in the trace.
-   */
-  | { readonly t: 'have'; readonly by: string; readonly n: number; readonly op: RequestId }
-  /**
-   * A resync request: a node that has restarted, and may have lost writes, asks a peer for every write that the peer
-   * has applied.
-   */
-  | { readonly t: 'anew' }
-  /** The reply to a restarted node's resync request: all the writes that the sender has applied. */
-  | { readonly t: 'all'; readonly writes: readonly Write[] }
+type CumulativeAck = { readonly t: 'have'; readonly by: IncarnationId; readonly n: number; readonly op: RequestId }
+/** A node that has restarted, and may have lost writes, asks a peer for every write that the peer has applied. */
+type ResyncRequest = { readonly t: 'anew' }
+type ResyncReply = { readonly t: 'all'; readonly writes: readonly Write[] }
 
-/** What a replica of the causal store keeps on disk. */
+export type CausalMessage = Call | CallReply | ReplicatedWrite | CumulativeAck | ResyncRequest | ResyncReply
+
 export type CausalDisk = {
   /** This node's incarnation ids, oldest first. Each restart adds one, so that no sequence number is reused. */
-  incarnationIds: string[]
+  incarnationIds: IncarnationId[]
   /** All applied writes, in the order in which they were applied. */
   applied: Write[]
   /** Writes that have arrived but are waiting for their causal dependencies. */
@@ -105,16 +98,16 @@ export type CausalDisk = {
   /** The peers that have not yet answered the resync request that this node sent after its last restart. */
   recoveringFrom: NodeId[]
 }
-export type CausalVolatileState = { readonly self: NodeId; readonly peers: readonly NodeId[]; config: CausalConfig }
+export type CausalReplicaMemory = { readonly self: NodeId; readonly peers: readonly NodeId[]; config: CausalConfig }
 export type CausalTimer = 'resend'
-type CausalState = ProtocolState<CausalDisk, CausalVolatileState>
+type CausalState = ProtocolState<CausalDisk, CausalReplicaMemory>
 type Out = Outbox<CausalMessage, CausalTimer>
 
 const isKnown = ({ applied, heldBack }: CausalDisk, { by, n }: Write): boolean =>
   [...applied, ...heldBack].some(known => known.by === by && known.n === n)
 
-/** The largest n such that `writes` includes the writer's writes 1 to n. `writer` is a `Write.by`. */
-const prefixLength = (writes: readonly Write[], writer: string): number => {
+/** The largest n such that `writes` includes the writer's writes 1 to n. */
+const prefixLength = (writes: readonly Write[], writer: IncarnationId): number => {
   const numbers = new Set(writes.filter(write => write.by === writer).map(write => write.n))
   let n = 0
   while (numbers.has(n + 1)) n += 1
@@ -318,6 +311,9 @@ const view = ({ disk }: CausalState): NodeView => {
   }
 }
 
+const NOMINAL_WRITE_BYTES = 40
+const NOMINAL_CLOCK_ENTRY_BYTES = 8
+
 const describe = (m: CausalMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
@@ -327,23 +323,26 @@ const describe = (m: CausalMessage): MessageInfo => {
       const { value, after, op } = m.write
       const causes = formatClock(after)
       const label = `${formatWrite(m.write)}${causes === '' ? '' : ` after ${causes}`}`
-      // A nominal size: the value, and 8 bytes for each entry of the vector clock `after`.
-      return messageInfo(label, 'replicate', jsonBytes(value) + 8 * Object.keys(after).length, op)
+      return messageInfo(
+        label,
+        'replicate',
+        jsonBytes(value) + NOMINAL_CLOCK_ENTRY_BYTES * Object.keys(after).length,
+        op,
+      )
     }
     case 'have':
       return messageInfo(`have ${m.by}:${m.n}`, 'acknowledge', 0, m.op)
     case 'anew':
       return messageInfo('anew', 'repair')
     case 'all':
-      // A nominal 40 bytes for each write in the reply to a resync request.
-      return messageInfo(`all ${m.writes.length}`, 'repair', 40 * m.writes.length)
+      return messageInfo(`all ${m.writes.length}`, 'repair', NOMINAL_WRITE_BYTES * m.writes.length)
     default:
       return assertNever(m)
   }
 }
 
 /** A replica of a causally consistent store. */
-export const causal: Protocol<CausalDisk, CausalVolatileState, CausalMessage, CausalTimer, Partial<CausalConfig>> = {
+export const causal: Protocol<CausalDisk, CausalReplicaMemory, CausalMessage, CausalTimer, Partial<CausalConfig>> = {
   name: 'causal',
   revision: 1,
   boot: (self, peers, disk, config) => ({

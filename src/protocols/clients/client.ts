@@ -44,27 +44,27 @@ import {
 import { timerSuffix } from '../shared/timer.ts'
 
 export const clientOptions = defineOptions({
-  servers: nodeListOption({ doc: 'The nodes that it may ask, in this order.' }),
+  servers: nodeListOption({ doc: 'The nodes that the client may ask, in this order.' }),
   at: nodeOption({
     default: '',
-    doc: 'The node that it is located next to, which it asks first; empty for none.',
+    doc: 'The node nearest to the client, which the client asks first; empty for none.',
   }),
-  stick: booleanOption({ default: false, doc: 'It asks only the node that it is located next to.' }),
+  stick: booleanOption({ default: false, doc: 'The client asks only its nearest node, `at`.' }),
   idempotencyKeys: booleanOption({
     default: false,
-    doc: 'It numbers its operations, so that a server can recognise retries and preserve their order.',
+    doc: 'The client numbers its operations, so that a server can recognise retries and keep the operations in order.',
   }),
   r: numberOption({
     integer: true,
     min: 0,
     default: 0,
-    doc: "With a quorum store: how many copies each of its reads waits for; 0 for the store's setting.",
+    doc: "With a quorum store: how many copies each of the client's reads waits for; 0 for the store's setting.",
   }),
   w: numberOption({
     integer: true,
     min: 0,
     default: 0,
-    doc: "With a quorum store: how many copies must acknowledge each of its writes; 0 for the store's setting.",
+    doc: "With a quorum store: how many copies must acknowledge each of the client's writes; 0 for the store's setting.",
   }),
   ...retryOptions.declared,
 })

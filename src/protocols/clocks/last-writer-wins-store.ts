@@ -33,13 +33,17 @@ import {
 } from './clock-sync.ts'
 
 export const lastWriterWinsStoreOptions = defineOptions({
-  timeServer: nodeOption({ default: '', doc: 'The node that it asks for the time; empty for none.' }),
-  askEveryMs: numberOption({ min: 0, default: 0, doc: 'How often it asks for the time; 0 for only at the start.' }),
+  timeServer: nodeOption({ default: '', doc: 'The server that the node asks for the time; empty for none.' }),
+  askEveryMs: numberOption({
+    min: 0,
+    default: 0,
+    doc: 'How often the node asks for the time; 0 for only at the start.',
+  }),
   maxDriftPpm: numberOption({
     min: 0,
     max: 100_000,
     default: 200,
-    doc: 'The maximum clock drift that it assumes, in parts per million.',
+    doc: 'The maximum clock drift that the node assumes, in parts per million.',
   }),
   commitWait: booleanOption({
     default: false,
@@ -111,14 +115,13 @@ const requestTime = (memory: Memory, now: number, out: Out): void => {
   if (askEveryMs > 0) out.setTimer('ask', afterMs(Math.max(1, askEveryMs)))
 }
 
-/**
- * Adopts the clock correction from the time server's reply. Only the reply to the first query adds notes to the trace.
- */
 const updateClockCorrection = (memory: Memory, reply: TimeReply, now: number, out: Out): void => {
   // The local clock has been set back since the query was sent, so the round trip cannot be measured.
   if (now < reply.askedUs) return
   memory.sample = clockSampleOf(reply, now)
-  if (reply.again) return
+  // The story tells only of the first query, because the periodic ones are background traffic.
+  const { again: isPeriodicQuery } = reply
+  if (isPeriodicQuery) return
   const { roundTripUs, correctionUs } = memory.sample
   out.note('hears the time', { time: formatUsAsSeconds(reply.serverUs), trip: toRoundedMs(roundTripUs) })
   out.note('sets its clock', { time: formatUsAsSeconds(now + correctionUs) })

@@ -80,7 +80,7 @@ export const crdtOptions = defineOptions({
   boundMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'A replica refuses reads if it has not synchronised with every other replica within this time; 0 for never.',
+    doc: 'Bounded staleness: a replica refuses reads if it has not synchronised with every other replica within this time; 0 for never.',
   }),
 })
 
@@ -115,7 +115,7 @@ export type CrdtMemory = {
   gossipRound: number
   /**
    * For each peer, the local time at which anti-entropy last showed that this replica had all of the peer's changes. A
-   * restart clears these times. So if there is a staleness bound (`boundMs`), reads fail after a restart until the
+   * restart clears these times. So with `boundMs`, reads fail after a restart until the
    * replica has caught up.
    */
   caughtUpUs: { [peer: string]: number }
@@ -138,16 +138,16 @@ const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: Ve
   const before = itemOf(disk, key)
   const after = mergeCrdtItems(before, incoming)
   if (after === null || itemDigest(after) === itemDigest(before)) return
-  const keepsOldValue = memory.config.type !== 'register'
-  const known = new Set((before?.versions ?? []).map(({ value }) => (value as CrdtChange).name))
+  const isRegister = memory.config.type === 'register'
+  const knownIds = new Set((before?.versions ?? []).map(({ value }) => (value as CrdtChange).name))
   disk.items[key] = freezeJson(after)
   out.sync()
-  for (const { op, dot, value } of keepsOldValue ? after.versions : after.versions.slice(-1)) {
-    const { name } = value as CrdtChange
-    if (op === null || known.has(name)) continue
-    known.add(name)
+  for (const { op, dot, value } of isRegister ? after.versions.slice(-1) : after.versions) {
+    const { name: id } = value as CrdtChange
+    if (op === null || knownIds.has(id)) continue
+    knownIds.add(id)
     const over = Object.hasOwn(disk.lastAppliedOps, key) ? (disk.lastAppliedOps[key] ?? null) : null
-    out.note(NOTES.applied, { key, op, over, index: formatDot(dot), keeps: keepsOldValue })
+    out.note(NOTES.applied, { key, op, over, index: formatDot(dot), keeps: !isRegister })
     disk.lastAppliedOps[key] = op
   }
 }
@@ -164,7 +164,6 @@ const containsAllSeen = (item: VersionedItem | null, seen: CausalContext): boole
   return formatCausalContext(mergeContexts(local, seen)) === formatCausalContext(local)
 }
 
-/** Whether there is any peer with which this replica has not caught up within the staleness bound, `boundMs`. */
 const isTooStale = ({ config, peers, caughtUpUs }: CrdtMemory, now: number): boolean =>
   config.boundMs > 0 && peers.some(peer => now - (caughtUpUs[peer] ?? -Infinity) > config.boundMs * 1000)
 
@@ -182,8 +181,11 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
   const { type } = memory.config
   const local = itemOf(disk, key)
   const seen = call.context === undefined ? emptyCausalContext : (call.context as CausalContext)
-  const name = session === null ? null : `${session.client}#${session.seq}`
-  const duplicate = name === null ? undefined : local?.versions.find(({ value }) => (value as CrdtChange).name === name)
+  const idempotencyKey = session === null ? null : `${session.client}#${session.seq}`
+  const duplicate =
+    idempotencyKey === null
+      ? undefined
+      : local?.versions.find(({ value }) => (value as CrdtChange).name === idempotencyKey)
   if (duplicate !== undefined) return { outcome: 'ok', output: null, context: withDot(seen, duplicate.dot) }
   // To overwrite a counter, set or text, this replica computes a difference from the value that the client has read.
   // For that, it needs every change that the client has seen.
@@ -199,7 +201,7 @@ const applyUpdate = (state: CrdtState, call: Call, now: number, out: Out): CallR
   )
   if (effect === undefined) return { outcome: 'fail', reason: `a ${type} knows no ${kind} of ${JSON.stringify(input)}` }
   const dot = { node: disk.incarnationId, n: 1 + (local?.context.vector[disk.incarnationId] ?? 0) }
-  const value: CrdtChange = { name: name ?? formatDot(dot), type, does: copyJson(effect) }
+  const value: CrdtChange = { name: idempotencyKey ?? formatDot(dot), type, does: copyJson(effect) }
   const atUs = Math.max(now, 1 + (local?.versions.at(-1)?.atUs ?? 0))
   mergeIntoReplica(state, key, { versions: [{ value, op, dot, atUs }], context: withDot(emptyCausalContext, dot) }, out)
   const item = itemOf(disk, key)

@@ -8,27 +8,30 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
-/**
- * One update operation on a CRDT.
- * - `name` is the change's unique id. It is the idempotency key of the client's request, so that a request accepted by
- *   two replicas counts as one change. If the request has no such key, the id is made of the replica's id and a
- *   sequence number (a dot).
- * - `does` is the change's effect: a register's new value, the amount to add to a counter, a `SetChange` or a
- *   `TextChange`.
- */
-export type CrdtChange = { readonly name: string; readonly type: CrdtTypeName; readonly does: Json }
+/** One update operation on a CRDT. */
+export type CrdtChange = {
+  /**
+   * The change's unique id: the idempotency key of the client's request, so that a request accepted by two replicas
+   * counts once. Without such a key, it is the replica's id and a sequence number (a dot).
+   */
+  readonly name: string
+  readonly type: CrdtTypeName
+  /** The effect: a register's new value, the amount to add to a counter, a `SetChange` or a `TextChange`. */
+  readonly does: Json
+}
 
 /**
  * Returns the changes of the given `type`, in the order in which `item` holds them, which is by timestamp. A retried
  * request appears only once. Changes of another type exist only if the `type` option was switched during the run.
  */
 export const crdtChangesOf = (item: VersionedItem | null, type: CrdtTypeName): readonly CrdtChange[] => {
-  const byName = new Map<string, CrdtChange>()
+  const byId = new Map<string, CrdtChange>()
   for (const { value } of item?.versions ?? []) {
     const change = value as CrdtChange
-    if (change.type === type && !byName.has(change.name)) byName.set(change.name, change)
+    const { name: id } = change
+    if (change.type === type && !byId.has(id)) byId.set(id, change)
   }
-  return [...byName.values()]
+  return [...byId.values()]
 }
 
 type UpdateRequest = Pick<Call, 'kind' | 'input'>
@@ -42,6 +45,8 @@ interface DataType {
    * `seenByClient` holds the changes that the client had seen, according to the causal context in its request. An
    * overwrite is translated into a difference from those. For example, if the client saw the set {a} and writes {b},
    * the effect is "remove a, add b". An element that somebody else has added in the meantime survives.
+   *
+   * `knownToReplica` holds all of this replica's changes. An append needs them to find the end of the text.
    */
   effectOf(
     request: UpdateRequest,
@@ -79,11 +84,8 @@ const counter: DataType = {
   },
 }
 
-/**
- * Builds the unique tag of a set element or a character, from the `name` of the change that added it and its position
- * in that change.
- */
-const uniqueTag = (change: CrdtChange, index: number): string => `${change.name}:${index}`
+/** The unique tag of the `index`th set element or character that a change adds. */
+const uniqueTag = ({ name: changeId }: CrdtChange, index: number): string => `${changeId}:${index}`
 
 /**
  * The effect of a change to a set. `add` holds the values to add, and `remove` holds the unique ids (tags) of the
@@ -118,7 +120,7 @@ const set: DataType = {
     const formatValue = (value: Json = '?'): string => (typeof value === 'string' ? value : canonicalJson(value))
     return changes.flatMap(({ does }) => {
       const { add, remove } = does as SetChange
-      return [...remove.map(name => `-${formatValue(added.get(name))}`), ...add.map(value => `+${formatValue(value)}`)]
+      return [...remove.map(tag => `-${formatValue(added.get(tag))}`), ...add.map(value => `+${formatValue(value)}`)]
     })
   },
   effectOf: (request, seenByClient) => {
@@ -212,7 +214,4 @@ const text: DataType = {
   },
 }
 
-/**
- * The implementation of each type of CRDT, which turns a request into a change and computes the value from all changes.
- */
 export const crdtDataTypes: { readonly [type in CrdtTypeName]: DataType } = { register, counter, set, text }

@@ -30,16 +30,16 @@ import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } fr
 
 export const databaseClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The databases. The first one is the main one.' }),
-  at: nodeOption({ default: '', doc: 'The database that it is located next to; empty for none.' }),
+  at: nodeOption({ default: '', doc: 'The database nearest to the client; empty for none.' }),
   beside: enumOption(['nothing', 'reads', 'everything'], {
-    doc: 'Which requests go to the nearby database. All others go to the main one.',
+    doc: 'Which requests go to the nearest database, `at`. All others go to the main one.',
   }),
   locks: booleanOption({
     default: false,
-    doc: 'It locks its keys before it reads, and unlocks them when it is done or gives up.',
+    doc: 'The client locks its keys before it reads, and unlocks them when it is done or gives up.',
   }),
-  workMs: numberOption({ min: 0, default: 0, doc: 'How long it takes between reading and writing.' }),
-  timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long it waits for each answer.' }),
+  workMs: numberOption({ min: 0, default: 0, doc: 'How long the client takes between reading and writing.' }),
+  timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long the client waits for each answer.' }),
 })
 
 type Config = ConfigOf<typeof databaseClientOptions>
@@ -219,11 +219,11 @@ const startAttempt = (memory: Memory, transaction: OpenTransaction, out: Out): v
 }
 
 const startTransaction = (memory: Memory, { id, kind, key, input }: ClientRequest, out: Out): void => {
-  const { servers, at, beside, locks } = memory.config
+  const { servers, at: nearest, beside: sentToNearest, locks } = memory.config
   const steps = stepsOf({ id, kind, key, input })
   const onlyReads = steps?.every(({ f }) => f === 'r') ?? true
-  const usesNearbyDatabase = at !== '' && (beside === 'everything' || (beside === 'reads' && onlyReads))
-  const server = usesNearbyDatabase ? at : servers[0]
+  const usesNearest = nearest !== '' && (sentToNearest === 'everything' || (sentToNearest === 'reads' && onlyReads))
+  const server = usesNearest ? nearest : servers[0]
   if (steps === null || server === undefined) {
     const reason =
       steps === null ? 'the database keeps numbers to read, write and add to' : 'the client knows no server'

@@ -42,7 +42,14 @@ import {
 import { parseNameValuePairs } from '../shared/name-value.ts'
 import { afterMs } from '../shared/timer.ts'
 import { type LockRequest, newLockHolders } from './locks.ts'
-import { type DatabaseMessage, describeDatabaseMessage, type TransactionEntry, type VersionVector } from './messages.ts'
+import {
+  type CommitNumber,
+  type DatabaseMessage,
+  describeDatabaseMessage,
+  type OriginId,
+  type TransactionEntry,
+  type VersionVector,
+} from './messages.ts'
 
 export const databaseOptions = defineOptions({
   isolation: enumOption(['read-committed', 'snapshot', 'serializable'], {
@@ -62,24 +69,18 @@ export const databaseOptions = defineOptions({
 
 type Config = ConfigOf<typeof databaseOptions>
 
-/** A committed value. `at` is the number of its commit at this server. */
-type Version = { readonly value: number; readonly op: RequestId | null; readonly at: number }
+/** A committed value, and the operation that wrote it. `op` is null for a key's initial value. */
+type Version = { readonly value: number; readonly op: RequestId | null; readonly at: CommitNumber }
 
 type Disk = {
-  /**
-   * Identifies this database as the origin of the transactions that it commits. The id changes when the disk is lost,
-   * because transaction numbers must not be reused.
-   */
-  originId: string
+  originId: OriginId
   // False on a blank disk. A node that restarts and finds it false knows that it has lost its disk.
   isInitialised: boolean
-  // The number of the latest transaction applied here, whether it was committed here or replicated from a peer. After a
-  // disk loss, numbering continues from the current time in microseconds, so that no number is reused.
-  lastCommitNumber: number
+  lastCommitNumber: CommitNumber
   // The recent versions of each key that has been written, oldest first.
   versions: { [key: string]: readonly Version[] }
   /** All known transactions, grouped by the replica that committed them, in commit order. */
-  transactionsByOrigin: { [database: string]: readonly TransactionEntry[] }
+  transactionsByOrigin: { [origin: OriginId]: readonly TransactionEntry[] }
   /**
    * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` must
    * be ignored, even after a restart, because nobody would release that lock. No reply depends on this record, so
@@ -95,7 +96,6 @@ type Memory = {
   isReplicationScheduled: boolean
   /** The requests that hold a lock or are waiting for one, in order of arrival. */
   locks: readonly LockRequest[]
-  /** Tracks the disk syncs and the messages that wait for them. */
   readonly diskSync: DiskSyncState<DatabaseMessage, null>
 }
 type Node = ProtocolState<Disk, Memory>
@@ -127,13 +127,12 @@ const latestVersion = (state: Node, key: string): Version => versionsOf(state, k
 /**
  * Makes a committed transaction visible, atomically, by adding its deltas to the current values.
  *
- * A local commit yields exactly the value that its client wrote, so the trace reports an overwrite. A peer's delta is
- * added to a value that its client may never have seen, so the trace says that this value survives (`keeps: true`). A
- * compensation is reported as a rollback, wherever it was committed.
+ * A local commit overwrites the previous value, but a peer's delta builds on it. `keeps: true` tells the detectors not
+ * to count the previous write as overwritten.
  */
 const applyTransaction = (
   state: Node,
-  { op, changes, takesBack }: TransactionEntry,
+  { op, changes, takesBack: compensatedId }: TransactionEntry,
   wasCommittedHere: boolean,
   out: Out,
 ): void => {
@@ -143,7 +142,7 @@ const applyTransaction = (
     const before = latestVersion(state, key)
     const version = freezeJson({ value: before.value + delta, op, at: disk.lastCommitNumber })
     disk.versions[key] = [...versionsOf(state, key), version].slice(-MAX_VERSIONS_PER_KEY)
-    if (takesBack !== undefined) out.note(NOTES.rolledBack, { key, op })
+    if (compensatedId !== undefined) out.note(NOTES.rolledBack, { key, op })
     else
       out.note(NOTES.applied, {
         key,
@@ -156,7 +155,7 @@ const applyTransaction = (
 }
 
 const versionVectorOf = ({ transactionsByOrigin }: Disk): VersionVector =>
-  Object.fromEntries(Object.entries(transactionsByOrigin).map(([database, list]) => [database, list.length]))
+  Object.fromEntries(Object.entries(transactionsByOrigin).map(([origin, list]) => [origin, list.length]))
 
 const appendEntry = (state: Node, entry: TransactionEntry, out: Out): void => {
   const { disk, memory } = state
@@ -184,28 +183,28 @@ const commitLocally = (
 }
 
 const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'read'>, out: Out): void => {
-  const snapshotAt = at ?? state.disk.lastCommitNumber
+  const snapshotCommit = at ?? state.disk.lastCommitNumber
   const isLatest = state.memory.config.isolation === 'read-committed'
   const version = isLatest
     ? latestVersion(state, key)
-    : versionsOf(state, key).findLast(candidate => candidate.at <= snapshotAt)
+    : versionsOf(state, key).findLast(candidate => candidate.at <= snapshotCommit)
   if (version === undefined) sendDurably(state, from, { t: 'conflict', op, attempt }, out)
   else {
     out.note('is read', { op, found: version.value })
-    sendDurably(state, from, { t: 'value', op, attempt, key, value: version.value, at: snapshotAt }, out)
+    sendDurably(state, from, { t: 'value', op, attempt, key, value: version.value, at: snapshotCommit }, out)
   }
 }
 
 /**
  * Whether a key that the transaction depends on has changed since its snapshot. Snapshot isolation checks the keys that
- * the transaction writes, and serializable isolation checks the keys that it has read. `at` is the number of the
- * snapshot's last commit, or null if nothing was read.
+ * the transaction writes, and serializable isolation checks the keys that it has read. A transaction that read nothing
+ * has no snapshot yet: it starts at its commit, so nothing is concurrent with it.
  */
-const hasConflict = (state: Node, { at, reads, writes }: MessageOf<'commit'>): boolean => {
+const hasConflict = (state: Node, { at: snapshotCommit, reads, writes }: MessageOf<'commit'>): boolean => {
   const { isolation } = state.memory.config
-  if (at === null || isolation === 'read-committed') return false
+  if (snapshotCommit === null || isolation === 'read-committed') return false
   const validatedKeys = isolation === 'snapshot' ? Object.keys(writes) : reads
-  return validatedKeys.some(key => latestVersion(state, key).at > at)
+  return validatedKeys.some(key => latestVersion(state, key).at > snapshotCommit)
 }
 
 const commit = (state: Node, from: NodeId, m: MessageOf<'commit'>, now: number, out: Out): void => {
@@ -252,8 +251,8 @@ const replicateToPeers = (state: Node, out: Out): void => {
   memory.isReplicationScheduled = false
   for (const peer of memory.peers) {
     const known = memory.peerVersionVectors[peer] ?? {}
-    const entries = Object.entries(disk.transactionsByOrigin).flatMap(([database, list]) =>
-      list.slice(known[database] ?? 0),
+    const entries = Object.entries(disk.transactionsByOrigin).flatMap(([origin, list]) =>
+      list.slice(known[origin] ?? 0),
     )
     if (entries.length === 0) continue
     sendDurably(state, peer, { t: 'entries', entries }, out)
@@ -313,7 +312,7 @@ const receiveKnown = (state: Node, from: NodeId, { known }: MessageOf<'known'>, 
   const { disk, memory } = state
   memory.peerVersionVectors[from] = known
   const isPeerBehind = Object.entries(disk.transactionsByOrigin).some(
-    ([database, list]) => list.length > (known[database] ?? 0),
+    ([origin, list]) => list.length > (known[origin] ?? 0),
   )
   if (isPeerBehind && !memory.isReplicationScheduled) replicateToPeers(state, out)
 }

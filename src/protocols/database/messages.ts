@@ -3,19 +3,21 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import { messageInfo } from '../shared/call-message.ts'
 
-/** For each replica, how many of the transactions committed there are known to the vector's owner. */
-export type VersionVector = { readonly [database: string]: number }
-
 /**
- * The `n`th transaction that a replica has committed, as sent to the other replicas. It carries deltas, which can be
- * applied in any order. If it is a compensation, `takesBack` identifies the transaction that it undoes.
+ * Identifies the replica that committed a transaction. It is the node's name, with a new suffix after each loss of the
+ * disk, because the replica's sequence numbers (`TransactionEntry.n`) then start again at 1.
  */
+export type OriginId = string
+
+/** Counts all the transactions that one replica has applied, its own and its peers'. The initial data has number 0. */
+export type CommitNumber = number
+
+/** For each replica, how many of the transactions committed there are known to the vector's owner. */
+export type VersionVector = { readonly [origin: OriginId]: number }
+
+/** A committed transaction, as sent to the other replicas. It carries deltas, which can be applied in any order. */
 export type TransactionEntry = {
-  /**
-   * The id of the replica that committed the transaction. It is the node's name, with a suffix if the node has lost its
-   * disk.
-   */
-  readonly database: string
+  readonly database: OriginId
   /** The transaction's sequence number at the replica that committed it, from 1. */
   readonly n: number
   readonly op: RequestId
@@ -24,23 +26,33 @@ export type TransactionEntry = {
   readonly atUs: number
   /** The amount added to each key; negative for a withdrawal. */
   readonly changes: { readonly [key: string]: number }
-  /** The id of the transaction that this one undoes, as `<database>/<n>`. */
+  /** In a compensation, the id of the transaction that it undoes, as `<database>/<n>`. */
   readonly takesBack?: string
 }
 
 /** Identifies one attempt at a transaction. A retry has the same `op` and the next `attempt`. */
 type TransactionRef = { readonly op: RequestId; readonly attempt: number }
 
+/**
+ * Tells a client that its committed withdrawal has been undone, because concurrent withdrawals at other replicas left
+ * the value negative.
+ */
+type CompensationNotice = { readonly t: 'sorry'; readonly op: RequestId }
+/** The transactions that the receiver lacks, as far as the sender knows. */
+type Replication = { readonly t: 'entries'; readonly entries: readonly TransactionEntry[] }
+/** Sent in reply to `Replication`, and after a restart. */
+type VersionVectorReport = { readonly t: 'known'; readonly known: VersionVector }
+
 export type DatabaseMessage =
   /**
    * `at` identifies the transaction's snapshot by the number of the last commit in it. The first `read` has `at: null`,
    * and its reply supplies the number for all later messages. So `at` is null in a `commit` only if nothing was read.
    */
-  | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: number | null })
-  | (TransactionRef & { readonly t: 'value'; readonly key: string; readonly value: number; readonly at: number })
+  | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: CommitNumber | null })
+  | (TransactionRef & { readonly t: 'value'; readonly key: string; readonly value: number; readonly at: CommitNumber })
   | (TransactionRef & {
       readonly t: 'commit'
-      readonly at: number | null
+      readonly at: CommitNumber | null
       readonly reads: readonly string[]
       readonly writes: { readonly [key: string]: number }
     })
@@ -52,15 +64,9 @@ export type DatabaseMessage =
   | (TransactionRef & { readonly t: 'conflict' })
   | { readonly t: 'lock'; readonly op: RequestId; readonly keys: readonly string[] }
   | { readonly t: 'locked' | 'unlock'; readonly op: RequestId }
-  /**
-   * Tells a client that its committed transaction has been undone. The transaction subtracted from a value, such as a
-   * balance, and concurrent subtractions at other replicas left that value negative.
-   */
-  | { readonly t: 'sorry'; readonly op: RequestId }
-  /** Replicates the transactions that the receiver lacks, as far as the sender knows. */
-  | { readonly t: 'entries'; readonly entries: readonly TransactionEntry[] }
-  /** Says how many of each replica's transactions the sender has. Sent in reply to `entries` and after a restart. */
-  | { readonly t: 'known'; readonly known: VersionVector }
+  | CompensationNotice
+  | Replication
+  | VersionVectorReport
 
 export const formatKeyValuePairs = (values: { readonly [key: string]: number }): readonly string[] =>
   Object.entries(values).map(([key, value]) => `${key}=${value}`)

@@ -30,20 +30,25 @@ import { afterMs, afterUs } from '../shared/timer.ts'
 import { fitInterArrivalDistribution, phi, silenceUsAtPhi } from './phi.ts'
 
 export const failureDetectorOptions = defineOptions({
-  to: nodeListOption({ doc: 'The monitors to which it sends a heartbeat every second.' }),
+  to: nodeListOption({ doc: 'The monitors to which this node sends a heartbeat every second.' }),
   watches: nodeOption<string>({
     default: '',
-    doc: 'The node that it monitors; empty for none. A monitor has the facts seems, heard, limit, silence, mistakes and phi.',
+    doc: 'The node that this node monitors; empty for none. A monitor has the facts seems, heard, limit, silence, mistakes and phi.',
   }),
   detector: enumOption(['fixed', 'adaptive', 'phi'], {
-    doc: 'How long a silence it tolerates: timeoutMs, the mean gap plus four times its deviation, or until phi reaches the threshold.',
+    doc: 'How long a silence the monitor tolerates: timeoutMs, the mean gap plus four times its deviation, or until phi reaches the threshold.',
   }),
   timeoutMs: numberOption({
     min: 1,
     default: 2000,
     doc: 'The fixed timeout. The other detectors use it until they have measured three gaps.',
   }),
-  threshold: numberOption({ min: 1, max: 80, default: 8, doc: 'The value of phi at which it suspects the node.' }),
+  threshold: numberOption({
+    min: 1,
+    max: 80,
+    default: 8,
+    doc: 'The value of phi at which the monitor suspects the node.',
+  }),
 })
 
 type Config = ConfigOf<typeof failureDetectorOptions>
@@ -73,6 +78,7 @@ type Memory = {
 type Timer = 'beat' | 'look'
 type Out = Outbox<Heartbeat, Timer>
 
+const FIRST_INCARNATION = 1
 const HEARTBEAT_INTERVAL_MS = 1000
 /**
  * How often a monitor checks the time since the last heartbeat. Each check also updates the time shown on the screen.
@@ -123,9 +129,8 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
     recordRoundTrip(memory.smoothed, interArrivalUs)
   }
   if (memory.suspects) {
-    // The suspicion was false if the node has not restarted since its previous heartbeat. If there was none, compare
-    // with a node that has started once.
-    if (beat.starts === (latest?.starts ?? 1)) memory.mistakes += 1
+    const hasRestarted = beat.starts !== (latest?.starts ?? FIRST_INCARNATION)
+    if (!hasRestarted) memory.mistakes += 1
     out.note(NOTES.trust, { node: memory.config.watches })
   }
   memory.latest = beat

@@ -83,8 +83,14 @@ type ActiveJob = {
   renewal: { readonly n: number; readonly requestedUs: number } | null
 }
 
-/** `attempts` records which attempts of the clients' calls were accepted, so that network duplicates are ignored. */
-export type LeaseHolderDisk = { lastRequestNumber: number; attempts: AdmissionRecord }
+export type LeaseHolderDisk = {
+  /**
+   * Numbers the requests to the lock service and the store. It is on disk so that no number is reused after a crash.
+   */
+  lastRequestNumber: number
+  /** The attempts of the clients' calls that this holder has accepted, so that it ignores network duplicates. */
+  attempts: AdmissionRecord
+}
 export type LeaseHolderMemory = {
   readonly self: NodeId
   config: LeaseHolderConfig

@@ -5,10 +5,16 @@ import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 
-/** Messages between a holder and the lock service. `n` is the holder's request number, which the reply echoes. */
+/** The number that a holder gives its request, and that the reply echoes. */
+type RequestNumber = number
+type FencingToken = number
+/** The id of the write that produced a value; null if the key has never been written. */
+type WriteId = RequestId | null
+
+/** Messages between a holder and the lock service. */
 export type LockMessage =
   /** Requests the lock. If `token` is not null, it requests a renewal of the lease with that fencing token instead. */
-  | { readonly t: 'acquire'; readonly key: string; readonly n: number; readonly token: number | null }
+  | { readonly t: 'acquire'; readonly key: string; readonly n: RequestNumber; readonly token: FencingToken | null }
   /**
    * Grants a lease with the fencing token `token`. `termUs` is the lease's duration, and `untilUs` is its deadline on
    * the lock service's clock. The holder's `expiry` option selects which of the two the holder uses. Both are null if
@@ -17,52 +23,49 @@ export type LockMessage =
   | {
       readonly t: 'grant'
       readonly key: string
-      readonly n: number
-      readonly token: number
+      readonly n: RequestNumber
+      readonly token: FencingToken
       readonly termUs: number | null
       readonly untilUs: number | null
     }
   /** Refuses the request, because the node `by` holds the lock. */
-  | { readonly t: 'held'; readonly key: string; readonly n: number; readonly by: NodeId }
+  | { readonly t: 'held'; readonly key: string; readonly n: RequestNumber; readonly by: NodeId }
   /** Refuses a renewal, because the lease has already ended. */
-  | { readonly t: 'lost'; readonly key: string; readonly n: number; readonly token: number }
+  | { readonly t: 'lost'; readonly key: string; readonly n: RequestNumber; readonly token: FencingToken }
   /** Tells a waiter that the lock is free again. */
   | { readonly t: 'free'; readonly key: string }
-  | { readonly t: 'release' | 'released'; readonly key: string; readonly token: number }
+  | { readonly t: 'release' | 'released'; readonly key: string; readonly token: FencingToken }
 
-/**
- * Messages between a lease holder and the store. `n` is the holder's request number, which the reply echoes. `token` is
- * the fencing token of the holder's lease, or null for a read outside any lease.
- */
+/** Messages between a lease holder and the store. `token` is null for a read outside any lease. */
 export type FencedStoreMessage =
   | {
       readonly t: 'get'
       readonly key: string
       readonly op: RequestId
-      readonly n: number
-      readonly token: number | null
+      readonly n: RequestNumber
+      readonly token: FencingToken | null
     }
   | {
       readonly t: 'put'
       readonly key: string
       readonly op: RequestId
-      readonly n: number
-      readonly token: number
+      readonly n: RequestNumber
+      readonly token: FencingToken
       readonly value: Json
-      /** For a read-modify-write, the id of the write that was read (null if none). Omitted for a blind write. */
-      readonly base?: RequestId | null
+      /** For a read-modify-write, the write that was read: `from` in the store's reply. Omitted for a blind write. */
+      readonly base?: WriteId
     }
   | {
       readonly t: 'value'
       readonly op: RequestId
-      readonly n: number
+      readonly n: RequestNumber
       readonly value: Json
-      /** The id of the write that produced `value`; null if the key has never been written. */
-      readonly from: RequestId | null
+      /** The write that produced `value`. */
+      readonly from: WriteId
     }
-  | { readonly t: 'stored'; readonly op: RequestId; readonly n: number }
+  | { readonly t: 'stored'; readonly op: RequestId; readonly n: RequestNumber }
   /** Rejects a `get` or `put`. `fence` is the higher fencing token that the store has already seen. */
-  | { readonly t: 'refused'; readonly op: RequestId; readonly n: number; readonly fence: number }
+  | { readonly t: 'refused'; readonly op: RequestId; readonly n: RequestNumber; readonly fence: FencingToken }
 
 export type LeaseMessage = Call | CallReply | LockMessage | FencedStoreMessage
 

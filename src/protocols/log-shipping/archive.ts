@@ -8,18 +8,13 @@ import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import type { Call } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
-import {
-  type LogShippingConfig,
-  type LogShippingDisk,
-  type LogShippingOutbox,
-  type LogShippingState,
-  roleOf,
-} from './log-shipping-state.ts'
+import type { LogShippingConfig, LogShippingDisk, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
 import {
   checksumOfRecord,
   formatSeqs,
   hasReceived,
   type LogRecord,
+  lineNumberOf,
   MAX_LISTED_SEQS,
   markReceived,
   missingSeqs,
@@ -101,19 +96,14 @@ export const receiveRecord = (
   updateResendRequestTimer(state, from, out)
 }
 
-/**
- * Handles a sender's report of how many records it has sent. The report lets an archive notice that the latest records
- * are missing.
- */
-export const receiveSentCount = (
+/** Uses a sender's report that it has sent `count` records to notice that the latest ones are missing. */
+export const detectMissingTail = (
   state: LogShippingState,
   from: NodeId,
   count: number,
   out: LogShippingOutbox,
 ): void => {
   const { disk, memory } = state
-  memory.reportedCounts.sent = Math.max(memory.reportedCounts.sent, count)
-  if (roleOf(memory.config) !== 'archive') return
   const received = receivedFrom(disk, from)
   const isGap = updateAndDetectNewGap(received, () => {
     received.highestKnown = Math.max(received.highestKnown, count)
@@ -123,8 +113,7 @@ export const receiveSentCount = (
   updateResendRequestTimer(state, from, out)
 }
 
-/** Replies to a client's read with the number of records in the log `key`. */
-export const replyToQuery = (
+export const replyWithRecordCount = (
   { logs }: LogShippingDisk,
   from: NodeId,
   { op, attempt, key }: Call,
@@ -172,20 +161,18 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
   }))
 }
 
-/** What the screen shows of an archive, the node that receives and stores the log records. */
 export const archiveNodeView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const anomalies = anomalyFacts(disk, config)
-  // Logs are not versioned, so the screen's space for a version shows the anomaly counts instead, such as `missing 2`.
-  const version = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')
+  // `KeyCopy.version` is only a label. A log has no version, so the label shows the anomalies, such as `missing 2`.
+  const anomalyLabel = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')
   const values: { [key: string]: KeyCopy } = {}
   for (const [key, log] of Object.entries(disk.logs))
-    values[key] = { value: log.length, version, op: log.at(-1)?.op ?? null }
-  const latest = Object.values(disk.logs).flat().slice(-MAX_LISTED_SEQS)
-  const tail = latest.map(({ body }) => body.replace('line ', '')).join(' ') || 'empty'
+    values[key] = { value: log.length, version: anomalyLabel, op: log.at(-1)?.op ?? null }
+  const lastLineNumbers = Object.values(disk.logs).flat().slice(-MAX_LISTED_SEQS).map(lineNumberOf)
   const facts = [
     numberFact('kept', countRecords(disk)),
     ...anomalies,
-    textFact('ends', tail),
+    textFact('ends', lastLineNumbers.join(' ') || 'empty'),
     ...arrivalStatusFacts(disk, config),
   ]
   return { role: 'archive', values, facts }

@@ -3,26 +3,23 @@ import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, nu
 import type { LogShippingMessage } from './messages.ts'
 import type { LogRecord, ReceivedSeqs } from './records.ts'
 
-/**
- * The options of a log-shipping node in any role. `reportTo` names the monitor. An archive sends heartbeats to the
- * monitor, and a sender reports its number of sent records to both the monitor and the archive.
- *
- * `sequence` says what an archive does about gaps in the sequence numbers: `ignore` does nothing, `watch` shows them,
- * and `ask` also asks the sender for the missing records.
- */
+/** The options of all three roles. `to` and `reportTo` also select the node's role: see `roleOf`. */
 export const logShippingOptions = defineOptions({
-  to: nodeOption({ default: '', doc: 'Makes it a sender: the archive that its records go to.' }),
+  to: nodeOption({
+    default: '',
+    doc: 'The archive to which this node sends its records. Setting it makes the node a sender.',
+  }),
   reportTo: nodeOption({
     default: '',
-    doc: 'The monitor. An archive sends it heartbeats; a sender tells the monitor and the archive how many records it has sent.',
+    doc: 'The monitor. An archive sends it heartbeats; a sender tells the monitor and the archive how many records it has sent. A node with only `reportTo` is an archive, and one with neither `to` nor `reportTo` is the monitor.',
   }),
   checksums: booleanOption({ default: false, doc: 'The archive drops records whose checksum does not match.' }),
   sequence: enumOption(['ignore', 'watch', 'ask'], {
-    doc: 'What the archive does with sequence numbers: nothing, show gaps, or ask the sender for what is missing.',
+    doc: 'What the archive does with sequence numbers: `ignore` them, `watch` for gaps and show them, or also `ask` the sender for what is missing.',
   }),
   acknowledge: booleanOption({ default: false, doc: 'The archive acknowledges each record that it has.' }),
   confirm: enumOption(['sent', 'acknowledged'], {
-    doc: 'When the sender considers a record done: when it has sent it, or when the archive has acknowledged it.',
+    doc: 'When the sender reports a write as done: when it has sent the record, or when the archive has acknowledged it.',
   }),
   retransmitMs: numberOption({
     min: 0,

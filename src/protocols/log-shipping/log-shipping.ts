@@ -28,10 +28,10 @@ import type { Fact, NodeView } from '../../kernel/view.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import {
   archiveNodeView,
+  detectMissingTail,
   HEARTBEAT_INTERVAL_MS,
   receiveRecord,
-  receiveSentCount,
-  replyToQuery,
+  replyWithRecordCount,
   requestMissingRecords,
   sendHeartbeat,
   updateResendRequestTimer,
@@ -66,6 +66,10 @@ const receiveHeartbeat = ({ memory }: LogShippingState, from: NodeId, kept: numb
   out.setTimer(`silent:${from}`, afterMs(HEARTBEAT_TIMEOUT_MS))
 }
 
+const recordSentCount = ({ memory: { reportedCounts } }: LogShippingState, count: number): void => {
+  reportedCounts.sent = Math.max(reportedCounts.sent, count)
+}
+
 const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, out: LogShippingOutbox): void => {
   switch (m.t) {
     case 'record':
@@ -78,13 +82,14 @@ const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, o
       resendRecords(state, m.seqs, out)
       break
     case 'sent':
-      receiveSentCount(state, from, m.count, out)
+      recordSentCount(state, m.count)
+      if (roleOf(state.memory.config) === 'archive') detectMissingTail(state, from, m.count, out)
       break
     case 'alive':
       receiveHeartbeat(state, from, m.kept, out)
       break
     case 'call':
-      replyToQuery(state.disk, from, m, out)
+      replyWithRecordCount(state.disk, from, m, out)
       break
     case 'answer':
       break
@@ -170,12 +175,7 @@ const view = ({ disk, memory }: LogShippingState): NodeView => {
   return { role, values: {}, facts }
 }
 
-/**
- * A node in a log-shipping system. Its options decide its role:
- * - With `to`, it is a sender of log records.
- * - With `reportTo` but no `to`, it is an archive, which receives and stores the records.
- * - With neither, it is the monitor that watches both.
- */
+/** A sender, archive or monitor of a log-shipping system, according to its options (see `roleOf`). */
 export const logShipping: Protocol<
   LogShippingDisk,
   LogShippingMemory,

@@ -15,6 +15,14 @@ export type LogRecord = {
   readonly sum: number
 }
 
+const BODY_PREFIX = 'line '
+
+/** The body that a sender gives its record number `seq`, such as `line 7`. */
+export const recordBody = (seq: number): string => `${BODY_PREFIX}${seq}`
+
+/** The line number in a record's body. It is text, because the body may be damaged. */
+export const lineNumberOf = ({ body }: Pick<LogRecord, 'body'>): string => body.replace(BODY_PREFIX, '')
+
 /**
  * CRC-32 (IEEE 802.3, section 3.2.9) of a text's UTF-16 code units, low byte first. Zero high bytes are left out, so
  * ASCII text gets its standard CRC-32. It detects every single-bit error in those bytes.

@@ -4,10 +4,11 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import { afterMs } from '../shared/timer.ts'
 import type { LogShippingMemory, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
-import { checksumOfRecord, type LogRecord } from './records.ts'
+import { checksumOfRecord, type LogRecord, recordBody } from './records.ts'
 
 /** How many recent records a sender keeps for resend requests, in addition to any that await an acknowledgement. */
 const MAX_RECENT_RECORDS = 64
+/** How often a sender tells the archive and the monitor how many records it has sent. */
 export const SENT_COUNT_REPORT_INTERVAL_MS = 250
 
 /** Sends a record to the archive. If the `retransmitMs` option is set, also starts the timer for sending it again. */
@@ -37,7 +38,7 @@ export const createAndShipRecord = (
     return
   }
   const seq = ++disk.sentCount
-  const body = `line ${seq}`
+  const body = recordBody(seq)
   const record: LogRecord = { seq, op, key, body, sum: checksumOfRecord({ seq, body }) }
   disk.recentRecords = [...disk.recentRecords, record].slice(-MAX_RECENT_RECORDS)
   if (confirm === 'acknowledged' || retransmitMs > 0) disk.unacknowledged[seq] = record

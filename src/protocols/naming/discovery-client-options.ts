@@ -9,19 +9,22 @@ import {
   textOption,
 } from '../options.ts'
 
-/** The options of a client that finds a service by name. `directory` names the registry that it asks. */
 export const discoveryClientOptions = defineOptions({
   discovery: enumOption(['fixed', 'lookup', 'subscription'], {
-    doc: 'How it finds the service: by fixed addresses, by asking a registry and caching the answer, or by a list that a registry keeps up to date.',
+    doc: 'How the client finds the service: by fixed addresses, by asking a registry and caching the answer, or by a list that a registry keeps up to date.',
   }),
-  name: textOption({ default: '', doc: 'The service that it calls.' }),
+  name: textOption({ default: '', doc: 'The service that the client calls.' }),
   addresses: nodeListOption({ doc: 'The fixed addresses.' }),
-  directory: nodeOption({ default: '', doc: 'The registry in which it looks up addresses.' }),
-  verify: booleanOption({ default: false, doc: 'It calls only nodes that prove that they serve the name.' }),
+  directory: nodeOption({ default: '', doc: 'The registry in which the client looks up addresses.' }),
+  verify: booleanOption({ default: false, doc: 'The client calls only nodes that prove that they serve the name.' }),
   trust: nodeMappingOption({
-    doc: 'Whose keys speak for a service, as service=node; if none is named, the node of that name.',
+    doc: 'With `verify`: which nodes may sign the proof of identity for a service, as service=node. By default, only the node that has the name of the service.',
   }),
   timeoutMs: numberOption({ min: 0.001, default: 1000, doc: 'How long one attempt may take.' }),
   retries: numberOption({ integer: true, min: 0, default: 0, doc: 'The maximum number of retries.' }),
-  avoidMs: numberOption({ min: 0, default: 0, doc: 'How long it avoids an address that failed, if there are others.' }),
+  avoidMs: numberOption({
+    min: 0,
+    default: 0,
+    doc: 'How long the client avoids an address that failed, if there are others.',
+  }),
 })

@@ -43,7 +43,7 @@ export type DiscoveryClientMemory = {
      * ignored. The reply to a lookup carries no version, so it is stored as 0.
      */
     readonly version: number
-    /** Hides the addresses on the client's card. Set only when a call needs them after they have expired. */
+    /** Whether a call has found the addresses expired. Only for display: from then on, the card says `nothing yet`. */
     readonly expired?: true
   } | null
   /** The id of the latest query to the registry. `isQueryPending` says whether its reply is still outstanding. */
@@ -61,11 +61,10 @@ export type DiscoveryClientMemory = {
   avoidUntilUs: { [address: string]: number }
   lastCalled: Address | ''
 }
-/**
- * `opened` counts the connections that this client has opened. Each connection's id and nonce come from this count, so
- * it must survive a crash.
- */
-export type DiscoveryClientDisk = { opened: number }
+export type DiscoveryClientDisk = {
+  /** Counts the connections that this client has opened. It gives each its id and nonce, so it must survive a crash. */
+  opened: number
+}
 /**
  * `attempt:<id>` is the timeout of a call's attempt, `lookup` is the timeout of a query to the registry, and `renew`
  * renews the subscription to the service's addresses.

@@ -345,7 +345,7 @@ const on = (
 
 /**
  * A service-discovery client, which finds a service by name and calls it. It can also act as a load balancer for other
- * nodes' calls. Lab files call this protocol `locator`.
+ * nodes' calls.
  */
 export const discoveryClient: Protocol<
   DiscoveryClientDisk,
@@ -354,6 +354,7 @@ export const discoveryClient: Protocol<
   DiscoveryClientTimer,
   Partial<DiscoveryClientConfig>
 > = {
+  // Released lab files use this name, so it cannot change.
   name: 'locator',
   revision: 2,
   noteSentences: { hears: '{node} hears that {name} is at {addresses}' },

@@ -20,16 +20,16 @@ export const currentAddresses = (
 }
 
 /**
- * Asks the registry, the node named in the `directory` option, for the service's addresses. Does nothing if a query is
- * outstanding or `discovery` is not `lookup`. The client stops waiting for the reply after half of `timeoutMs`, so that
- * a retried call can send a new query.
+ * Asks the registry for the service's addresses. Does nothing if a query is outstanding or `discovery` is not `lookup`.
+ * The client stops waiting for the reply after half of `timeoutMs`, so that a retried call can send a new query. If no
+ * registry is configured, the query just times out.
  */
 export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
-  const { discovery, directory, name, timeoutMs } = memory.config
+  const { discovery, directory: registry, name, timeoutMs } = memory.config
   if (memory.isQueryPending || discovery !== 'lookup') return
   memory.isQueryPending = true
   memory.lastQueryId += 1
-  if (directory !== '') out.send(directory, { t: 'query', id: memory.lastQueryId, name })
+  if (registry !== '') out.send(registry, { t: 'query', id: memory.lastQueryId, name })
   out.setTimer('lookup', afterMs(timeoutMs / 2))
 }
 
@@ -38,14 +38,17 @@ export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClien
  * option is `subscription`.
  */
 export const subscribe = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
-  const { discovery, directory, name } = config
-  if (discovery !== 'subscription' || directory === '') return
-  out.send(directory, { t: 'watch', name })
+  const { discovery, directory: registry, name } = config
+  if (discovery !== 'subscription' || registry === '') return
+  out.send(registry, { t: 'watch', name })
   out.setTimer('renew', afterMs(SUBSCRIPTION_RENEWAL_MS))
 }
 
-/** Emits a trace note if the new list lacks an address that was cached. */
-const noteRemovedAddress = (
+/**
+ * Tells the story that the service has left an address that the client knew, and where it is now. A first lookup or an
+ * added address is not a move.
+ */
+const noteIfServiceMoved = (
   { config, cache }: DiscoveryClientMemory,
   addresses: readonly Address[],
   out: DiscoveryClientOutbox,
@@ -66,7 +69,7 @@ export const receiveRecords = (
   memory.isQueryPending = false
   out.cancelTimer('lookup')
   const untilUs = now + Math.max(1, msToUs(ttlMs))
-  noteRemovedAddress(memory, addresses, out)
+  noteIfServiceMoved(memory, addresses, out)
   memory.cache = { addresses, untilUs, ttlUs: untilUs - now, version: 0 }
   return true
 }
@@ -82,7 +85,7 @@ export const receiveUpdate = (
 ): boolean => {
   const { addresses, version } = update
   if (memory.config.discovery !== 'subscription' || version < (memory.cache?.version ?? 0)) return false
-  noteRemovedAddress(memory, addresses, out)
+  noteIfServiceMoved(memory, addresses, out)
   memory.cache = { addresses, untilUs: null, version }
   return true
 }

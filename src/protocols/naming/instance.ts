@@ -22,14 +22,16 @@ import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-u
 import { afterMs } from '../shared/timer.ts'
 import { describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
 
-/** The options of one instance of a service: which service it is, and with which registry and address it registers. */
 export const serviceInstanceOptions = defineOptions({
-  name: textOption({ default: '', doc: "The service that it is an instance of; empty for the node's own name." }),
+  name: textOption({
+    default: '',
+    doc: "The service that this node is an instance of; empty for the node's own name.",
+  }),
   address: nodeOption({
     default: '',
-    doc: "The address that it registers; empty for the node's own name.",
+    doc: "The address that the instance registers; empty for the node's own name.",
   }),
-  registers: nodeOption({ default: '', doc: 'The registry that it registers with; empty for none.' }),
+  registers: nodeOption({ default: '', doc: 'The registry that the instance registers with; empty for none.' }),
 })
 
 type Config = ConfigOf<typeof serviceInstanceOptions>
@@ -76,9 +78,9 @@ export const admitCallOrSendReset = (
 const serviceNameOf = ({ self, config }: Memory): string => config.name || self
 
 const register = (memory: Memory, now: number, out: Out): void => {
-  const { address, registers } = memory.config
-  if (registers === '') return
-  out.send(registers, { t: 'register', name: serviceNameOf(memory), address: address || memory.self, beat: now })
+  const { address, registers: registry } = memory.config
+  if (registry === '') return
+  out.send(registry, { t: 'register', name: serviceNameOf(memory), address: address || memory.self, beat: now })
   out.setTimer('beat', afterMs(HEARTBEAT_INTERVAL_MS))
 }
 

@@ -48,8 +48,9 @@ type ConnectionMessage =
       readonly nonce: number
     }
   | { readonly t: 'opened'; readonly conn: string; readonly op: RequestId; readonly proof: Signed<IdentityProof> }
-  /** Makes a call over an open connection. The reply is `used`. */
+  /** A call over an open connection. The server replies with its result, or with a `reset` message. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
+  /** The result of a call. */
   | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: ServiceResult }
   | { readonly t: 'reset'; readonly conn: string; readonly op: RequestId }
 

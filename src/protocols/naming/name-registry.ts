@@ -49,10 +49,10 @@ export const nameRegistryOptions = defineOptions({
   gossipMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'How often it sends its list to another registry with the same role; 0 for never.',
+    doc: 'How often the registry sends its list to another registry with the same role; 0 for never.',
   }),
   signOfLife: enumOption(['report', 'mention'], {
-    doc: 'What keeps a registration alive: only a new heartbeat from the instance, or also another registry that still has it.',
+    doc: 'What keeps a registration alive: with `report`, only a new heartbeat from the instance; with `mention`, also gossip from a registry that still has it.',
   }),
 })
 

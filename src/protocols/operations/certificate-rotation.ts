@@ -2,7 +2,12 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { RootCa } from './certificate.ts'
 import type { CompanyServiceConfig } from './company-service-config.ts'
-import { hoursSinceStart, isLocalHourBetween, localHour, SIMULATED_US_PER_HOUR } from './local-time.ts'
+import {
+  isLocalHourBetween,
+  localHoursSinceFirstMidnight,
+  SIMULATED_US_PER_HOUR,
+  storyHoursSinceStart,
+} from './local-time.ts'
 
 /**
  * The phases that a service goes through, in order, to replace the old root CA with the new one. `accepts` lists the
@@ -71,7 +76,7 @@ export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: Company
  */
 const phaseInFlagDayCutover = (config: CompanyServiceConfig, phase: CaRotationPhase, now: number): CaRotationPhase => {
   const { localTime, zoneH, momentH, onlyInWindow } = config
-  const hour = localTime ? localHour(zoneH, now) : hoursSinceStart(now)
+  const hour = localTime ? localHoursSinceFirstMidnight(zoneH, now) : storyHoursSinceStart(now)
   return hour >= momentH && (!onlyInWindow || isInMaintenanceWindow(config, now)) ? 'new' : phase
 }
 
@@ -121,7 +126,7 @@ const phaseInGradualRotation = (
   const dateH = { old: expandH, ready: presentH, moved: retireH }[phase]
   const isDue =
     phase === 'old' || plan === 'dates'
-      ? hoursSinceStart(now) >= dateH
+      ? storyHoursSinceStart(now) >= dateH
       : allAcceptNewRoot(config, peers) && (phase === 'ready' || isOldRootUnused(config, peers, now))
   return isDue ? (phaseOrder[phaseOrder.indexOf(phase) + 1] as CaRotationPhase) : phase
 }

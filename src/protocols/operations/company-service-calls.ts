@@ -12,7 +12,7 @@ import { afterMs } from '../shared/timer.ts'
 import { type PresentedCertificate, type TlsAlert, validateCertificate } from './certificate.ts'
 import { caRotationPhases, recordPeerRootCas } from './certificate-rotation.ts'
 import type { CompanyServiceOutbox, CompanyServiceState, InboundServiceCall } from './company-service-state.ts'
-import { hoursSinceStart, SIMULATED_US_PER_HOUR } from './local-time.ts'
+import { SIMULATED_US_PER_HOUR, storyHoursSinceStart } from './local-time.ts'
 import type { InterCompanyMessage, InterCompanyMessageOf } from './messages.ts'
 
 /** How long to wait for the reply to a forwarded call, counted from the start of its TLS handshake. */
@@ -70,7 +70,10 @@ const isRefusedByBreakingChange = (
 ): boolean => {
   const { newDefaultH } = memory.config
   return (
-    newDefaultH !== null && !memory.isBreakingChangeReverted && !isRead(call) && hoursSinceStart(now) >= newDefaultH
+    newDefaultH !== null &&
+    !memory.isBreakingChangeReverted &&
+    !isRead(call) &&
+    storyHoursSinceStart(now) >= newDefaultH
   )
 }
 
@@ -88,7 +91,8 @@ export const executeOrForwardCall = (
   const { next } = memory.config
   const { op } = pendingCall.call
   if (isRefusedByBreakingChange(state, pendingCall, now)) {
-    // The service's owner intends it to refuse writes, so the refusal does not count towards the error rate.
+    // The owner has made a default setting stricter on purpose, so this skips `replyAndRecordOutcome` and counts no
+    // error.
     out.note('refused by default', { op })
     reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${memory.self}` }, out)
   } else if (next === '') executeCall(state, pendingCall, now, out)
@@ -270,7 +274,7 @@ export const receiveInterCompanyMessage = (
  */
 export const onDownstreamTimeout = (
   { memory }: CompanyServiceState,
-  handshakeNumber: string,
+  handshakeNumber: number,
   now: number,
   out: CompanyServiceOutbox,
 ): void => {

@@ -43,7 +43,7 @@ import type {
   CompanyServiceState,
   CompanyServiceTimer,
 } from './company-service-state.ts'
-import { formatLocalTime, hoursSinceStart, isLocalHourBetween, SIMULATED_US_PER_HOUR } from './local-time.ts'
+import { formatLocalTime, isLocalHourBetween, SIMULATED_US_PER_HOUR, storyHoursSinceStart } from './local-time.ts'
 import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
 
 /** The local hours between which the company's support team works on customers' tickets. */
@@ -64,8 +64,8 @@ const enterRotationPhase = (
 }
 
 /**
- * Simulates an hour's work on customers' support tickets. Each is resolved after `replyH` working hours, which reverts
- * the company's breaking change.
+ * Simulates an hour's work on support tickets. Every ticket complains that the service has refused writes since
+ * `newDefaultH`. After `replyH` working hours it is resolved, and the service accepts writes again.
  */
 const workOnTickets = ({ memory }: CompanyServiceState, now: number, out: CompanyServiceOutbox): void => {
   const { zoneH, replyH } = memory.config
@@ -112,7 +112,7 @@ const on = (
       break
     case 'timer':
       if (event.timer !== 'hour') {
-        onDownstreamTimeout(state, timerSuffix(event.timer), now, out)
+        onDownstreamTimeout(state, Number(timerSuffix(event.timer)), now, out)
         break
       }
       memory.results = memory.results.filter(({ atUs }) => atUs > now - DASHBOARD_WINDOW_US)
@@ -136,7 +136,7 @@ const view = ({ disk, memory }: CompanyServiceState): NodeView => {
   const { newDefaultH, zoneH } = config
   const { phase } = disk.rotation
   const failed = results.filter(({ ok }) => !ok).length
-  const hasMadeBreakingChange = newDefaultH !== null && hoursSinceStart(nowUs) >= newDefaultH
+  const hasMadeBreakingChange = newDefaultH !== null && storyHoursSinceStart(nowUs) >= newDefaultH
   return {
     role: phase,
     values: displayedValuesOf(disk.values, ({ index }) => `#${index}`),

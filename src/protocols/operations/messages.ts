@@ -27,16 +27,19 @@ export type InterCompanyMessage =
       readonly accepts: readonly RootCa[]
       readonly certificate: Signed<PresentedCertificate>
     }
-  | {
-      readonly t: 'request'
-      readonly n: number
-      readonly certificate: Signed<PresentedCertificate>
-      readonly call: Call
-    }
+  | CallOverTls
   | { readonly t: 'alert'; readonly n: number; readonly op: RequestId; readonly alert: TlsAlert }
-  | { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
+  | CallReplyOverTls
   | { readonly t: 'ticket' }
   | { readonly t: 'resolved' }
+
+type CallOverTls = {
+  readonly t: 'request'
+  readonly n: number
+  readonly certificate: Signed<PresentedCertificate>
+  readonly call: Call
+}
+type CallReplyOverTls = { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
 
 /** The `InterCompanyMessage` whose tag `t` is `Type`, such as the TLS `client-hello`. */
 export type InterCompanyMessageOf<Type extends InterCompanyMessage['t']> = Extract<InterCompanyMessage, { t: Type }>
@@ -44,10 +47,6 @@ export type InterCompanyMessageOf<Type extends InterCompanyMessage['t']> = Extra
 /** The assumed size of a certificate chain with its signature. */
 const CERTIFICATE_BYTES = 1500
 
-/**
- * Gives the label and size of a message between services that different companies run: a call, a step of a TLS
- * handshake, or a support ticket.
- */
 export const describeInterCompanyMessage = (m: InterCompanyMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
@@ -57,6 +56,7 @@ export const describeInterCompanyMessage = (m: InterCompanyMessage): MessageInfo
       return messageInfo('ClientHello', 'control', 0, m.op)
     case 'server-hello':
       return messageInfo(`certificate (${m.certificate.payload.root})`, 'control', CERTIFICATE_BYTES, m.op)
+    // A `request` and a `response` wrap a call and its answer in TLS.
     case 'request': {
       const call = describeCallOrReply(m.call)
       const label = `${call.label} (${m.certificate.payload.root})`

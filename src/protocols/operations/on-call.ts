@@ -22,14 +22,17 @@ import { afterMs } from '../shared/timer.ts'
 import { SIMULATED_MS_PER_HOUR, SIMULATED_US_PER_HOUR } from './local-time.ts'
 import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
 
-/**
- * The options of a node that plays an on-call team. `probes` is the node that the team monitors. `owner` is the company
- * that is really responsible for the outage. The lab supplies it, because the team's diagnosis is scripted.
- */
 export const onCallTeamOptions = defineOptions({
-  probes: nodeOption({ default: '', doc: 'The node that the probe asks; empty for no probe.' }),
-  owner: nodeOption({ default: '', doc: 'The organisation whose service is failing; empty for none.' }),
-  findH: numberOption({ min: 0, default: 0, doc: 'How many hours it takes to find out who that is.' }),
+  probes: nodeOption({ default: '', doc: 'The node to which the team sends its hourly probe; empty for no probes.' }),
+  owner: nodeOption({
+    default: '',
+    doc: 'The company at fault for the outage, with which the team files a ticket; empty for none.',
+  }),
+  findH: numberOption({
+    min: 0,
+    default: 0,
+    doc: 'How many hours after the alarm the team finds out which company is at fault.',
+  }),
   penaltyUsd: numberOption({ min: 0, default: 0, doc: 'What the contract pays for an hour of outage, in US dollars.' }),
 })
 
@@ -64,25 +67,26 @@ const PROBE_TIMEOUT_MS = 500
 const CONSECUTIVE_FAILURES_FOR_ALARM = 2
 
 const sendProbe = (memory: Memory, out: Out): void => {
-  const { self, config } = memory
+  const { self } = memory
+  const { probes: probeTarget } = memory.config
   out.setTimer('probe', afterMs(SIMULATED_MS_PER_HOUR))
-  if (config.probes === '') return
+  if (probeTarget === '') return
   memory.probesSent += 1
   memory.isProbePending = true
   const id = requestId(`${self}-probe` as NodeId, memory.probesSent)
-  out.send(config.probes, callForLocalRequest({ id, kind: 'add', key: 'probe', input: 1 }))
+  out.send(probeTarget, callForLocalRequest({ id, kind: 'add', key: 'probe', input: 1 }))
   out.setTimer('timeout', afterMs(PROBE_TIMEOUT_MS))
 }
 
 const onProbeFailed = (memory: Memory, now: number, out: Out): void => {
-  const { probes, owner, findH } = memory.config
+  const { probes: probeTarget, owner: companyAtFault, findH: diagnosisH } = memory.config
   memory.isProbePending = false
   memory.consecutiveFailures += 1
   memory.outageStartUs ??= now
   if (memory.consecutiveFailures < CONSECUTIVE_FAILURES_FOR_ALARM || memory.isAlarmOn) return
   memory.isAlarmOn = true
-  out.note('alarm', { probe: probes })
-  if (owner !== '') out.setTimer('found', afterMs(findH * SIMULATED_MS_PER_HOUR))
+  out.note('alarm', { probe: probeTarget })
+  if (companyAtFault !== '') out.setTimer('found', afterMs(diagnosisH * SIMULATED_MS_PER_HOUR))
 }
 
 const onProbeSucceeded = (memory: Memory, now: number, out: Out): void => {
@@ -106,13 +110,13 @@ const receive = (memory: Memory, m: InterCompanyMessage, now: number, out: Out):
 }
 
 const onTimer = (memory: Memory, timer: Timer, now: number, out: Out): void => {
-  const { owner } = memory.config
+  const { owner: companyAtFault } = memory.config
   if (timer === 'probe') sendProbe(memory, out)
   else if (timer === 'timeout') onProbeFailed(memory, now, out)
-  else if (owner !== '') {
+  else if (companyAtFault !== '') {
     memory.ticket = 'sent'
-    out.note('calls', { owner })
-    out.send(owner, { t: 'ticket' })
+    out.note('calls', { owner: companyAtFault })
+    out.send(companyAtFault, { t: 'ticket' })
   }
 }
 
@@ -147,12 +151,12 @@ const on = (
 
 const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
   const { config, consecutiveFailures, isAlarmOn, ticket, outageH } = memory
-  const { probes, penaltyUsd } = config
+  const { probes: probeTarget, penaltyUsd } = config
   return {
     role: isAlarmOn ? (ticket === 'sent' ? 'waiting' : 'ringing') : 'quiet',
     values: {},
     facts: [
-      textFact('probe', probes === '' ? 'none' : `${probes} ${consecutiveFailures === 0 ? 'ok' : 'fails'}`),
+      textFact('probe', probeTarget === '' ? 'none' : `${probeTarget} ${consecutiveFailures === 0 ? 'ok' : 'fails'}`),
       { label: 'alarm', value: isAlarmOn ? 'ringing' : 'quiet' },
       textFact('ticket', ticket),
       numberFact('outage h', outageH),

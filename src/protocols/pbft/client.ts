@@ -27,12 +27,12 @@ export const pbftClientOptions = defineOptions({
     integer: true,
     min: 1,
     default: null,
-    doc: 'How many matching replies it needs to accept a result; null for f+1, one more than the number that may lie.',
+    doc: 'How many matching replies the client needs to accept a result; null for f+1, one more than the number that may lie.',
   }),
   timeoutMs: numberOption({
     min: 0.001,
     default: 300,
-    doc: 'How long it waits for a result before it sends the request to all replicas.',
+    doc: 'How long the client waits for a result before it sends the request to all replicas.',
   }),
 })
 

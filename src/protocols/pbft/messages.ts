@@ -8,24 +8,26 @@ import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-mes
 import { digestOf } from '../shared/digest.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 
-// The messages of Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999, under the paper's names. They
-// are signed as in section 4, and a message's signer is its sender, the paper's i. The faster MACs of section 5 are not
-// used, because they prove nothing to a third party.
+// The messages of Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999. They are signed as in section 4,
+// and a message's signer is its sender, the paper's i. The faster MACs of section 5 are not used, because they prove
+// nothing to a third party.
+
+/** The position that the primary assigns to a request: the paper's n. */
+type SequenceNumber = number
+/** A client's own count of its requests: the paper's timestamp t. */
+type ClientTimestamp = number
+type Digest = string
 
 export type PbftRequest = {
   readonly op: RequestId
-  /** The client's own request counter (the paper's timestamp t), not the sequence number that the primary assigns. */
-  readonly seq: number
+  readonly seq: ClientTimestamp
   readonly client: NodeId
   readonly kind: OperationKind
   readonly key: string
   readonly input: Json
 }
-/**
- * A vote to assign sequence number `n` in `view` to the request whose digest is `value`. The phase (the field `is`) is
- * signed too, so that a prepare, say, cannot pass for a commit.
- */
-type Vote<Phase> = { readonly is: Phase; readonly view: number; readonly n: number; readonly value: string }
+/** A vote to give a request a sequence number. The phase is signed too, so that a prepare cannot pass for a commit. */
+type Vote<Phase> = { readonly is: Phase; readonly view: number; readonly n: SequenceNumber; readonly value: Digest }
 /** The primary's proposal to give a request a sequence number. It also counts as the primary's vote. */
 export type PrePrepare = Vote<'pre-prepare'>
 /** A backup's vote that it has accepted the pre-prepare with the same view, number and digest. */
@@ -37,11 +39,11 @@ export type PbftReply = {
   readonly is: 'reply'
   readonly view: number
   readonly op: RequestId
-  readonly seq: number
+  readonly seq: ClientTimestamp
   readonly output: Json
 }
-/** A replica's statement that its state has the digest `value` after executing sequence number `n`. */
-export type Checkpoint = { readonly is: 'checkpoint'; readonly n: number; readonly value: string }
+/** A replica's statement of the digest of its state after executing the request `n`. */
+export type Checkpoint = { readonly is: 'checkpoint'; readonly n: SequenceNumber; readonly value: Digest }
 
 /**
  * An element of the paper's set P: a prepared request, with the votes that prove it. `request` is null for the null
@@ -60,7 +62,7 @@ export type ViewChange = {
    * The sequence number of the last stable checkpoint. `proof` holds the checkpoint messages that certify it (the
    * paper's set C).
    */
-  readonly stable: number
+  readonly stable: SequenceNumber
   readonly proof: readonly Signed<Checkpoint>[]
   readonly prepared: readonly PreparedCertificate[]
 }
@@ -97,16 +99,17 @@ export type PbftMessage =
       readonly t: 'status'
       readonly view: number
       readonly changing: boolean
-      readonly executed: number
-      readonly stable: number
+      readonly executed: SequenceNumber
+      readonly stable: SequenceNumber
     }
   /**
-   * The state at a stable checkpoint, for a replica that cannot catch up otherwise. `proof` certifies that the state is
-   * correct.
+   * The state at the stable checkpoint `n`, for a replica that cannot catch up otherwise. `proof` certifies that the
+   * state is correct.
    */
   | {
       readonly t: 'state'
-      readonly n: number
+      readonly n: SequenceNumber
+      /** A snapshot of the replicated state machine. */
       readonly machine: KvMachineState
       readonly proof: readonly Signed<Checkpoint>[]
     }
@@ -137,16 +140,16 @@ export const describePbftMessage = (m: PbftMessage): MessageInfo => {
     }
     case 'prepare':
     case 'commit': {
-      const { view, n, value } = m.signed.payload
-      return messageInfo(`${m.t} v${view} #${n} ${shortDigest(value)}`, 'acknowledge', SIGNATURE_BYTES)
+      const { view, n, value: digest } = m.signed.payload
+      return messageInfo(`${m.t} v${view} #${n} ${shortDigest(digest)}`, 'acknowledge', SIGNATURE_BYTES)
     }
     case 'reply': {
       const { op, output } = m.signed.payload
       return messageInfo(formatOk(output), 'reply', SIGNATURE_BYTES + jsonBytes(output), op)
     }
     case 'checkpoint': {
-      const { n, value } = m.signed.payload
-      return messageInfo(`checkpoint #${n} ${shortDigest(value)}`, 'control', SIGNATURE_BYTES)
+      const { n, value: digest } = m.signed.payload
+      return messageInfo(`checkpoint #${n} ${shortDigest(digest)}`, 'control', SIGNATURE_BYTES)
     }
     case 'view-change': {
       const { view, prepared, proof } = m.signed.payload

@@ -64,6 +64,7 @@ import {
   type PbftTimer,
   primaryOf,
   quorumSize,
+  type SignatureVerifier,
 } from './state.ts'
 import { armViewChangeTimer, receiveNewView, receiveViewChange, startViewChange } from './view-change.ts'
 
@@ -76,8 +77,8 @@ const reply = (
   out.send(client, { t: 'reply', signed: out.sign<PbftReply>({ is: 'reply', view: disk.view, op, seq, output }) })
 
 /** Whether the request has a valid signature from the client that it names. */
-const isAuthenticRequest = (signed: Signed<PbftRequest>, out: PbftOutbox): boolean =>
-  out.verify(signed) && signed.payload.client === signed.signer
+const isAuthenticRequest = (signed: Signed<PbftRequest>, verifier: SignatureVerifier): boolean =>
+  verifier.verify(signed) && signed.payload.client === signed.signer
 
 /**
  * Handles a request, which comes from its client or is relayed by a backup. If the request has already been executed,
@@ -93,10 +94,9 @@ const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: Pbft
   addPending(disk, signed)
   if (disk.changing || memory.isViewChangeTimerRunning) return
   // A backup relays the request to the primary, because the client may not have sent it there.
-  //
-  // The primary starts its view-change timer too. It may miss the votes and fall behind while all backups execute the
-  // request and stop their timers.
   if (!isPrimary(state)) out.send(primaryOf(memory, disk.view), { t: 'request', signed })
+  // The primary needs the timer too. If it misses the votes, the backups still execute the request and stop their
+  // timers, so only its own timeout can detect that it is stuck.
   armViewChangeTimer(state, out)
 }
 

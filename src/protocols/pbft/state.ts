@@ -101,6 +101,7 @@ export type PbftMemory = {
 export type PbftTimer = 'progress' | 'status'
 export type PbftState = ProtocolState<PbftDisk, PbftMemory>
 export type PbftOutbox = Outbox<PbftMessage, PbftTimer>
+export type SignatureVerifier = Pick<PbftOutbox, 'verify'>
 
 export const bootPbft = (
   self: NodeId,
@@ -179,13 +180,14 @@ export const multicastToOtherReplicas = (
 
 /**
  * Whether the message has a valid signature from one of the replicas. A Byzantine node can send anything, so `signed`
- * may not even be an object. Nothing is sent: `out` is needed only for its `verify`.
+ * may not even be an object.
  */
 export const isSignedByReplica = <P extends Json>(
   { replicas }: PbftMemory,
   signed: Signed<P>,
-  out: PbftOutbox,
-): boolean => typeof signed === 'object' && signed !== null && replicas.includes(signed.signer) && out.verify(signed)
+  verifier: SignatureVerifier,
+): boolean =>
+  typeof signed === 'object' && signed !== null && replicas.includes(signed.signer) && verifier.verify(signed)
 
 export const countDistinctSigners = (signed: readonly { readonly signer: NodeId }[]): number =>
   new Set(signed.map(({ signer }) => signer)).size
@@ -202,18 +204,18 @@ export const provesCheckpoint = (
   n: number,
   digest: string | null,
   proof: readonly Signed<Checkpoint>[],
-  out: PbftOutbox,
+  verifier: SignatureVerifier,
 ): boolean => {
   if (n === 0) return true
-  const first = proof[0]?.payload.value
+  const expectedDigest = digest ?? proof[0]?.payload.value
   return (
     countDistinctSigners(proof) >= quorumSize(memory) &&
     proof.every(
       checkpoint =>
         checkpoint.payload.is === 'checkpoint' &&
         checkpoint.payload.n === n &&
-        checkpoint.payload.value === (digest ?? first) &&
-        isSignedByReplica(memory, checkpoint, out),
+        checkpoint.payload.value === expectedDigest &&
+        isSignedByReplica(memory, checkpoint, verifier),
     )
   )
 }

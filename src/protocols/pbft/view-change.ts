@@ -20,6 +20,7 @@ import {
   primaryOf,
   provesCheckpoint,
   quorumSize,
+  type SignatureVerifier,
 } from './state.ts'
 
 // View changes (Castro and Liskov, OSDI 1999, section 4.4). If the primary is silent or equivocates, the next replica
@@ -55,7 +56,7 @@ const isValidPreparedProof = (
   memory: PbftMemory,
   proof: PreparedCertificate,
   newView: number,
-  out: PbftOutbox,
+  verifier: SignatureVerifier,
 ): boolean => {
   const { prePrepare, prepares, request } = proof
   const { view, n, value } = prePrepare.payload
@@ -63,9 +64,9 @@ const isValidPreparedProof = (
     prePrepare.payload.is === 'pre-prepare' &&
     view < newView &&
     prePrepare.signer === primaryOf(memory, view) &&
-    isSignedByReplica(memory, prePrepare, out) &&
+    isSignedByReplica(memory, prePrepare, verifier) &&
     requestDigest(request) === value &&
-    (request === null || out.verify(request)) &&
+    (request === null || verifier.verify(request)) &&
     countDistinctSigners(prepares) >= quorumSize(memory) - 1 &&
     prepares.every(
       ({ signer, payload }) =>
@@ -75,20 +76,20 @@ const isValidPreparedProof = (
         payload.n === n &&
         payload.value === value,
     ) &&
-    prepares.every(prepare => isSignedByReplica(memory, prepare, out))
+    prepares.every(prepare => isSignedByReplica(memory, prepare, verifier))
   )
 }
 
-const isValidViewChange = (memory: PbftMemory, signed: Signed<ViewChange>, out: PbftOutbox): boolean => {
+const isValidViewChange = (memory: PbftMemory, signed: Signed<ViewChange>, verifier: SignatureVerifier): boolean => {
   const { payload } = signed
-  if (!isSignedByReplica(memory, signed, out) || payload.is !== 'view-change') return false
+  if (!isSignedByReplica(memory, signed, verifier) || payload.is !== 'view-change') return false
   const highWaterMark = payload.stable + 2 * memory.config.checkpointEvery
   return (
-    provesCheckpoint(memory, payload.stable, null, payload.proof, out) &&
+    provesCheckpoint(memory, payload.stable, null, payload.proof, verifier) &&
     payload.prepared.every(
       ({ prePrepare: { payload: prePrepare } }) => prePrepare.n > payload.stable && prePrepare.n <= highWaterMark,
     ) &&
-    payload.prepared.every(proof => isValidPreparedProof(memory, proof, payload.view, out))
+    payload.prepared.every(proof => isValidPreparedProof(memory, proof, payload.view, verifier))
   )
 }
 
@@ -171,15 +172,15 @@ const proposalsOf = (changes: readonly Signed<ViewChange>[]): readonly Proposal[
 }
 
 /** Whether the new primary has a quorum of view changes and proposes exactly what follows from them. */
-const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, out: PbftOutbox): boolean => {
+const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, verifier: SignatureVerifier): boolean => {
   const { payload } = signed
-  if (!isSignedByReplica(memory, signed, out) || payload.is !== 'new-view') return false
+  if (!isSignedByReplica(memory, signed, verifier) || payload.is !== 'new-view') return false
   if (signed.signer !== primaryOf(memory, payload.view)) return false
   if (countDistinctSigners(payload.changes) < quorumSize(memory) || payload.changes.length > memory.replicas.length)
     return false
   if (
     !payload.changes.every(
-      viewChange => viewChange.payload.view === payload.view && isValidViewChange(memory, viewChange, out),
+      viewChange => viewChange.payload.view === payload.view && isValidViewChange(memory, viewChange, verifier),
     )
   )
     return false
@@ -189,7 +190,7 @@ const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, out: PbftOu
     payload.proposals.every(
       (proposal, i) =>
         proposal.signer === signed.signer &&
-        out.verify(proposal) &&
+        verifier.verify(proposal) &&
         proposal.payload.is === 'pre-prepare' &&
         proposal.payload.view === payload.view &&
         proposal.payload.n === expected[i]?.n &&

@@ -54,7 +54,7 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
     memory.pendingWrites.push({ index, from, op, attempt, output: copyJson(cached.output) })
   }
   armAsyncFallbackTimer(state, out)
-  replyToCommittedWrites(state, out)
+  commitAndReplyToWrites(state, out)
   replicateToBackups(state, out)
 }
 
@@ -63,7 +63,7 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
  * mode, replying to any write also restarts the timer for falling back to asynchronous replication. Does nothing unless
  * this node is serving as primary.
  */
-export const replyToCommittedWrites = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
+export const commitAndReplyToWrites = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
   if (!isServingPrimary(state)) return
   advancePrimaryCommit(state)

@@ -26,7 +26,7 @@ export const primaryBackupOptions = defineOptions({
   selfDemoteMs: numberOption({
     min: 0,
     default: 0,
-    doc: 'A primary stops acting when no backup has acknowledged anything for this long; 0 for never.',
+    doc: 'A primary stops serving clients when no backup has replied for this long, and resumes when one does; 0 for never.',
   }),
   fencing: booleanOption({
     default: true,

@@ -30,13 +30,14 @@ export const armFailoverTimer = (state: PrimaryBackupState, out: PrimaryBackupOu
 }
 
 /**
- * Takes over after the primary has been silent for too long. This node cannot tell whether the primary is dead, slow or
- * partitioned.
+ * Takes over after the primary has been silent for too long, provided that this node has a `successionRank`. The node
+ * cannot tell whether the primary is dead, slow or partitioned.
  */
 export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   if (successionRank(state) === null) return
   const { disk, memory } = state
   const { of: silentPrimary } = disk.epoch
+  // The epoch is this node's own if a manual failover has deposed it, and it has not heard from its successor.
   if (silentPrimary !== memory.self && memory.suspected !== silentPrimary) {
     memory.suspected = silentPrimary
     out.note(NOTES.suspect, { node: silentPrimary })
@@ -47,7 +48,6 @@ export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out
 /** Starts a new epoch with this node as primary. There is no vote, which is why two primaries can exist at once. */
 const promote = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
   const { disk, memory } = state
-  demote(state, out)
   disk.maxEpochNumber += 1
   disk.epoch = { n: disk.maxEpochNumber, of: memory.self }
   disk.isPrimary = true

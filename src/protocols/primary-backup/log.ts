@@ -13,6 +13,8 @@ import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from 
 
 /** Trimming keeps at least this many recent entries, so that a backup that lags slightly needs no snapshot. */
 const MIN_RETAINED_ENTRIES = 128
+/** Trimming copies the log, so it waits until it can drop this many entries at once. */
+const MIN_ENTRIES_TO_TRIM = 128
 /**
  * How far behind the end of the log a backup may lag and still keep the primary from trimming the entries that it
  * lacks. A backup that lags further may need a snapshot.
@@ -54,8 +56,8 @@ const storedValueOf = (disk: PrimaryBackupDisk, key: string): StoredValue | null
 
 /**
  * Appends a command to the log as an entry of `epoch`, applies it without waiting for it to be committed, and returns
- * its output. If the command is a retry whose cached result has been evicted, it is appended but not executed, and the
- * output is null.
+ * its output. A retry whose cached result has been evicted is not executed and yields null. The primary drops such
+ * retries beforehand, and backups ignore the output.
  */
 export const appendAndApply = (
   { disk, memory }: PrimaryBackupState,
@@ -97,8 +99,7 @@ export const commitThrough = (
     disk.lastLogIndex - MAX_ENTRIES_RETAINED_FOR_BACKUPS,
   )
   const surplus = Math.min(disk.commitIndex, trimThrough) - first + 1
-  // Trimming copies the log, so do it only when a large batch of entries can be dropped.
-  if (surplus >= MIN_RETAINED_ENTRIES) disk.log = disk.log.slice(surplus)
+  if (surplus >= MIN_ENTRIES_TO_TRIM) disk.log = disk.log.slice(surplus)
 }
 
 /**

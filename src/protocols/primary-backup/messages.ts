@@ -5,8 +5,16 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import type { KvCommand, KvMachineState, StoredValue } from '../shared/kv-machine.ts'
 
-/** One primary's term of office: number `n`, led by the node `of`. Epochs are ordered by number, then by node. */
-export type Epoch = { readonly n: number; readonly of: NodeId }
+/**
+ * One primary's term of office. There is no vote, so two backups may promote themselves to the same number. Epochs are
+ * therefore ordered by number, then by primary.
+ */
+export type Epoch = {
+  /** The epoch's number. */
+  readonly n: number
+  /** The epoch's primary. */
+  readonly of: NodeId
+}
 
 /** Where an epoch starts in the log. `from` is the index of the epoch's first entry. */
 export type EpochStart = { readonly epoch: Epoch; readonly from: number }
@@ -76,7 +84,7 @@ export type PrimaryBackupMessage =
   | PrimarySnapshot
 
 /** Formats an epoch as its number and its primary: `e2@n1`. */
-export const formatEpoch = ({ n, of }: Epoch): string => `e${n}@${of}`
+export const formatEpoch = ({ n, of: primary }: Epoch): string => `e${n}@${primary}`
 
 /**
  * Compares two epochs by number and then by their primary's name. The result is negative if `a` is earlier. Null stands

@@ -45,18 +45,19 @@ import { callForLocalRequest } from '../shared/call.ts'
 import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-sync.ts'
 import { relayReply, takeUnsentCalls } from '../shared/forwarding.ts'
 import { receiveFenced, receivePrimarySnapshot, receiveReplicate, tryFollowPrimary } from './backup.ts'
-import { receivePrimaryBackupCall, replyToCommittedWrites } from './clients.ts'
+import { commitAndReplyToWrites, receivePrimaryBackupCall } from './clients.ts'
 import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
 import { applyManualFailover, armFailoverTimer, replaceSilentPrimary } from './failover.ts'
 import { compareEpochs, describePrimaryBackupMessage, formatEpoch, type PrimaryBackupMessage } from './messages.ts'
 import {
   armAsyncFallbackTimer,
   cancelAsyncFallbackTimer,
-  fallBackToAsynchronous,
+  onAsyncFallbackTimer,
   receiveBackupReply,
   replicateToBackups,
   sendHeartbeatsToBackups,
   startLeading,
+  stopServingIfIsolated,
 } from './primary.ts'
 import {
   bootPrimaryBackup,
@@ -95,7 +96,7 @@ const receive = (state: PrimaryBackupState, from: NodeId, m: PrimaryBackupMessag
     case 'replicated':
     case 'behind':
       receiveBackupReply(state, from, m, now, out)
-      replyToCommittedWrites(state, out)
+      commitAndReplyToWrites(state, out)
       break
     case 'fenced':
       receiveFenced(state, m.epoch, out)
@@ -108,11 +109,12 @@ const receive = (state: PrimaryBackupState, from: NodeId, m: PrimaryBackupMessag
 const handleTimer = (state: PrimaryBackupState, timer: PrimaryBackupTimer, now: number, out: Out): void => {
   switch (timer) {
     case 'beat':
-      sendHeartbeatsToBackups(state, now, out)
+      stopServingIfIsolated(state, now, out)
+      sendHeartbeatsToBackups(state, out)
       break
     case 'fallback':
-      fallBackToAsynchronous(state, out)
-      replyToCommittedWrites(state, out)
+      onAsyncFallbackTimer(state, out)
+      commitAndReplyToWrites(state, out)
       break
     case 'elect':
       replaceSilentPrimary(state, now, out)
@@ -148,7 +150,7 @@ const reconfigure = (state: PrimaryBackupState, config: Partial<PrimaryBackupCon
   if (memory.config.mode !== 'semi-synchronous') memory.hasFallenBackToAsync = false
   cancelAsyncFallbackTimer(state, out)
   armFailoverTimer(state, out)
-  replyToCommittedWrites(state, out)
+  commitAndReplyToWrites(state, out)
   armAsyncFallbackTimer(state, out)
 }
 
@@ -158,7 +160,7 @@ const handleSynced = (state: PrimaryBackupState, now: number, out: Out): void =>
   const isEpochDurable = compareEpochs(memory.diskSync.durablePosition.epoch, disk.epoch) === 0
   if (disk.isPrimary && !memory.hasStartedLeading && isEpochDurable) startLeading(state, now, out)
   replicateToBackups(state, out)
-  replyToCommittedWrites(state, out)
+  commitAndReplyToWrites(state, out)
 }
 
 const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out): void => {

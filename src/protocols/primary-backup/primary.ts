@@ -4,7 +4,13 @@ import { sendWhenDurable } from '../shared/disk-sync.ts'
 import { afterMs } from '../shared/timer.ts'
 import { commitThrough, entriesAfter, epochAt } from './log.ts'
 import { compareEpochs, type PrimaryBackupLogEntry, type ReplicateAck, type ReplicateRejection } from './messages.ts'
-import { type BackupProgress, durableLogIndex, type PrimaryBackupOutbox, type PrimaryBackupState } from './state.ts'
+import {
+  type BackupProgress,
+  durableLogIndex,
+  type PrimaryBackupMemory,
+  type PrimaryBackupOutbox,
+  type PrimaryBackupState,
+} from './state.ts'
 
 // The primary's side of replication. With the `awaitSync` option, the primary sends and commits only entries that are
 // durable on its own disk, as MySQL does with sync_binlog=1. It therefore never loses an entry that a backup holds, and
@@ -33,7 +39,7 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   memory.heardUs = now
   out.cancelTimer('elect')
   out.note('becomes primary', { epoch: disk.epoch.n })
-  sendHeartbeatsToBackups(state, now, out)
+  sendHeartbeatsToBackups(state, out)
 }
 
 /** The log index of the first entry of this primary's epoch, or the next free index if there is no such entry yet. */
@@ -108,10 +114,9 @@ const sendSnapshot = ({ disk, memory }: PrimaryBackupState, to: NodeId, out: Pri
  * An isolated primary, which has stopped serving clients, still sends heartbeats, so that it notices when a backup is
  * back.
  */
-export const sendHeartbeatsToBackups = (state: PrimaryBackupState, now: number, out: PrimaryBackupOutbox): void => {
+export const sendHeartbeatsToBackups = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   const { memory } = state
   if (!memory.hasStartedLeading) return
-  stopServingIfIsolated(state, now, out)
   for (const peer of memory.peers)
     sendReplicate(state, peer, Math.min(memory.progress[peer]?.sent ?? 0, durableLogIndex(state)), [], out)
   out.setTimer('beat', afterMs(memory.config.heartbeatMs))
@@ -119,7 +124,8 @@ export const sendHeartbeatsToBackups = (state: PrimaryBackupState, now: number, 
 
 /**
  * Pauses serving clients if this primary has heard from no backup for `selfDemoteMs` (0 for never), because another
- * node may have taken over. The node stays primary, and resumes when a backup replies.
+ * node may have taken over. The node keeps its epoch, and resumes when a backup replies. Clients cannot tell the pause
+ * from a demotion, and the trace too says `steps down` for both.
  */
 export const stopServingIfIsolated = (
   { disk, memory }: PrimaryBackupState,
@@ -156,14 +162,16 @@ export const advancePrimaryCommit = (state: PrimaryBackupState): void => {
   commitThrough(state, committableIndex(state), firstNeeded)
 }
 
+const hasWaitingSemiSyncWrites = ({ config, hasFallenBackToAsync, pendingWrites }: PrimaryBackupMemory): boolean =>
+  config.mode === 'semi-synchronous' && !hasFallenBackToAsync && pendingWrites.length > 0
+
 /**
  * In semi-synchronous mode, starts the timer for falling back to asynchronous replication, if a write is waiting and
  * the timer is not yet running.
  */
 export const armAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
-  const { mode, fallbackMs } = memory.config
-  if (mode !== 'semi-synchronous' || fallbackMs === 0 || memory.hasFallenBackToAsync) return
-  if (memory.pendingWrites.length === 0 || memory.isAsyncFallbackTimerSet) return
+  const { fallbackMs } = memory.config
+  if (fallbackMs === 0 || !hasWaitingSemiSyncWrites(memory) || memory.isAsyncFallbackTimerSet) return
   memory.isAsyncFallbackTimerSet = true
   out.setTimer('fallback', afterMs(fallbackMs))
 }
@@ -175,11 +183,10 @@ export const cancelAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: Pr
   out.cancelTimer('fallback')
 }
 
-/** Handles the fallback timer: no backup has acknowledged in time, so the primary stops waiting for them. */
-export const fallBackToAsynchronous = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
+/** Falls back to asynchronous replication if writes are still waiting. `commitAndReplyToWrites` then completes them. */
+export const onAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
   memory.isAsyncFallbackTimerSet = false
-  if (memory.pendingWrites.length === 0 || memory.config.mode !== 'semi-synchronous' || memory.hasFallenBackToAsync)
-    return
+  if (!hasWaitingSemiSyncWrites(memory)) return
   memory.hasFallenBackToAsync = true
   out.note('falls back to asynchronous')
 }

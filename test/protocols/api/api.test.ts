@@ -5,7 +5,7 @@ import { apiOptions, apiServer } from '../../../src/protocols/api/api.ts'
 import { apiClient } from '../../../src/protocols/api/api-client.ts'
 import { edgeCache } from '../../../src/protocols/api/edge.ts'
 import type { ApiRequest } from '../../../src/protocols/api/messages.ts'
-import { encodePayload } from '../../../src/protocols/api/payload.ts'
+import { estimateEncodingCost } from '../../../src/protocols/api/payload.ts'
 import { bench } from '../../support/driver.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 import { bytesTo, load, replies, shop } from './api-lab.ts'
@@ -128,7 +128,7 @@ describe('the server', () => {
       load(lab)
       return Number.parseFloat(lab.view('store').facts.find(({ label }) => label === 'cpu')?.value ?? '')
     }
-    const once = encodePayload([{ content: 'json', bytes: 200_000 }], 'json', true).encodeNs / 1e6
+    const once = estimateEncodingCost([{ content: 'json', bytes: 200_000 }], 'json', true).encodeNs / 1e6
     expect(cpu(false)).toBeCloseTo(2 * once, 1)
     expect(cpu(true)).toBeCloseTo(once, 1)
   })
@@ -149,7 +149,7 @@ describe('a new connection', () => {
 describe('what an answer weighs', () => {
   test('gzip makes a long list of records small, a short message hardly smaller, a sealed one larger', () => {
     const size = (content: 'json' | 'sealed', bytes: number) =>
-      encodePayload([{ content, bytes }], 'json', true).wireBytes
+      estimateEncodingCost([{ content, bytes }], 'json', true).wireBytes
     expect(size('json', 200_000)).toBeLessThan(200_000 / 5)
     expect(size('json', 200)).toBeGreaterThan(150)
     expect(size('sealed', 200)).toBeGreaterThan(200)
@@ -162,11 +162,13 @@ describe('what an answer weighs', () => {
     fc.assert(
       fc.property(content, size, size, fc.boolean(), (what, a, b, gzip) => {
         const [small, large] = [Math.min(a, b), Math.max(a, b)].map(bytes =>
-          encodePayload([{ content: what, bytes }], 'json', gzip),
+          estimateEncodingCost([{ content: what, bytes }], 'json', gzip),
         )
         expect(small?.wireBytes ?? 0).toBeLessThanOrEqual(large?.wireBytes ?? 0)
-        const plain = encodePayload([{ content: what, bytes: a }], 'json', false)
-        expect(encodePayload([{ content: what, bytes: a }], 'json', true).encodeNs).toBeGreaterThan(plain.encodeNs)
+        const plain = estimateEncodingCost([{ content: what, bytes: a }], 'json', false)
+        expect(estimateEncodingCost([{ content: what, bytes: a }], 'json', true).encodeNs).toBeGreaterThan(
+          plain.encodeNs,
+        )
       }),
     )
   })
