@@ -46,7 +46,7 @@ export type AppMessage =
     }
   /**
    * A lesson has been loaded.
-   * - `shouldOpen` is false if the lesson is needed only for the home screen's preview.
+   * - `shouldShow` is false if the lesson is needed only for the home screen's preview.
    * - `page` is the page to open, counting from 1.
    * - `route` is set if the lesson is part of a route. Only the route's pages are then shown.
    */
@@ -91,7 +91,7 @@ export type AppMessage =
   | { readonly type: 'gallery-run-opened'; readonly entry: GalleryEntry; readonly lab: Lab; readonly run: RunInputs }
   /**
    * An exercise is ready to be shown. `hasExplicitPath` is true if the learner named the solution file on the command
-   * line. The file is then not assumed to be left over from the previous exercise of a series.
+   * line. Otherwise the next exercise of a project starts from the previous one's file (`inheritsPreviousFile`).
    */
   | {
       readonly type: 'exercise-opened'

@@ -55,9 +55,9 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
       return <GoToScreen context={model} state={screen.state} />
     case 'track-recap':
       return <TrackRecapScreen context={model} state={screen.state} />
-    case 'overview':
+    case 'route-overview':
       return <RouteOverviewScreen context={model} state={screen.state} />
-    case 'system':
+    case 'atlas-system':
       return <AtlasSystemScreen context={model} state={screen.state} />
     case 'comparison':
       return <ComparisonScreen context={model} state={screen.state} />

@@ -56,7 +56,7 @@ export const onQuizQuestionLoaded = (model: AppModel, { source, item }: AppMessa
 export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-progress'>): AppModel =>
   updateScreen(model, 'sandbox', state =>
     editState(state, ({ mode }) => {
-      if (mode.kind === 'sweep') mode.runs = runs
+      if (mode.kind === 'sweep') mode.results = runs
     }),
   )
 

@@ -4,23 +4,26 @@ import { isLastPageOfSection } from '../lesson/lesson-state.ts'
 import { stopLabIfPlaying } from '../stage/running-lab.ts'
 import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
-/**
- * Whether the screen handles the escape key itself. If not, escape calls `goBack`. A screen handles the key when it has
- * an inner view to close first: an incident, for example, returns from a list of choices to the evidence.
- */
+/** Whether the screen's own key handler gets the escape key. If not, escape calls `goBack`. */
 export const handlesEscape = (screen: AppScreen): boolean => {
-  // Escape normally closes an exercise's text view. The exception is the instructions (the `task` view) while the
-  // learner's file is still the starter code, where `goBack` leaves the exercise.
-  if (screen.kind === 'exercise')
-    return screen.state.view === 'task' ? !screen.state.attempt.isStarter : isTextView(screen.state)
-  if (screen.kind === 'incident') return screen.state.step.kind !== 'evidence'
-  return screen.kind === 'sandbox' || screen.kind === 'quiz'
+  switch (screen.kind) {
+    case 'exercise':
+      // With the starter code, an exercise opens on its instructions, so there is no earlier view to return to.
+      return isTextView(screen.state) && !(screen.state.view === 'task' && screen.state.attempt.isStarter)
+    case 'incident':
+      return screen.state.step.kind !== 'evidence' && screen.state.step.kind !== 'debrief-cause'
+    // These two decide for themselves whether to close something first, or to return `leaves: 'back'`.
+    case 'sandbox':
+    case 'quiz':
+      return true
+    default:
+      return false
+  }
 }
 
 /**
- * Goes back one level: collapses the home screen's expanded track, returns from a help text to the help menu, or else
- * leaves the current screen. An incident or a sandbox is kept for resuming. So is a lesson, as `lastLesson`, unless it
- * is left on the last page of a section and outside a route.
+ * Goes back one level: collapses the home screen's expanded track, returns from further reading to the help menu, or
+ * else leaves the current screen. An incident, a sandbox or a lesson with pages left to read is kept for resuming.
  */
 export const goBack = (model: AppModel): AppModel => {
   const screen = currentScreen(model)
@@ -34,11 +37,11 @@ export const goBack = (model: AppModel): AppModel => {
     if (screen.kind === 'lesson') {
       const { state } = screen
       const isRoute = state.lesson.route !== undefined
-      draft.lastLesson =
-        isLastPageOfSection(state) && !isRoute ? null : { ...state, running: stopLabIfPlaying(state.running) }
+      // A route goes on after a lesson's last page, to its next lesson or its quiz.
+      const hasMoreToRead = isRoute || !isLastPageOfSection(state)
+      draft.lastLesson = hasMoreToRead ? { ...state, running: stopLabIfPlaying(state.running) } : null
       if (isRoute) draft.notice = 'You left the route. In it, backspace goes back a page.'
-      else if (state.page > 0 && !isLastPageOfSection(state))
-        draft.notice = 'You left the lesson. In it, backspace goes back a page.'
+      else if (hasMoreToRead && state.page > 0) draft.notice = 'You left the lesson. In it, backspace goes back a page.'
     }
     if (screen.kind === 'incident') draft.suspendedIncidents[screen.state.simulation.incident.id] = screen.state
     if (screen.kind !== 'sandbox') return

@@ -16,7 +16,8 @@ const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
  */
 export const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
-  // A page that a workshop has locked expects the digits of its unlock code, so no letter or symbol counts as bound.
+  // A locked page waits for the digits of its code, so a symbol from AZERTY's digit row should get the hint about
+  // digits. Other keys, such as `q`, still work, because `resolveIntendedKey` passes them on.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   if (keyActionOf(id, keyScopesOf(screen)) !== undefined) return true
   if (screen.kind === 'quiz')

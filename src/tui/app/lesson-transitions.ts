@@ -100,7 +100,7 @@ const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
 }
 
 /**
- * Opens a lesson that has been loaded, at the requested page or else where the learner left off. If `shouldOpen` is
+ * Opens a lesson that has been loaded, at the requested page or else where the learner left off. If `shouldShow` is
  * false, no screen opens. The lesson is then only stored in `lastLesson`, from which the home screen draws its preview.
  */
 export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): UpdateResult => {
@@ -108,13 +108,12 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
-  // Some pages continue the run in which the earlier pages' goals were reached. Rebuilding that run can take a second
-  // or two, so those goals are left unsolved except in three cases:
-  // - A page was requested by its number, rather than by a route.
-  // - The user is in a workshop.
-  // - The previous page is skipped, so the learner had no chance to reach its goal.
-  const shouldSolveEarlierGoals =
-    message.page !== undefined || model.workshop.role !== 'alone' || lesson.pages[pageIndex - 1]?.skipped
+  // A page may continue the run of earlier goals. Solving those can take a second or two, which a learner who merely
+  // resumes a lesson or follows a route should not wait for. Their page continues the run with the goals unsolved.
+  const jumpsToPage = message.page !== undefined
+  const isInWorkshop = model.workshop.role !== 'alone'
+  const followsSkippedPage = lesson.pages[pageIndex - 1]?.skipped
+  const shouldSolveEarlierGoals = jumpsToPage || isInWorkshop || followsSkippedPage
   const state = withSavedInput(
     openPage(
       lesson,

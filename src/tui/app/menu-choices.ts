@@ -36,6 +36,7 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
       return [model, [{ type: 'open-lab', name: value }]]
     case 'puzzles': {
       const lesson = allLessons(model.course).find(({ id }) => id === value)
+      // A lesson's puzzle is the last page of its main path.
       return [model, lesson === undefined ? [] : [{ type: 'open-lesson', id: value, page: lesson.pages }]]
     }
     case 'optional-pages':
@@ -120,7 +121,7 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
  */
 const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): UpdateResult => {
   if (value === 'about' || value === 'sources')
-    return [replaceCurrentScreen(model, { ...screen, openText: value, scrolled: 0 }), []]
+    return [replaceCurrentScreen(model, { ...screen, openText: value, scrolledRows: 0 }), []]
   if (value === 'glossary')
     return [pushScreen(popScreen(model), { kind: 'glossary', highlighted: '' }), [{ type: 'open-glossary' }]]
   const back = popScreen(model)

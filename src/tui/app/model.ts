@@ -26,13 +26,11 @@ export interface StateByScreen {
   readonly exercise: ExerciseState
   /** Asks whether to continue with a solution that the learner started in another folder. */
   readonly 'existing-solution': ExistingSolutionState
-  /** A real system in the atlas. */
-  readonly system: AtlasSystemScreenState
+  readonly 'atlas-system': AtlasSystemScreenState
   readonly comparison: ComparisonState
   readonly quiz: TopicQuiz
   readonly 'track-recap': TrackRecapState
-  /** The introduction to a route, or the route's closing summary. */
-  readonly overview: RouteOverviewState
+  readonly 'route-overview': RouteOverviewState
   /** The lesson and page that the user has typed so far on the "go to" screen. */
   readonly 'go-to': string
 }
@@ -55,8 +53,8 @@ export interface AppModel extends ScreenContext {
    * route.
    */
   readonly lastLesson: LessonState | null
-  /** The sandboxes that the learner has left, by name, kept so that they can be resumed. */
-  readonly sandboxes: { readonly [name: string]: SandboxState }
+  /** The sandboxes that the learner has left, kept so that they can be resumed. */
+  readonly sandboxes: { readonly [labId: string]: SandboxState }
   /** The incidents that the learner has navigated away from, by id, kept so that they can be resumed. */
   readonly suspendedIncidents: { readonly [id: string]: IncidentState }
   /** The run code that the share dialogue shows, or null if it is closed. The dialogue captures key presses. */
@@ -93,7 +91,13 @@ export const createAppModel = (
   suspendedIncidents: {},
   sharedRunCode: null,
   focus: 'prose',
-  workshop: { role: 'alone', banner: null, acceptedUnlockCodes: [], typedUnlockDigits: '', firstVoteAtMs: 0 },
+  workshop: {
+    role: 'alone',
+    banner: null,
+    acceptedUnlockCodes: [],
+    typedUnlockDigits: '',
+    doubleTapGuardStartMs: null,
+  },
   screens: [HOME_SCREEN],
 })
 
@@ -153,10 +157,7 @@ export const underlyingScreenOf = ({ screens }: AppModel): UnderlyingScreen => {
   }
 }
 
-/**
- * The screen's `RunningLab`, which holds the run on its stage together with the playback state. The run may be stopped.
- * Undefined unless the screen is a lesson or a sandbox.
- */
+/** The run on the stage of a lesson or a sandbox. Undefined for any other screen. */
 export const runningLabOf = (screen: AppScreen): RunningLab | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
 
@@ -175,7 +176,10 @@ export type BackgroundWork =
 
 const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
   if (screen.kind === 'exercise') return [{ kind: 'judge', task: screen.state.judgingSetup }]
-  return screen.kind === 'sandbox' && 'task' in screen.state.mode ? [screen.state.mode] : []
+  if (screen.kind !== 'sandbox') return []
+  const { mode } = screen.state
+  if (mode.kind === 'sweep') return [{ kind: 'sweep', task: mode.sweep }]
+  return mode.kind === 'search' ? [mode] : []
 }
 
 /**

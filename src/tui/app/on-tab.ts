@@ -10,27 +10,25 @@ import { type AppModel, type AppScreen, replaceCurrentScreen } from './model.ts'
  */
 export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null => {
   if (screen.kind === 'lesson') {
-    const stop = nextLessonTabDestination(screen.state, model)
-    if (stop !== null)
-      return replaceCurrentScreen(
-        { ...model, focus: stop.focus },
-        { ...screen, state: { ...screen.state, view: stop.view } },
-      )
+    const to = nextLessonTabDestination(screen.state, model)
+    if (to !== null) {
+      const state = { ...screen.state, stageMode: to.view }
+      return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
+    }
   }
   if (screen.kind === 'sandbox') {
-    const stop = nextSandboxTabDestination(screen.state, model)
-    if (stop !== null) {
-      const state = { ...screen.state, view: stop.view, selection: null }
-      return replaceCurrentScreen({ ...model, focus: stop.focus }, { ...screen, state })
+    const to = nextSandboxTabDestination(screen.state, model)
+    if (to !== null) {
+      const state = { ...screen.state, stageMode: to.view, selection: null }
+      return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
     }
   }
   if (screen.kind === 'exercise') {
-    const stop = nextExerciseTabDestination(screen.state, model)
-    if (stop !== null)
-      return replaceCurrentScreen(
-        { ...model, focus: stop.focus },
-        { ...screen, state: { ...screen.state, view: stop.view } },
-      )
+    const to = nextExerciseTabDestination(screen.state, model)
+    if (to !== null) {
+      const state = { ...screen.state, view: to.view, panelGroupIndex: to.panelGroupIndex }
+      return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
+    }
   }
   return layoutOf(model.size).isSideBySide ? null : { ...model, focus: model.focus === 'prose' ? 'stage' : 'prose' }
 }

@@ -5,17 +5,17 @@ import type { AppModel } from './model.ts'
 import { openRoutePageEffect } from './route-transitions.ts'
 
 /**
- * Loads the page behind "Continue" at start-up. Normally the home screen only previews that page, but a first-time user
- * is taken straight into the first lesson.
+ * At start-up, loads the page that "Continue" leads to. The home screen previews that page, except that a first-time
+ * user is taken straight to it.
  */
 export const openInitialScreen = (model: AppModel): UpdateResult => {
   const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {
     const page = pageToResume(route, progress)
-    return [model, page === null ? [] : [openRoutePageEffect(route, page, false)]]
+    return [model, page === null ? [] : [{ ...openRoutePageEffect(route, page), shouldShow: false }]]
   }
   const next = lessonToContinue(course, progress)
-  const isNew = progress.lessons.size + progress.exercises.size === 0
-  return [model, next === undefined ? [] : [{ type: 'open-lesson', id: next.id, shouldShow: isNew }]]
+  const isFirstTimeUser = progress.lessons.size + progress.exercises.size === 0
+  return [model, next === undefined ? [] : [{ type: 'open-lesson', id: next.id, shouldShow: isFirstTimeUser }]]
 }

@@ -27,7 +27,7 @@ export const openIncident = (model: AppModel, id: string): AppModel => {
 export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
   const system = model.atlas.find(candidate => candidate.id === id)
   return system
-    ? pushScreen(model, { kind: 'system', state: { experiments: runPresetExperiments(system, 0), page: 0 } })
+    ? pushScreen(model, { kind: 'atlas-system', state: { experiments: runPresetExperiments(system, 0), page: 0 } })
     : model
 }
 

@@ -10,16 +10,10 @@ import type { UpdateResult } from './app-message.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
 import { openQuiz } from './open.ts'
 
-/**
- * The effect that loads a page of a route and opens it. If `shouldOpen` is false, the page is only previewed beside
- * "Continue" on the home screen.
- */
-export const openRoutePageEffect = ({ id }: Route, { lesson, page }: RoutePage, shouldOpen = true): AppEffect => ({
-  type: 'open-lesson',
-  id: lesson,
-  route: { id, page },
-  shouldShow: shouldOpen,
-})
+export const openRoutePageEffect = (
+  { id }: Route,
+  { lesson, page }: RoutePage,
+): Extract<AppEffect, { type: 'open-lesson' }> => ({ type: 'open-lesson', id: lesson, route: { id, page } })
 
 /**
  * Opens the menu of where to go after a route. If the learner has not finished the route's quiz, the quiz is opened on
@@ -35,7 +29,7 @@ const openRouteEnd = (model: AppModel, route: Route): UpdateResult => {
 }
 
 const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['part']): UpdateResult => [
-  pushScreen(model, { kind: 'overview', state: { route, part, scrolled: 0 } }),
+  pushScreen(model, { kind: 'route-overview', state: { route, part, scrolledRows: 0 } }),
   [],
 ]
 
@@ -83,8 +77,8 @@ export const onRouteOverviewKey = (
       ? openRoute(popScreen(model), route.id, routePages(route)[0])
       : openRouteEnd(model, route)
   if (id === 'backspace' && part === 'summary') return openRoute(popScreen(model), route.id, routePages(route).at(-1))
-  const scrolled = routeOverviewWindow(state, model).topAfter(id)
-  return [replaceCurrentScreen(model, { kind: 'overview', state: { ...state, scrolled } }), []]
+  const scrolledRows = routeOverviewWindow(state, model).topAfter(id)
+  return [replaceCurrentScreen(model, { kind: 'route-overview', state: { ...state, scrolledRows } }), []]
 }
 
 /**

@@ -17,12 +17,11 @@ const proseIdOf = (model: AppModel): string => {
   if (kind === 'quiz')
     return `${kind} ${screen.state.questionIndex} ${screen.state.source === null} ${!screen.state.predictionPage}`
   if (kind === 'exercise')
-    return `${model.screens.length} ${kind} ${screen.state.attempt.version} ${screen.state.tip} ${screen.state.playback === null}`
+    return `${model.screens.length} ${kind} ${screen.state.attempt.version} ${screen.state.tipIndex} ${screen.state.playback === null}`
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // A projector should stay on the stage when a goal is reached. Any change in the result would switch it to the prose,
-  // so leave out the number of reached goals.
+  // A projector should stay on the stage when a goal is reached, so its id leaves out the number of reached goals.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
   const step = task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.itemIndex : ''
@@ -39,8 +38,7 @@ const isSweeping = ({ screens }: AppModel): boolean =>
  * the run, playing it or repeating it with many seeds brings up the stage. A timer tick never switches to the stage.
  */
 export const updateFocus = (before: AppModel, next: AppModel, isTick: boolean): AppModel => {
-  // Playing a puzzle's run again changes the result of `proseIdOf`. The learner wants to watch, so do not switch to the
-  // prose in that case.
+  // Playing a puzzle's run again changes the prose's id, but the learner wants to watch the stage.
   const resumesPuzzle = proseIdOf(before) === PUZZLE_EXPLANATION_ID && isScreenPlaying(next)
   if (proseIdOf(before) !== proseIdOf(next) && !resumesPuzzle) return { ...next, focus: 'prose' }
   const actsOnRun =

@@ -58,7 +58,7 @@ import { updateFocus } from './update-focus.ts'
 /** The app's pure reducer: returns the next model and the effects to perform. */
 export const update = (model: AppModel, message: AppMessage): UpdateResult => {
   const [next, effects] = dispatchMessage(model, message)
-  // A tall screen shows the glossary entries for a page below its prose.
+  // A tall screen shows a page's glossary entries below its prose, so they have to be loaded.
   const needsGlossary =
     (message.type === 'lesson-loaded' || message.type === 'resize') &&
     layoutOf(next.size).isTall &&
@@ -208,17 +208,17 @@ const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): U
       return applyTransition(model, screen.kind, onGoToKey(screen.state, key, model))
     case 'track-recap':
       return applyTransition(model, screen.kind, onTrackRecapKey(screen.state, key))
-    case 'overview':
+    case 'route-overview':
       return onRouteOverviewKey(model, screen.state, key)
-    case 'system':
+    case 'atlas-system':
       return applyTransition(model, screen.kind, onAtlasSystemKey(screen.state, key, model))
     case 'comparison':
       return applyTransition(model, screen.kind, onComparisonKey(screen.state, key))
     case 'quiz':
       return applyTransition(model, screen.kind, onTopicQuizKey(screen.state, key, model))
     case 'help': {
-      const scrolled = helpTextScrollAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
-      return [replaceCurrentScreen({ ...model, focus: 'prose' }, { ...screen, scrolled }), []]
+      const scrolledRows = helpTextScrollAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
+      return [replaceCurrentScreen({ ...model, focus: 'prose' }, { ...screen, scrolledRows }), []]
     }
     default:
       // The remaining screens are menus. Ink handles their cursor keys, and any other key focuses the prose pane, where

@@ -7,7 +7,7 @@ import { layoutOf } from '../screen/layout.ts'
 import type { Transition } from '../screen/transition.ts'
 import { applyPlaybackAction, type Playback, stopPlayback } from '../stage/playback.ts'
 import { currentExerciseTips, type ExerciseState, hasPassedExercise, isTextView, withReplay } from './exercise-state.ts'
-import { isAtReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
+import { isAtReplayEnd, jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
 import { textViewLines } from './text-views.ts'
 
 export interface ExerciseTransition extends Transition<ExerciseState> {
@@ -19,7 +19,7 @@ export interface ExerciseTransition extends Transition<ExerciseState> {
 }
 
 const showView = (state: ExerciseState, view: ExerciseState['view']): ExerciseTransition => ({
-  state: { ...state, view, scroll: 0 },
+  state: { ...state, view, panelGroupIndex: 0, scroll: 0 },
   focus: 'prose',
 })
 
@@ -63,8 +63,8 @@ const onReplayKey = (
     state: { ...state, playback: next },
     focus: 'stage',
   })
-  if (action === 'run' && isAtReplayEnd(playback)) return watch(playReplayFrom(playback.replay, 0, playback.isFolded))
-  if (action === 'next') return watch(playReplayFrom(playback.replay, Infinity, playback.isFolded))
+  if (action === 'run' && isAtReplayEnd(playback)) return watch(playReplayFrom(playback.replay, 0, playback))
+  if (action === 'next') return watch(jumpToReplayEnd(playback.replay, playback))
   const moved = applyPlaybackAction(replayDriver, playback, action)
   if (moved !== null) return watch(moved)
   if (action === 'toggle-verbose') return watch({ ...playback, isFolded: !playback.isFolded })
@@ -83,17 +83,19 @@ const onReplayKey = (
   }
 }
 
-/** Handles a key in an exercise. The reset key must be pressed twice in a row: any other key cancels it. */
+/** Handles a key in an exercise. `restart` resets the learner's file, but only if it is pressed twice in a row. */
 export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
   const state = { ...before, awaitsResetConfirmation: false }
-  const { judgingSetup, attempt, playback, view, tip } = state
+  const { judgingSetup, attempt, playback, view, tipIndex } = state
   switch (key.action) {
     case 'edit':
       return { state, effects: [{ type: 'edit-exercise', judgingSetup }] }
     case 'task':
       return showView(state, view === 'task' ? 'run' : 'task')
-    case 'tip':
-      return showView({ ...state, tip: (tip + 1) % (currentExerciseTips(state).length + 1) }, 'run')
+    case 'tip': {
+      const next = tipIndex === null ? 0 : tipIndex + 1
+      return showView({ ...state, tipIndex: next < currentExerciseTips(state).length ? next : null }, 'run')
+    }
     case 'solution':
       if (hasPassedExercise(state, context.progress)) return showView(state, view === 'solution' ? 'run' : 'solution')
       return { state, notice: 'Our solution opens once yours passes. Press t for a tip.' }

@@ -20,6 +20,17 @@ import { lanesOfReplay, mapOfReplay } from './replay-views.ts'
 import { hasStateToShow, machineStatePanel } from './state-panel.ts'
 
 const MIN_STORY_ROWS = 4
+/** The rows that the story leaves for the code on a wide screen. */
+const MIN_WIDE_CODE_ROWS = 3
+/** The parts of the map's height. A level is a distinct vertical position on the map. */
+const MAP_ROWS = {
+  min: 5,
+  minWithClientsOnSeveralLevels: 7,
+  /** A card with one line of text, and its border. */
+  perCardLevel: 3,
+  spareBesideCards: 1,
+  extraIfRoomy: 4,
+}
 /**
  * From this stage height upwards, two panels of the cluster's state (see `StatePanelKind`) fit above the story and the
  * code.
@@ -45,10 +56,11 @@ const drawMapWithTruncatedCards = (view: MapView, width: number, height: number,
  */
 const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => {
   const countLevels = (items: MapView['cards' | 'clients']): number => new Set(items.map(({ spot }) => spot.y)).size
-  // A level is a distinct vertical position on the map. Each level of server cards takes three rows, and clients on
-  // several levels need a taller map.
-  const needed = Math.max(5, 3 * countLevels(view.cards) + 1, countLevels(view.clients) > 1 ? 7 : 0)
-  const height = Math.min(isRoomy ? needed + 4 : needed, Math.ceil(rows / 2))
+  const needed = Math.max(
+    countLevels(view.clients) > 1 ? MAP_ROWS.minWithClientsOnSeveralLevels : MAP_ROWS.min,
+    MAP_ROWS.perCardLevel * countLevels(view.cards) + MAP_ROWS.spareBesideCards,
+  )
+  const height = Math.min(isRoomy ? needed + MAP_ROWS.extraIfRoomy : needed, Math.ceil(rows / 2))
   return {
     ...mapPanel(view, height),
     allocationOrder: 1,
@@ -82,30 +94,35 @@ const statePanelGroupsOf = (
   return (panel ? (['list', ...others] as const) : others).map(kind => [kind])
 }
 
-const RUN_VIEWS = ['run', 'run-2', 'run-3'] as const
-
-const viewIndexOf = ({ view }: ExerciseState, count: number): number =>
-  Math.max(0, Math.min(count - 1, RUN_VIEWS.indexOf(view as (typeof RUN_VIEWS)[number])))
+interface ExerciseTabDestination extends Pick<ExerciseState, 'view' | 'panelGroupIndex'> {
+  readonly focus: Pane
+  /** What the footer calls this destination. */
+  readonly label: string
+}
 
 /**
- * Where the next press of `tab` leads: the view, its footer label and the pane to focus. `tab` cycles through the
- * panels above the story (map, variables and so on), and then the space-time diagram. Null if no run is shown.
+ * Where the next press of `tab` leads. It cycles through the groups of panels above the story, the sequence diagram
+ * and, on a small screen, the prose. Null if no run is shown.
  */
 export const nextExerciseTabDestination = (
   state: ExerciseState,
   { size, focus }: Pick<ScreenContext, 'size' | 'focus'>,
-) => {
+): ExerciseTabDestination | null => {
   if (state.playback === null || isTextView(state)) return null
   const { exercise } = state.judgingSetup
   const layout = layoutOf(size)
   const groups = statePanelGroupsOf(exercise, state.playback.replay, layout)
-  const stop = (view: ExerciseState['view'], label: string, side: Pane = 'stage') => ({ view, label, focus: side })
-  const stopAt = (index: number, kind: StatePanelKind | undefined) =>
-    stop(RUN_VIEWS[index]!, kind === 'list' ? exercise.panel!.title : `${kind}`)
-  if (!layout.isSideBySide && focus === 'prose') return stop('run', 'picture')
-  if (state.view === 'timeline') return layout.isSideBySide ? stopAt(0, groups[0]?.[0]) : stop('run', 'words', 'prose')
-  const next = viewIndexOf(state, groups.length) + 1
-  return next < groups.length ? stopAt(next, groups[next]?.at(-1)) : stop('timeline', 'timeline')
+  const labelOf = (kind: StatePanelKind): string => (kind === 'list' ? exercise.panel!.title : kind)
+  const run = { view: 'run', panelGroupIndex: 0, focus: 'stage' } as const
+  if (!layout.isSideBySide && focus === 'prose') return { ...run, label: 'picture' }
+  if (state.view === 'timeline')
+    return layout.isSideBySide ? { ...run, label: labelOf(groups[0]![0]!) } : { ...run, focus: 'prose', label: 'words' }
+  const panelGroupIndex = state.panelGroupIndex + 1
+  // From one group to the next only the lower panel changes, so the label names that one.
+  const newPanel = groups[panelGroupIndex]?.at(-1)
+  return newPanel === undefined
+    ? { ...run, view: 'timeline', label: 'timeline' }
+    : { ...run, panelGroupIndex, label: labelOf(newPanel) }
 }
 
 /** The panels of a run, from the top: the cluster's state, the story, and the code that ran most recently. */
@@ -116,7 +133,7 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   // While the run is playing, a screen reader gets only the map and the story. The variables and the code are added
   // once the run stops.
   const isMapOnly = theme.screenReader && playback.playing
-  const visible: readonly StatePanelKind[] = isMapOnly ? ['map'] : groups[viewIndexOf(state, groups.length)]!
+  const visible: readonly StatePanelKind[] = isMapOnly ? ['map'] : (groups[state.panelGroupIndex] ?? groups.at(-1)!)
   const statePanels = visible.map((kind): Panel => {
     if (kind === 'map') return replayMap(mapOfReplay(exercise, playback), layout, isWide && visible.length === 1)
     if (kind === 'list') return { ...inspectedListPanel(exercise, exercise.panel!, playback), allocationOrder: 1 }
@@ -126,11 +143,10 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   const lineNumber = isMapOnly ? null : latestVisibleStep(playback, step => step.line !== null)?.line
   const codeRows = { default: isWide ? 7 : 3, max: rows - MIN_STORY_ROWS }
   const code = lineNumber ? [codePanel(state.attempt.text, lineNumber, codeRows, theme)] : []
-  // A long story may take every row that is not reserved for the code. The code always keeps enough rows for its
-  // current line. A large screen (`isWide`) reserves at least three rows of code, plus a blank row between every two
-  // panels.
-  const maxStoryRows =
-    rowsForStoryAndCode - Math.max(isWide ? 3 + statePanels.length + 1 : 1, stackHeightRange(code, width).min)
+  const gapRows = statePanels.length + 1
+  // A long story may take every row but these, which stay free even at a step that has no line of code.
+  const reservedRows = Math.max(isWide ? MIN_WIDE_CODE_ROWS + gapRows : 1, stackHeightRange(code, width).min)
+  const maxStoryRows = rowsForStoryAndCode - reservedRows
   return [...statePanels, replayStoryPanel(state, playback, null, { min: MIN_STORY_ROWS, max: maxStoryRows }), ...code]
 }
 

@@ -4,7 +4,7 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { PENDING_VERDICT, type Replay } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import { type Playback, tickPlayback } from '../stage/playback.ts'
-import { playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
+import { jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
 
 export interface ExerciseState {
   readonly judgingSetup: JudgingSetup
@@ -13,12 +13,13 @@ export interface ExerciseState {
    * What the screen shows:
    * - `task`: the exercise's instructions.
    * - `solution`: the reference solution.
-   * - `run`, `run-2` and `run-3`: one and the same replay, with the first, second or third group of panels above its
-   *   story (see `statePanelGroupsOf`).
-   * - `timeline`: the replay as a space-time diagram.
+   * - `run`: the replay's story, below a group of panels.
+   * - `timeline`: the replay as a sequence diagram.
    * - `step`: the details of the replay's current step.
    */
-  readonly view: 'task' | 'run' | 'run-2' | 'run-3' | 'timeline' | 'step' | 'solution'
+  readonly view: 'task' | 'run' | 'timeline' | 'step' | 'solution'
+  /** Which group of `statePanelGroupsOf` the `run` view shows. */
+  readonly panelGroupIndex: number
   /** The first visible row, in the views that show a full-width text (see `isTextView`). */
   readonly scroll: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
@@ -30,15 +31,12 @@ export interface ExerciseState {
    * restore it.
    */
   readonly undoStack: readonly Playback<ReplayCursor>[]
-  /** The 1-based number of the tip that is shown, or 0 for none. */
-  readonly tip: number
+  /** Which of `currentExerciseTips` is shown, if any. */
+  readonly tipIndex: number | null
   readonly awaitsResetConfirmation: boolean
   /**
-   * Whether the learner is starting an exercise with the file from the previous exercise of the same project (a series
-   * of exercises on one file).
-   *
-   * An exercise normally skips its instructions if the file differs from the starter code. An inherited file always
-   * differs, so this flag keeps the instructions open until the learner first edits it.
+   * Whether the exercise starts from the learner's file of the previous exercise in the same project. That file differs
+   * from the starter code, but still counts as unedited.
    */
   readonly inheritsPreviousFile: boolean
 }
@@ -48,30 +46,27 @@ export const startExercise = (judgingSetup: JudgingSetup, inheritsPreviousFile: 
   judgingSetup,
   attempt: { version: 0, text: '', isStarter: true, verdict: PENDING_VERDICT },
   view: 'task',
+  panelGroupIndex: 0,
   scroll: 0,
   playback: null,
   replayIndex: 0,
   undoStack: [],
-  tip: 0,
+  tipIndex: null,
   awaitsResetConfirmation: false,
   inheritsPreviousFile,
 })
+
+/** Whether the learner has yet to edit the file for this exercise. Version 1 is the file as the exercise found it. */
+const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean =>
+  attempt.isStarter || (inheritsPreviousFile && attempt.version === 1)
 
 /**
  * The tips to offer now. These are normally the tips for the rule that the current replay breaks. The exercise's
  * general tips are used if no rule is broken, if that rule has no tips, or if the learner has yet to edit the file for
  * this exercise.
  */
-export const currentExerciseTips = ({
-  judgingSetup,
-  attempt,
-  playback,
-  inheritsPreviousFile,
-}: ExerciseState): readonly string[] =>
-  exerciseTipsFor(
-    judgingSetup.exercise,
-    attempt.isStarter || (inheritsPreviousFile && attempt.version === 1) ? null : playback?.replay.rule,
-  )
+export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
+  exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : state.playback?.replay.rule)
 
 /** Whether the screen shows full-width text (the task, a replay step's details or the solution) instead of the run. */
 export const isTextView = ({ view }: ExerciseState): boolean =>
@@ -105,26 +100,23 @@ export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseS
  * opens at its end, where the error happens.
  */
 export const withReplay = (state: ExerciseState, replayIndex: number): ExerciseState => {
+  const next = { ...state, replayIndex, undoStack: [], playback: null }
   const replay = state.attempt.verdict.replays[replayIndex]
-  return {
-    ...state,
-    replayIndex,
-    undoStack: [],
-    playback: replay ? playReplayFrom(replay, replay.codeError ? Infinity : 0, true) : null,
-  }
+  if (replay === undefined) return next
+  const story = { isFolded: true }
+  return { ...next, playback: replay.codeError ? jumpToReplayEnd(replay, story) : playReplayFrom(replay, 0, story) }
 }
 
 /**
- * Stores a saved version of the learner's file (`attempt`), with the judge's verdict so far.
- *
- * A new version switches the screen to the verdict and its replay (the `run` view). An unedited file, whether starter
- * or inherited, leaves the instructions open.
+ * Stores a saved version of the learner's file (`attempt`), with the judge's verdict so far. A new version switches to
+ * the `run` view, unless the file is still unedited. The `step` view closes even then, because its step belongs to the
+ * old replay.
  */
 export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
-  const staysOnTask = attempt.isStarter || (state.inheritsPreviousFile && attempt.version === 1)
-  const view = isNew && (!staysOnTask || state.view === 'step') ? 'run' : state.view
-  const next = { ...state, attempt, view, tip: isNew ? 0 : state.tip }
+  const judged = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
+  const switchesToRun = isNew && (!isUnedited(judged) || state.view === 'step')
+  const next: ExerciseState = switchesToRun ? { ...judged, view: 'run', panelGroupIndex: 0 } : judged
   // The judge may first report a violated rule, and only later find that the learner's code fails with an error. The
   // replay on the stage is then replaced.
   const hasNewError = attempt.verdict.codeError !== null && state.attempt.verdict.codeError === null
@@ -139,11 +131,8 @@ export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): Exe
 export const playReplayWithAddedFault = (state: ExerciseState, sourceCode: string, replay: Replay): ExerciseState => {
   if (sourceCode !== state.attempt.text || state.playback === null) return state
   const faultUs = (replay.scenario.faults.at(-1)?.atMs ?? 0) * 1000
-  const playback = playReplayFrom(
-    replay,
-    replay.steps.findLastIndex(({ atUs }) => atUs < faultUs),
-    state.playback.isFolded,
-  )
+  const stepBeforeFault = replay.steps.findLastIndex(({ atUs }) => atUs < faultUs)
+  const playback = playReplayFrom(replay, stepBeforeFault, state.playback)
   return { ...state, playback, undoStack: [...state.undoStack, state.playback] }
 }
 

@@ -30,15 +30,12 @@ export interface ReplayCursor {
  */
 const IDLE_EDGE_US = 1e6
 
-/**
- * The indexes of the steps that the story shows. If `isFolded`, the story is shortened to a summary, which hides minor
- * steps. The cursor stops only at visible steps.
- */
+/** The indexes of the steps that the story shows. The cursor stops only at these. */
 export const visibleStepsOf = memoizeLast(({ steps }: Replay, isFolded: boolean): readonly number[] =>
   steps.flatMap(({ foldedText }, index) => (isFolded && foldedText === null ? [] : index)),
 )
 
-/** The cursor's position among the steps that the story shows, counting from 0. */
+/** The cursor's index into `visibleStepsOf`, or -1 before the first visible step. */
 export const cursorPositionOf = ({ replay, isFolded, step }: ReplayCursor): number =>
   visibleStepsOf(replay, isFolded).findLastIndex(stepIndex => stepIndex <= step)
 
@@ -114,12 +111,14 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
   stepStoryLine: toStep,
 }
 
-/**
- * Starts playback at the last visible step at or before `step`. Passing `Infinity` jumps to the end of the replay
- * without playing it.
- */
-export const playReplayFrom = (replay: Replay, step: number, isFolded: boolean): Playback<ReplayCursor> => {
+type StoryFolding = Pick<ReplayCursor, 'isFolded'>
+
+/** Starts playback at the last visible step at or before `step`. At the end of the replay, it stays paused. */
+export const playReplayFrom = (replay: Replay, step: number, { isFolded }: StoryFolding): Playback<ReplayCursor> => {
   const position = visibleStepsOf(replay, isFolded).findLastIndex(stepIndex => stepIndex <= step)
   const cursor = cursorAt(replay, isFolded, position)
   return isAtReplayEnd(cursor) ? stopPlayback(replayDriver, cursor) : startPlayback(replayDriver, cursor)
 }
+
+export const jumpToReplayEnd = (replay: Replay, folding: StoryFolding): Playback<ReplayCursor> =>
+  playReplayFrom(replay, replay.steps.length - 1, folding)

@@ -35,7 +35,7 @@ const RESERVED_COLUMNS = 16
  */
 const SCREEN_READER_BLOCK_LINES = 50
 
-/** A recorded message's arrow in the space-time diagram. Fields that a recording lacks get placeholder values. */
+/** A recorded message's arrow in the sequence diagram. Fields that a recording lacks get placeholder values. */
 const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedEnvelope, stepIndex: number): StoryArrow => {
   const [from, to] = [nodeId(ends.from), nodeId(ends.to)]
   const info = { label, word: label, purpose: 'request', bytes: 0, costUs: 0 } as const
@@ -127,7 +127,7 @@ const withFaultsInView = memoizeLast((lines: readonly StoryLine[], width: number
   if (fits(lines, rows)) return lines
   let best = lines
   for (let first = lines.length - 2; first > 0; first--) {
-    const faults = lines.slice(0, first).filter(({ kind }) => kind === 'lost')
+    const faults = lines.slice(0, first).filter(({ kind }) => kind === STORY_KIND_BY_STEP_KIND.fault)
     while (faults.length > 0 && !fits(faults, Math.floor(rows / 3))) faults.shift()
     const hiddenCount = lines.slice(0, first).filter(({ kind }) => kind !== 'aside').length - faults.length
     const aside: StoryLine = {
@@ -151,7 +151,7 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
 }
 
 /**
- * The panel with a replay's story. If `lanes` is given, the story is drawn as a space-time diagram. The panel's minimum
+ * The panel with a replay's story. If `lanes` is given, the story is drawn as a sequence diagram. The panel's minimum
  * height is the number of rows that the story needs, clamped to `rowLimits`.
  */
 export const replayStoryPanel = (

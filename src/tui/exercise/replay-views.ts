@@ -46,10 +46,7 @@ const usedLinksOf = memoizeLast(
   },
 )
 
-/**
- * The lanes (process lines) of a replay's space-time diagram. There is one for each machine that takes part, ordered
- * from left to right as on the map.
- */
+/** The lanes of a replay's sequence diagram: one for each machine that takes part, from left to right as on the map. */
 export const lanesOfReplay = memoizeLast((exercise: Exercise, replay: Replay): LanesView => {
   const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
   const servers = lanes.filter(({ client }) => !client).map(({ id }) => id)

@@ -78,8 +78,10 @@ const Rule = ({ state: { judgingSetup, attempt }, id }: Props & { readonly id: s
 const remarkOf = (state: ExerciseState): readonly [Style, string] => {
   const { judgingSetup, playback } = state
   const [{ verdict }, tips] = [state.attempt, currentExerciseTips(state)]
-  const tip = Math.min(state.tip, tips.length)
-  if (tip > 0) return ['unknown', `Tip ${tip} of ${tips.length}: ${tips[tip - 1]}`]
+  if (state.tipIndex !== null && tips.length > 0) {
+    const index = Math.min(state.tipIndex, tips.length - 1)
+    return ['unknown', `Tip ${index + 1} of ${tips.length}: ${tips[index]}`]
+  }
   const codeError = playback?.replay.swallowedError ?? playback?.replay.codeError ?? verdict.codeError
   if (codeError !== null) return ['bad', formatCodeError({ ...codeError, file: basename(codeError.file) })]
   if (playback?.replay.rule) return ['plain', `In this run: ${playback.replay.steps.at(-1)?.text.replace(/\.?$/, '.')}`]
@@ -115,7 +117,7 @@ export const VerdictProse = ({ state, isRoomy }: Props & { readonly isRoomy: boo
           {allRules.length === 1 ? 'The rule holds' : `All ${allRules.length} rules hold`}
         </StyledText>
       ) : null}
-      {state.tip > 0 ? <Tip style={style}>{remark}</Tip> : <Paragraph style={style}>{remark}</Paragraph>}
+      {state.tipIndex !== null ? <Tip style={style}>{remark}</Tip> : <Paragraph style={style}>{remark}</Paragraph>}
     </Box>
   )
 }

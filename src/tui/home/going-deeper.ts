@@ -3,7 +3,7 @@ import { lessonProgress } from '../../course/learner/progress.ts'
 import { TRACK_RECAP_TITLE, trackEndedBy } from '../review/track-recap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
-import { nextPlannedExercise } from '../workshop/plan-order.ts'
+import { type NextStep, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { followingLesson } from './next-lesson.ts'
 
 /** The value of the menu entry that skips a lesson's optional pages and goes on to whatever follows the lesson. */
@@ -19,14 +19,15 @@ export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): rea
     ?.optionalPages.filter(({ isAnswer }) => !isAnswer) ?? []
 
 /**
- * The footer label for what comes after a lesson: an exercise in the workshop's plan, the recap at the end of a track,
- * or the next lesson. Null if the home screen follows. To get the label for what follows one of the lesson's exercises,
- * pass its id as `finishedExercise`.
+ * What comes after a lesson: an exercise in the workshop's plan, the recap at the end of a track, or the next lesson.
+ * Null if the home screen follows. For what follows one of the lesson's exercises, pass its id as `finishedExercise`.
  */
-export const nextStepLabel = (context: ScreenContext, lesson: string, finishedExercise?: string): string | null => {
+export const nextStepAfter = (context: ScreenContext, lesson: string, finishedExercise?: string): NextStep | null => {
   if (nextPlannedExercise(context, lesson, finishedExercise))
-    return finishedExercise === undefined ? 'the exercise' : 'another exercise'
-  return trackEndedBy(context, lesson) ? TRACK_RECAP_TITLE : (followingLesson(context, lesson)?.title ?? null)
+    return { label: finishedExercise === undefined ? 'the exercise' : 'another exercise' }
+  if (trackEndedBy(context, lesson)) return { label: TRACK_RECAP_TITLE }
+  const next = followingLesson(context, lesson)
+  return next === undefined ? null : { label: next.title, isLesson: true }
 }
 
 /**
@@ -35,7 +36,7 @@ export const nextStepLabel = (context: ScreenContext, lesson: string, finishedEx
  */
 export const goingDeeperEntries = (context: ScreenContext, lesson: string): MenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
-  const next = nextStepLabel(context, lesson) ?? 'all lessons'
+  const next = nextStepAfter(context, lesson)?.label ?? 'all lessons'
   return [
     {
       value: MOVE_ON_ENTRY,

@@ -23,7 +23,7 @@ const columnsOf = (state: LessonState, { size }: ScreenContext): number =>
   hasStage(state) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
 
 const scrollWindowOf = (
-  { openText, scrolled }: HelpMenuState,
+  { openText, scrolledRows }: HelpMenuState,
   state: LessonState,
   context: ScreenContext,
 ): ScrollWindow => {
@@ -31,7 +31,7 @@ const scrollWindowOf = (
     openText === 'about'
       ? currentPageOf(state).more
       : state.lesson.sources.map(({ cite }): Block => ({ kind: 'paragraph', text: [{ text: cite }] }))
-  return scrollWindow(proseLines(blocks, columnsOf(state, context), context.theme.screenReader), context, scrolled)
+  return scrollWindow(proseLines(blocks, columnsOf(state, context), context.theme.screenReader), context, scrolledRows)
 }
 
 /**
@@ -66,7 +66,7 @@ export const HelpTextScreen = ({
       notice={null}
       prose={<Rows rows={paintLines(lines, theme)} width={columns} height={lines.length} />}
       proseColumns={columns}
-      stage={hasStage(state) ? drawPageStage({ ...state, view: 'page' }, pageWithMore, layoutOf(size), theme) : []}
+      stage={hasStage(state) ? drawPageStage({ ...state, stageMode: 'page' }, pageWithMore, layoutOf(size), theme) : []}
       keys={keys}
       commonKeyHints={[{ key: 'esc', label: 'back' }]}
     />

@@ -152,14 +152,15 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
     joinGroups(...top, tracks.flatMap(entriesOf), visible)
   // Blank rows between the groups make the list easier to scan, but a small screen cannot spare them.
   const blanks = isSideBySide ? top.length + 1 : 0
-  const freeRows = rows + 1 - top.flat().length - tracks.length - blanks
+  // A menu also gets the footer's row for a page's own keys.
+  const menuRows = rows + 1
+  const freeRows = menuRows - top.flat().length - tracks.length - blanks
   const expanded = tracks.find(({ id }) => id === expandedId)
   if (expanded !== undefined) {
-    // If the longest track (its lessons plus its recap) would not fit, hide the rest of the menu, so that all tracks
-    // expand in the same way. Unless the screen is small, keep the quiz, the sandbox and so on below the expanded
-    // track.
+    // Measure the longest track (its lessons and its recap), not this one, so that all tracks expand in the same way.
     const longestTrackRows = Math.max(...tracks.map(({ lessons }) => lessons.length)) + 1
-    if (longestTrackRows + activities.length <= freeRows) return menuWithActivities(activities)
+    const expandsInPlace = longestTrackRows + activities.length <= freeRows
+    if (expandsInPlace) return menuWithActivities(activities)
     return isSideBySide ? joinGroups(entriesOf(expanded), activities) : entriesOf(expanded)
   }
   if (activities.length <= freeRows) return menuWithActivities(activities)

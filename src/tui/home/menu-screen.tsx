@@ -69,7 +69,7 @@ const drawMenuPreview = (
       title,
       blankLine,
       ...drawPageStage(
-        { ...lastLesson, view: 'page' },
+        { ...lastLesson, stageMode: 'page' },
         currentPageOf(lastLesson),
         previewLayout,
         theme,

@@ -14,7 +14,7 @@ import { exerciseEntries } from './exercises.ts'
 import { goingDeeperEntries } from './going-deeper.ts'
 import { homeEntries } from './home-entries.ts'
 import { puzzleEntries } from './puzzles.ts'
-import { createSearchIndex, findSearchHits, type SearchHit } from './search.ts'
+import { createSearchIndex, findSearchHits, type SearchHit, searchMenuValueOf } from './search.ts'
 
 /**
  * The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. A menu is named after what
@@ -42,7 +42,7 @@ export type MenuState =
        */
       readonly openText: 'about' | 'sources' | null
       /** How many rows `openText` is scrolled down. */
-      readonly scrolled?: number
+      readonly scrolledRows?: number
     }
 
 /** The screen from which help or search was opened, with its lesson and lab if it has them. */
@@ -187,7 +187,7 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying
       return {
         title: 'Search',
         entries: searchResultsOf(context, screen.query, underlying).map(hit => ({
-          value: `${hit.kind} ${'id' in hit ? hit.id : hit.title}`,
+          value: searchMenuValueOf(hit),
           label: hit.title,
           about: hit.description,
         })),

@@ -4,18 +4,23 @@ import type { GlossaryRow } from '../glossary/glossary-rows.ts'
 import { formatKey, keymap } from '../keymap.ts'
 
 /**
- * Something that the search can find. An `entry` is in the glossary, a `system` is in the atlas, and a `key` is a
- * keyboard shortcut.
+ * Something that the search can find. An `entry` is in the glossary, a `system` is in the atlas, a `page` is a lesson's
+ * optional page, and a `key` is a keyboard shortcut.
  */
-export type SearchHit =
-  | { readonly kind: 'lesson'; readonly id: string; readonly title: string; readonly description: string }
-  | { readonly kind: 'entry' | 'system'; readonly id: string; readonly title: string; readonly description: string }
-  /**
-   * An optional page. `id` is the lesson's id, a space, and the page's 1-based position among all of the lesson's
-   * pages.
-   */
-  | { readonly kind: 'page'; readonly id: string; readonly title: string; readonly description: string }
-  | { readonly kind: 'key'; readonly title: string; readonly description: string }
+export type SearchHit = { readonly title: string; readonly description: string } & (
+  | { readonly kind: 'lesson' | 'entry' | 'system'; readonly id: string }
+  | { readonly kind: 'page'; readonly lessonId: string; readonly position: number }
+  | { readonly kind: 'key' }
+)
+
+/** The words that identify a hit among those of its kind. */
+const identityOf = (hit: SearchHit): string => {
+  if (hit.kind === 'page') return `${hit.lessonId} ${hit.position}`
+  return hit.kind === 'key' ? hit.title : hit.id
+}
+
+/** The value of a hit's menu entry, such as `page cap/cp-or-ap 9`. `onMenuChosen` takes it apart again. */
+export const searchMenuValueOf = (hit: SearchHit): string => `${hit.kind} ${identityOf(hit)}`
 
 /** One search result for each key in the keymap, listing what the key does on the different screens. */
 const keyBindingHits = (): readonly SearchHit[] => {
@@ -46,7 +51,8 @@ export const createSearchIndex = (
     lesson.optionalPages.map(
       ({ title, position }): SearchHit => ({
         kind: 'page',
-        id: `${lesson.id} ${position}`,
+        lessonId: lesson.id,
+        position,
         title,
         description: `Going deeper in "${lesson.title}".`,
       }),
@@ -57,7 +63,7 @@ export const createSearchIndex = (
 
 const rankOf = (hit: SearchHit, words: readonly string[]): number => {
   const title = hit.title.toLowerCase()
-  const text = `${title} ${'id' in hit ? hit.id : ''} ${hit.description.toLowerCase()}`
+  const text = `${title} ${hit.kind === 'key' ? '' : identityOf(hit)} ${hit.description.toLowerCase()}`
   if (!words.every(word => text.includes(word))) return Number.POSITIVE_INFINITY
   if (words.every(word => title.startsWith(word))) return 0
   return words.every(word => title.includes(word)) ? 1 : 2

@@ -1,5 +1,4 @@
 import type { IncidentCause } from '../../course/incidents/causes.ts'
-import { EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
 import { incidentHints } from '../../course/incidents/incident.ts'
 import {
   actionForRemedy,
@@ -15,6 +14,8 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Transition } from '../screen/transition.ts'
 import {
+  EVIDENCE_STEP_OPTIONS,
+  type EvidenceSource,
   formatIncidentResult,
   INCIDENTS_LESSON_ID,
   type IncidentState,
@@ -39,8 +40,8 @@ const showEffectOfAction = (
     ...before,
     simulation,
     simulationForEvidence: hasRecovered(simulation) ? before.simulationForEvidence : simulation,
-    step: { kind: 'evidence' },
-    evidenceIndex: -1,
+    step: { kind: isFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
+    shownEvidence: 'dashboard',
     guessedCauses: [...before.guessedCauses, ...guesses],
   }
   const solved = {
@@ -60,21 +61,14 @@ const toStep = (state: IncidentState, step: IncidentStep): IncidentTransition =>
   focus: 'prose',
 })
 
-/**
- * Puts one of the `EVIDENCE_SOURCES`, such as logs or traces, on the stage. An index of -1 shows the dashboard instead.
- */
-const showEvidence = (state: IncidentState, evidenceIndex: number): IncidentTransition => {
-  if (evidenceIndex >= EVIDENCE_SOURCES.length) return { state }
-  const seenEvidence =
-    evidenceIndex < 0 || state.seenEvidence.includes(evidenceIndex)
-      ? state.seenEvidence
-      : [...state.seenEvidence, evidenceIndex]
+const showEvidence = (state: IncidentState, evidence: EvidenceSource | 'dashboard'): IncidentTransition => {
+  const isNew = evidence !== 'dashboard' && !state.seenEvidence.includes(evidence)
   return {
     state: {
       ...state,
-      evidenceIndex,
-      seenEvidence,
-      repeatCount: evidenceIndex === state.evidenceIndex ? state.repeatCount + 1 : 0,
+      shownEvidence: evidence,
+      seenEvidence: isNew ? [...state.seenEvidence, evidence] : state.seenEvidence,
+      evidenceRepeatCount: evidence === state.shownEvidence ? state.evidenceRepeatCount + 1 : 0,
     },
     focus: 'stage',
   }
@@ -88,8 +82,9 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   const mitigation = availableMitigations(state.simulation)[index]
   if (step.kind === 'mitigation' && mitigation !== undefined)
     return showEffectOfAction(state, applyMitigation(state.simulation, mitigation), [])
-  if (step.kind === 'evidence' && index === EVIDENCE_SOURCES.length + 1) return toStep(state, { kind: 'mitigation' })
-  if (step.kind === 'evidence') return showEvidence(state, index - 1)
+  const option = EVIDENCE_STEP_OPTIONS[index]
+  if (step.kind === 'evidence' && option !== undefined)
+    return option === 'mitigation' ? toStep(state, { kind: 'mitigation' }) : showEvidence(state, option)
   if (step.kind === 'cause' && guess !== undefined) return toStep(state, { kind: 'remedy', guess })
   if (step.kind === 'db' && db !== undefined) return tryRemedy(state, step.guess, step.remedy, db)
   if (step.kind !== 'remedy' || remedy === undefined) return { state }
@@ -120,10 +115,10 @@ const copyResult = (state: IncidentState, progress: Progress): IncidentTransitio
 const onDebriefKey = (state: IncidentState, { action }: PressedKey): IncidentTransition => {
   const { kind } = state.step
   if (action === 'back' || action === 'previous')
-    return toStep(state, { kind: kind === 'follow-up' ? 'review' : 'evidence' })
+    return toStep(state, { kind: kind === 'debrief-follow-up' ? 'debrief-guesses' : 'debrief-cause' })
   if (action !== 'next') return { state }
-  if (kind === 'follow-up') return { state, leaves: 'back' }
-  return toStep(state, { kind: kind === 'review' ? 'follow-up' : 'review' })
+  if (kind === 'debrief-follow-up') return { state, leaves: 'back' }
+  return toStep(state, { kind: kind === 'debrief-guesses' ? 'debrief-follow-up' : 'debrief-guesses' })
 }
 
 /**

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { allLessons } from '../../course/catalogue/course.ts'
 import { describeLastingDamage, explainWrongCause, failedButCharged } from '../../course/incidents/debrief.ts'
-import { describeAlert, EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
+import { describeAlert } from '../../course/incidents/evidence.ts'
 import { isIncidentDate } from '../../course/incidents/incident.ts'
 import {
   actionForRemedy,
@@ -26,7 +26,13 @@ import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawStack } from '../stage/stack.ts'
 import { drawDashboard, drawEvidence, drawShopArchitecture } from './incident-stage.ts'
-import { formatIncidentResult, type IncidentState, isIncidentSolved, savedIncidentResult } from './incident-state.ts'
+import {
+  EVIDENCE_STEP_OPTIONS,
+  formatIncidentResult,
+  type IncidentState,
+  isIncidentSolved,
+  savedIncidentResult,
+} from './incident-state.ts'
 
 interface IncidentProse {
   readonly heading: string
@@ -36,21 +42,22 @@ interface IncidentProse {
 }
 
 const TIP_KEY = { key: 't', label: 'tip' }
+const OPTION_LABELS = { dashboard: 'Dashboard', mitigation: 'Give first aid' }
 
 const debriefProse = ({ course }: ScreenContext, { simulation, guessedCauses, step }: IncidentState): IncidentProse => {
   const { cause, affectedDb, falseLeads } = simulation.incident
   const keys = [
-    { key: 'enter', label: step.kind === 'follow-up' ? 'done' : 'next' },
+    { key: 'enter', label: step.kind === 'debrief-follow-up' ? 'done' : 'next' },
     { key: 'y', label: 'copy the result' },
   ]
-  if (step.kind === 'review') {
+  if (step.kind === 'debrief-guesses') {
     const wrong = [...new Set(guessedCauses)].filter(guess => guess !== cause).slice(-2)
     const guesses =
       wrong.length === 0 ? ['✓ You named no wrong cause.'] : wrong.map(guess => `✗ ${explainWrongCause(guess)}`)
     const leads = `These were coincidences: ${falseLeads.map(({ description }) => `${description}.`).join(' ')}`
     return { heading: 'Guesses and false leads', paragraphs: [...guesses, leads], keys }
   }
-  if (step.kind === 'follow-up') {
+  if (step.kind === 'debrief-follow-up') {
     const lead = cause.lesson.startsWith('fallacies/') ? 'the lesson on the fallacy' : 'the lesson'
     const lessons = allLessons(course).filter(({ id }) => id === cause.lesson)
     const paragraphs = [
@@ -128,14 +135,16 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
     default:
       return {
         ...describeSituation(simulation),
-        options: ['Dashboard', ...EVIDENCE_SOURCES.map(({ label }) => label), 'Give first aid'],
+        options: EVIDENCE_STEP_OPTIONS.map(option =>
+          typeof option === 'string' ? OPTION_LABELS[option] : option.label,
+        ),
         keys: [{ key: 'enter', label: 'name the cause' }, TIP_KEY, { key: 'esc', label: 'leave' }],
       }
   }
 }
 
 const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState): readonly Panel[] => {
-  const { simulation, evidenceIndex, repeatCount, shownMs } = state
+  const { simulation, shownEvidence, evidenceRepeatCount, shownMs } = state
   const layout = layoutOf(size)
   const dashboard = rowsPanel(drawDashboard(simulation, shownMs, theme))
   if (isIncidentSolved(state)) {
@@ -147,8 +156,8 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
     ]
   }
   const overview = [dashboard, rowsPanel(drawShopArchitecture(simulation.incident.dbs))]
-  const evidence = EVIDENCE_SOURCES[evidenceIndex]?.build(state.simulationForEvidence, repeatCount)
-  if (evidence === undefined) return overview
+  if (shownEvidence === 'dashboard') return overview
+  const evidence = shownEvidence.build(state.simulationForEvidence, evidenceRepeatCount)
   const extras = layout.isWide && !theme.screenReader ? overview.map(panel => ({ ...panel, isOptional: true })) : []
   return [...extras, rowsPanel(drawEvidence(evidence, layout))]
 }
@@ -158,7 +167,7 @@ export const IncidentScreen = ({ context, state }: ViewProps<IncidentState>): Re
   const { id } = state.simulation.incident
   const saved = savedIncidentResult(context.progress, id)
   const { stageColumns, rows } = layoutOf(context.size)
-  const isViewingEvidence = state.step.kind === 'evidence'
+  const isViewingEvidence = state.step.kind === 'evidence' && state.shownEvidence !== 'dashboard'
   return (
     <Screen
       context={context}
@@ -178,7 +187,7 @@ export const IncidentScreen = ({ context, state }: ViewProps<IncidentState>): Re
           ))}
           <Choices
             options={options}
-            chosen={isViewingEvidence && state.evidenceIndex >= 0 ? [state.evidenceIndex + 1] : []}
+            chosen={isViewingEvidence ? [EVIDENCE_STEP_OPTIONS.indexOf(state.shownEvidence)] : []}
             compact
           />
         </Box>

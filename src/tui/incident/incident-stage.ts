@@ -9,20 +9,23 @@ import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
 const LABEL_COLUMNS = 16
+const END_TIME_COLUMNS = '28 s'.length
 const ROUND_SECONDS = INCIDENT_ROUND_MS / 1000
+/** The bar for one bad request, in eighths of a row. Each further request adds an eighth, until the row is full. */
+const MIN_BAR_EIGHTHS = 4
 
 /**
- * Draws a chart of the symptoms that customers see, with a column for each second up to `shownMs`. The chart covers the
- * last two rounds. A round is the simulated time (`INCIDENT_ROUND_MS`) that passes after each remedy or mitigation. The
- * clock stands still between rounds.
+ * Draws a chart of the symptoms that customers see, with a column for each second up to `shownMs`. A round is the
+ * simulated time (`INCIDENT_ROUND_MS`) that passes after each remedy or mitigation. The chart shows the last two rounds
+ * with a divider between them, or the first round alone with its columns spaced out to fill the width.
  */
 export const drawDashboard = (
   { requests, nowMs }: IncidentSimulation,
   shownMs: number,
   { screenReader, unicode }: Theme,
 ): readonly Line[] => {
-  const firstS = Math.max(0, nowMs / 1000 - 2 * ROUND_SECONDS)
-  const isFirst = nowMs === INCIDENT_ROUND_MS
+  const startS = Math.max(0, nowMs / 1000 - 2 * ROUND_SECONDS)
+  const isFirstRound = nowMs === INCIDENT_ROUND_MS
   // A double charge is counted when the repeated charge happens, which may be after the request has ended. That way, a
   // column that is already on the chart never changes.
   const noticed = requests.flatMap(({ atMs, symptoms, appliedTimesMs }) =>
@@ -31,29 +34,29 @@ export const drawDashboard = (
       atMs: symptom === 'charged again' ? Math.max(atMs, appliedTimesMs[1] ?? 0) : atMs,
     })),
   )
-  const seconds = Array.from({ length: Math.floor(shownMs / 1000) - firstS }, (_, index) =>
-    noticed.filter(({ atMs }) => Math.floor(atMs / 1000) === firstS + index).map(({ symptom }) => symptom),
+  const seconds = Array.from({ length: Math.floor(shownMs / 1000) - startS }, (_, index) =>
+    noticed.filter(({ atMs }) => Math.floor(atMs / 1000) === startS + index).map(({ symptom }) => symptom),
   )
+  const barOf = (count: number): string => verticalBarGlyphs(unicode)[Math.min(8, MIN_BAR_EIGHTHS + count - 1)] ?? ''
   const cell = (count: number, index: number): Span[] => [
-    { text: index === ROUND_SECONDS ? '│' : isFirst && index > 0 ? ' ' : '', style: 'accent' },
-    count === 0
-      ? { text: '·', style: 'dim' }
-      : { text: verticalBarGlyphs(unicode)[Math.min(8, count + 3)] ?? '', style: ['bad', 'strong'] },
+    { text: index === ROUND_SECONDS ? '│' : isFirstRound && index > 0 ? ' ' : '', style: 'accent' },
+    count === 0 ? { text: '·', style: 'dim' } : { text: barOf(count), style: ['bad', 'strong'] },
   ]
   const rows = CUSTOMER_SYMPTOMS.map((symptom): Line => {
     const counts = seconds.map(symptoms => symptoms.filter(candidate => candidate === symptom).length)
     const last = counts.findLastIndex(count => count > 0)
     const first = counts.findIndex(count => count > 0)
     const total = sum(counts)
-    const when = `${total} from ${firstS + first} s on, last seen at ${firstS + last} s`
+    const when = `${total} from ${startS + first} s on, last seen at ${startS + last} s`
     if (screenReader) return line(`${symptom}: ${last < 0 ? 'none' : when}`)
     return [{ text: symptom.padEnd(LABEL_COLUMNS), style: last < 0 ? 'dim' : 'plain' }, ...counts.flatMap(cell)]
   })
-  const axis = `${firstS} s`.padEnd(ROUND_SECONDS) + (isFirst ? '' : '↑ change').padEnd(isFirst ? 9 : 11)
+  const chartColumns = isFirstRound ? 2 * ROUND_SECONDS - 1 : 2 * ROUND_SECONDS + 1
+  const axis = `${startS} s`.padEnd(ROUND_SECONDS) + (isFirstRound ? '' : '↑ change')
   return [
     line('Dashboard: bad requests in each second', 'title'),
     ...rows,
-    line(`${' '.repeat(LABEL_COLUMNS)}${axis}${nowMs / 1000} s`, 'dim'),
+    line(`${' '.repeat(LABEL_COLUMNS)}${axis.padEnd(chartColumns - END_TIME_COLUMNS)}${nowMs / 1000} s`, 'dim'),
   ]
 }
 

@@ -11,17 +11,20 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 
 /**
  * Where the learner is in an incident:
- * - `evidence`: looking at the dashboard, logs and so on. Once the incident is solved, this step is the first page of
- *   the debrief, which explains the cause.
+ * - `evidence`: looking at the dashboard, logs and so on.
  * - `mitigation`: choosing first aid, which needs no diagnosis.
  * - `cause`, `remedy`, `db`: naming a cause, picking a remedy and, if the remedy needs one, picking a database.
- * - `review`: the second page of the debrief, about wrong guesses and false leads.
- * - `follow-up`: the last page of the debrief, about repairing the damage and preventing a repeat.
+ * - `debrief-…`: reading the three pages that follow the shop's recovery.
  */
 export type IncidentStep =
-  | { readonly kind: 'evidence' | 'mitigation' | 'cause' | 'review' | 'follow-up' }
+  | { readonly kind: 'evidence' | 'mitigation' | 'cause' | 'debrief-cause' | 'debrief-guesses' | 'debrief-follow-up' }
   | { readonly kind: 'remedy'; readonly guess: IncidentCause }
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
+
+export type EvidenceSource = (typeof EVIDENCE_SOURCES)[number]
+
+/** The options of the `evidence` step, in the order of their digits. */
+export const EVIDENCE_STEP_OPTIONS = ['dashboard', ...EVIDENCE_SOURCES, 'mitigation'] as const
 
 export interface IncidentState {
   /** The simulation, including the effects of all the learner's actions so far. */
@@ -37,15 +40,10 @@ export interface IncidentState {
    */
   readonly shownMs: number
   readonly step: IncidentStep
-  /** The index into `EVIDENCE_SOURCES` of the evidence on the stage, or -1 for the dashboard. */
-  readonly evidenceIndex: number
-  /**
-   * How many times in a row the learner has chosen the same evidence again. The evidence of distributed traces shows a
-   * different request each time.
-   */
-  readonly repeatCount: number
-  /** The indexes into `EVIDENCE_SOURCES` of the evidence that the learner has looked at. */
-  readonly seenEvidence: readonly number[]
+  readonly shownEvidence: EvidenceSource | 'dashboard'
+  /** How many times in a row the learner has chosen `shownEvidence` again. Traces show another request each time. */
+  readonly evidenceRepeatCount: number
+  readonly seenEvidence: readonly EvidenceSource[]
   readonly tipsShown: number
   /** The causes that the learner has named, in order. The learner must name one before each remedy that they try. */
   readonly guessedCauses: readonly IncidentCause[]
@@ -72,13 +70,16 @@ export const isIncidentSolved = ({ simulation, shownMs }: IncidentState): boolea
 /** The screen's state at the start of an incident, when the pager goes off. */
 export const initialIncidentState = (id: string): IncidentState => {
   const simulation = startIncidentSimulation(incidentOf(id))
-  const initial = { evidenceIndex: -1, repeatCount: 0, seenEvidence: [], tipsShown: 0, guessedCauses: [] }
   return {
     simulation,
     simulationForEvidence: simulation,
     shownMs: simulation.nowMs,
     step: { kind: 'evidence' },
-    ...initial,
+    shownEvidence: 'dashboard',
+    evidenceRepeatCount: 0,
+    seenEvidence: [],
+    tipsShown: 0,
+    guessedCauses: [],
   }
 }
 

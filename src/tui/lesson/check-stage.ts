@@ -13,6 +13,9 @@ import { createPuzzleRun, simulateAllScenarios } from './puzzle-state.ts'
 const layout = layoutOf({ columns: 80, rows: 24 })
 const theme = createTheme({ colour: false, unicode: true })
 
+/** How far to run a page with no goal, prediction or puzzle before its stage is checked. A lab may run for hours. */
+const MAX_PLAYED_US = 30_000_000
+
 const advanceLabTo = (running: RunningLab, untilUs: number): RunningLab =>
   withSession(running, running.session.advanceTo(untilUs))
 
@@ -38,9 +41,6 @@ const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] =
     advanceLabTo(createPuzzleRun({ ...tried, scenarioIndex }, settings, false), run.nowUs),
   )
 }
-
-/** How much simulated time the check plays on a page with no goal, prediction or puzzle. A lab may run for hours. */
-const MAX_PLAYED_US = 30_000_000
 
 const fitError = (running: RunningLab, { views }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout

@@ -11,8 +11,7 @@ type ExerciseKeyHint = KeyHint & { readonly id: string }
  * The footer hints for the keys that open a lesson's coding exercise and its project (a series of exercises). They
  * appear on the last page of the main path and on the last optional page, but not during a quiz question.
  *
- * Each hint also has the `id` of the exercise that its key opens. That is the first exercise not yet passed or, if all
- * are passed, the very first.
+ * Each hint has the `id` of the exercise that its key opens.
  */
 export const exerciseKeyHints = (
   state: LessonState,
@@ -20,16 +19,14 @@ export const exerciseKeyHints = (
 ): readonly ExerciseKeyHint[] => {
   const { lesson, task } = state
   if (!isLastPageOfSection(state) || (task.kind === 'questions' && task.quiz !== null)) return []
-  const nextOf = (isProject: boolean): ExerciseSummary | undefined => {
-    const exercises = course.exercises.filter(
-      ({ after, project }) => after === lesson.id && Boolean(project) === isProject,
-    )
-    return exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
-  }
+  const ofLesson = course.exercises.filter(({ after }) => after === lesson.id)
+  const firstUnpassedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
+    exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
   // If the page already binds the letter, offer ctrl plus that letter instead.
   const keyFor = (letter: string): string =>
     currentPageOf(state).keys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
-  const [exercise, projectStage] = [nextOf(false), nextOf(true)]
+  const exercise = firstUnpassedOrFirst(ofLesson.filter(({ project }) => !project))
+  const projectStage = firstUnpassedOrFirst(ofLesson.filter(({ project }) => project))
   const where = ` (writes to ${hasExplicitExerciseFolder ? 'your --dir' : `${EXERCISE_FOLDER}/`})`
   return [
     exercise && { id: exercise.id, key: keyFor('e'), label: `coding exercise${where}` },

@@ -1,5 +1,5 @@
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
-import { currentPageOf, type LessonState } from './lesson-state.ts'
+import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 import { repeatsPage } from './prediction-setup.ts'
 
 /**
@@ -21,9 +21,6 @@ export const describeRightAnswer = ({ task }: LessonState): string | null => {
 export const explainOutcome = (state: LessonState): string | null => {
   const { task, running } = state
   if (task.kind === 'goal') return task.goals.findLast(goal => isGoalReached(goal, running.session))?.reason ?? null
-  const why =
-    task.kind === 'answer' && task.chosenIndex !== task.correctIndex
-      ? task.prediction.options[task.chosenIndex]?.why
-      : undefined
+  const why = task.kind === 'answer' && task.chosenIndex !== task.correctIndex ? chosenOptionOf(task)?.why : undefined
   return why === undefined || repeatsPage(why, currentPageOf(state)) ? null : `About your answer: ${why}`
 }

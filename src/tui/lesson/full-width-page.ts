@@ -6,7 +6,6 @@ import { proseLines } from '../prose/prose-lines.ts'
 import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import type { Transition } from '../screen/transition.ts'
 import { stringWidth } from '../width.ts'
@@ -22,22 +21,14 @@ const { rows: FULL_WIDTH_ROWS } = layoutOf({ columns: 80, rows: 24 })
 const linesOf = ({ title, blocks }: Page, columns: number, screenReader = false): Line[] =>
   proseLines([{ kind: 'paragraph', text: [{ text: title, style: 'strong' }] }, ...blocks], columns, screenReader)
 
-const scrollWindowOf = (state: LessonState, context: ScreenContext): ScrollWindow => {
+/** The part of a full-width page that is visible at its scroll position. */
+export const fullWidthPageWindow = (state: LessonState, context: ScreenContext): ScrollWindow => {
   const lines = linesOf(
     currentPageOf(state),
     Math.min(context.size.columns - 2, FULL_WIDTH_COLUMNS),
     context.theme.screenReader,
   )
-  return scrollWindow(lines, context, state.scrolled)
-}
-
-/** The visible lines of a page whose prose takes the whole width, and the hints for the keys that scroll it. */
-export const fullWidthPageView = (
-  state: LessonState,
-  context: ScreenContext,
-): { fullWidth: Line[]; keys: KeyHint[] } => {
-  const { lines, keys } = scrollWindowOf(state, context)
-  return { fullWidth: lines, keys }
+  return scrollWindow(lines, context, state.scrolledRows)
 }
 
 const LESSON_ACTIONS: readonly (KeyAction | undefined)[] = ['next', 'previous', 'tip']
@@ -56,7 +47,7 @@ export const onFullWidthPageKey = (
 ): Transition<LessonState> | null => {
   if (!takesWholeWidth(currentPageOf(state)) || LESSON_ACTIONS.includes(action)) return null
   if (action !== 'up' && action !== 'down') return { state }
-  return { state: { ...state, scrolled: scrollWindowOf(state, context).topAfter(action) } }
+  return { state: { ...state, scrolledRows: fullWidthPageWindow(state, context).topAfter(action) } }
 }
 
 /**

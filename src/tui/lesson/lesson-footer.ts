@@ -11,7 +11,7 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { showsRun } from '../stage/requested-sections.ts'
 import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
-import { shortNextLabel } from '../workshop/plan-order.ts'
+import { type NextStep, shortNextLabel } from '../workshop/plan-order.ts'
 import { currentPageOf, isFirstPage, isLastPageOfSection, type LessonState } from './lesson-state.ts'
 import type { PuzzleTask } from './puzzle-state.ts'
 
@@ -43,19 +43,19 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
   if (task.kind === 'incidents') return [{ key: task.incidents.join(' '), label: 'take an incident' }]
   if (task.kind === 'predict') {
     const digits = task.prediction.options.map((_, index) => index + 1).join(' ')
-    return task.chosen === null && !task.hasRunStarted ? [{ key: digits, label: 'answer, and watch the run' }] : []
+    return task.chosenIndex === null && !task.hasRunStarted ? [{ key: digits, label: 'answer, and watch the run' }] : []
   }
   return labKeyHints(running.session.lab, page.keys, running.session.settings)
 }
 
 /**
  * Where the next press of the `tab` key leads in a lesson. This is either another view of the run, such as the
- * space-time diagram, or the other pane. Null if the key leads nowhere.
+ * sequence diagram, or the other pane. Null if the key leads nowhere.
  */
 export const nextLessonTabDestination = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))
     ? null
-    : nextTabDestination(state.view, currentPageOf(state).views, state.running.session.lab, context)
+    : nextTabDestination(state.stageMode, currentPageOf(state).views, state.running.session.lab, context)
 
 const HOME_LABEL = 'all lessons'
 const PREVIOUS_PAGE_KEY: KeyHint = { key: 'backspace', label: 'previous page', short: 'back', priority: 2 }
@@ -79,13 +79,16 @@ const exitKeyHints = (
   return { withoutPreviousPage: leave, withPreviousPage: isAtStart ? leave : [PREVIOUS_PAGE_KEY, esc, SEARCH_KEY] }
 }
 
-const puzzleKeyHints = ({ puzzle, scenarioResults, best, tip }: PuzzleTask, isPlaying: boolean): readonly KeyHint[] => {
+const puzzleKeyHints = (
+  { puzzle, scenarioResults, best, tipsShown }: PuzzleTask,
+  isPlaying: boolean,
+): readonly KeyHint[] => {
   const { scenarios, tips } = puzzle
   const runLabel = scenarios.length > 0 && scenarioResults.length === 0 ? 'try every day' : 'run'
   return [
     { key: 'enter', priority: 5, label: best === null ? 'skip' : 'next' },
     { key: 'space', priority: 3, label: isPlaying ? 'stop' : runLabel, short: isPlaying ? 'stop' : 'run' },
-    { key: 't', priority: 3, label: tip < tips.length ? 'tip' : 'solution' },
+    { key: 't', priority: 3, label: tipsShown < tips.length ? 'tip' : 'solution' },
     ...(scenarios.length > 0
       ? [{ key: `1-${scenarios.length}`, label: 'watch a day' }]
       : [
@@ -96,28 +99,36 @@ const puzzleKeyHints = ({ puzzle, scenarioResults, best, tip }: PuzzleTask, isPl
   ]
 }
 
+/** The long and the short label of the enter key, where it turns the page. */
+const enterLabelsOf = (
+  state: LessonState,
+  context: ScreenContext,
+  afterLesson: NextStep | null,
+): { readonly label: string; readonly short: string } => {
+  const isAsking = state.task.kind === 'questions' && state.task.quiz !== null
+  if (isLastPageOfSection(state) && !isAsking)
+    return afterLesson === null
+      ? { label: HOME_LABEL, short: HOME_LABEL }
+      : { label: `next: ${afterLesson.label}`, short: shortNextLabel(context, afterLesson) }
+  const nextPage = state.lesson.pages[state.page + 1]
+  return {
+    label: nextPage?.task.kind === 'puzzle' && !nextPage.skipped ? 'your turn: a puzzle' : 'next',
+    short: 'next',
+  }
+}
+
 /**
- * The footer hints for the general lesson keys that work on this page, such as enter and space. `labelAfterLesson`
- * names what follows the lesson, or is null if the home screen follows.
+ * The footer hints for the general lesson keys that work on this page, such as enter and space. `afterLesson` is null
+ * if the home screen follows the lesson.
  */
 export const lessonCommonKeyHints = (
   state: LessonState,
   context: ScreenContext,
-  labelAfterLesson: string | null,
+  afterLesson: NextStep | null,
 ): readonly KeyHint[] => {
-  const { task, running, view } = state
+  const { task, running, stageMode } = state
   const page = currentPageOf(state)
-  const after = state.lesson.pages[state.page + 1]
-  const nextPage = after?.task.kind === 'puzzle' && !after.skipped ? 'your turn: a puzzle' : 'next'
-  const isAsking = task.kind === 'questions' && task.quiz !== null
-  const next =
-    isLastPageOfSection(state) && !isAsking
-      ? labelAfterLesson === null
-        ? HOME_LABEL
-        : `next: ${labelAfterLesson}`
-      : nextPage
-  const short =
-    next === HOME_LABEL ? next : next === nextPage ? 'next' : shortNextLabel(context, labelAfterLesson ?? '')
+  const enter = enterLabelsOf(state, context, afterLesson)
   // A page with a goal always offers to play the run. Any other page that shows the run does so in three cases:
   // - The page has lab keys.
   // - The page begins a new run (it has a `start`, or is the first page), and does not jump ahead in that run with
@@ -130,7 +141,7 @@ export const lessonCommonKeyHints = (
   // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key
   // (`t`).
   const hasRoomForLongLabel = task.kind !== 'goal' && !canRestart
-  const tab = tabHints(nextLessonTabDestination(state, context), view, layoutOf(context.size).isSideBySide)
+  const tab = tabHints(nextLessonTabDestination(state, context), stageMode, layoutOf(context.size).isSideBySide)
   const more: KeyHint = {
     key: '?',
     short: 'more',
@@ -145,12 +156,12 @@ export const lessonCommonKeyHints = (
     ]
   if (task.kind === 'predict' && !task.hasRunStarted) return [...tab, ...withPreviousPage, more]
   if (task.kind === 'puzzle') return [...puzzleKeyHints(task, running.playing), ...tab, ...withPreviousPage, more]
-  if (takesWholeWidth(page)) return [{ key: 'enter', priority: 5, label: next }, ...withPreviousPage, more]
+  if (takesWholeWidth(page)) return [{ key: 'enter', priority: 5, label: enter.label }, ...withPreviousPage, more]
   return [
     {
       key: 'enter',
       priority: 5,
-      ...(task.kind === 'predict' ? { label: 'to the end' } : { label: next, short }),
+      ...(task.kind === 'predict' ? { label: 'to the end' } : enter),
     },
     ...(plays && !running.session.ended
       ? [{ key: 'space', priority: 3, label: running.playing ? 'stop' : 'run' }]

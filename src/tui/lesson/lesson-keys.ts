@@ -1,6 +1,7 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
+import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { Goal } from '../../lab/definition/lab.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
@@ -10,7 +11,7 @@ import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { isQuestionUntouched } from '../quiz/question.ts'
 import { onQuizItemKey } from '../quiz/quiz-keys.ts'
-import { advanceToNextItem, isAnswerRecorded, showFeedback, startQuiz } from '../quiz/quiz-state.ts'
+import { advanceToNextItem, includesAnswerBeingSaved, showFeedback, startQuiz } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredItems } from '../quiz/result.tsx'
 import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
 import {
@@ -142,9 +143,9 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // Ignore enter while the learner's answer is being saved, after which the run starts. A workshop vote (`task.votes`)
-  // starts no run, so enter can still skip the page.
-  if (task.kind === 'predict' && task.chosen !== null && task.votes === undefined) return { state }
+  // Ignore enter while the learner's answer is being saved, after which the run starts. A vote starts no run, so enter
+  // can still skip the page.
+  if (task.kind === 'predict' && task.chosenIndex !== null && !task.isVoting) return { state }
   if (
     task.kind === 'incidents' &&
     !state.hasWarnedAboutSkipping &&
@@ -163,25 +164,28 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
 }
 
 /**
- * Answers the page's prediction with the option that has this digit. Does nothing if the learner has already answered.
- * The saved event requires a certainty, which the learner is not asked for, so it records "fairly sure".
- * `onLessonEventsRecorded` starts the run once the answer is saved.
+ * Answers the page's prediction with the option that has this digit. A plain answer is final, and
+ * `onLessonEventsRecorded` starts the run once it is saved. With `voteRound`, the answer is a vote, which replaces any
+ * earlier one.
  */
-export const answerPrediction = (state: LessonState, digit: number): LessonTransition => {
+export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonTransition => {
   const { task, lesson } = state
-  if (task.kind !== 'predict' || task.chosen !== null) return { state }
-  const chosen = task.order[digit - 1]
-  const option = chosen === undefined ? undefined : task.prediction.options[chosen]
-  if (chosen === undefined || option === undefined) return { state }
+  const isVote = voteRound !== undefined
+  if (task.kind !== 'predict' || (task.chosenIndex !== null && !isVote)) return { state }
+  const chosenIndex = task.order[digit - 1]
+  const option = chosenIndex === undefined ? undefined : task.prediction.options[chosenIndex]
+  if (chosenIndex === undefined || option === undefined) return { state }
   const event: NewProgressEvent = {
     kind: 'predicted',
     lesson: lesson.id,
     prediction: task.prediction.id,
     option: option.id,
+    // A placeholder that the journal's format requires. `Progress.calibration` ignores predictions.
     certainty: CERTAINTY_FAIRLY_SURE,
-    ...(task.votes !== undefined && { vote: task.votes }),
+    ...(isVote && { vote: voteRound }),
   }
-  return { state: withTask(state, task, { chosen }), events: [event] }
+  const vote = isVote && { isVoting: true, lastVoteRound: voteRound }
+  return { state: withTask(state, task, { chosenIndex, ...vote }), events: [event] }
 }
 
 const answerQuestion = (state: LessonState, key: string, progress: Progress): LessonTransition => {
@@ -216,7 +220,7 @@ const onQuestionsKey = (state: LessonState, { id, action }: PressedKey, progress
   if (isAsking) return answerQuestion({ ...state, hasWarnedAboutSkipping: false }, id, progress)
   if (action === 'next') return advanceLesson(state, progress)
   const again =
-    task.quiz === null && id === '!' ? startQuiz(wronglyAnsweredItems(task.results), { id: 'retry' }) : undefined
+    task.quiz === null && id === '!' ? startQuiz(wronglyAnsweredItems(task.results), { id: RETRY_QUIZ_ID }) : undefined
   return again === undefined ? { state } : { state: withTask(state, task, { quiz: again }) }
 }
 
@@ -297,11 +301,11 @@ export const onLessonEventsRecorded = (state: LessonState, events: readonly NewP
     const solved = events.flatMap(event => (event.kind === 'incident-solved' ? [event.incident] : []))
     return withTask(state, task, { solved: [...task.solved, ...solved] })
   }
-  if (task.kind === 'predict' && task.chosen !== null && !task.hasRunStarted) {
+  if (task.kind === 'predict' && task.chosenIndex !== null && !task.hasRunStarted) {
     const isThisPrediction = events.some(event => event.kind === 'predicted' && event.prediction === task.prediction.id)
-    return isThisPrediction && task.votes === undefined ? startPredictionRun(state) : state
+    return isThisPrediction && !task.isVoting ? startPredictionRun(state) : state
   }
-  if (task.kind === 'questions' && task.quiz !== null && isAnswerRecorded(task.quiz, events))
+  if (task.kind === 'questions' && task.quiz !== null && includesAnswerBeingSaved(events, task.quiz))
     return withTask(state, task, { quiz: showFeedback(task.quiz) })
   return state
 }

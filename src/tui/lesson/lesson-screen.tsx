@@ -10,7 +10,7 @@ import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { goingDeeperPages, nextStepLabel } from '../home/going-deeper.ts'
+import { goingDeeperPages, nextStepAfter } from '../home/going-deeper.ts'
 import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { Prose, WrappedText } from '../prose/prose.tsx'
@@ -28,12 +28,13 @@ import { lanesOfRun } from '../stage/lanes-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
 import { drawTimeline } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
+import type { NextStep } from '../workshop/plan-order.ts'
 import { instructorHint, optionExplanationHints } from '../workshop/projector.ts'
 import { voteHints } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
 import { exerciseKeyHints } from './exercise-offer.ts'
 import { describeRightAnswer, explainOutcome } from './explanation.ts'
-import { fullWidthPageView } from './full-width-page.ts'
+import { fullWidthPageWindow } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
 import { drawPageStage } from './lesson-stage.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
@@ -113,7 +114,7 @@ const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, r
     showsBackgroundTraffic,
     fromUs,
     state.task,
-    state.view,
+    state.stageMode,
     page,
     size,
     theme,
@@ -157,24 +158,33 @@ export const PageProse = ({
   )
 }
 
-/** The footer label for where the enter key leads from the last page. Null if it leads to the home screen. */
-const labelAfterLesson = (
+/** Where the enter key leads from the last page. Null if it leads to the home screen. */
+const stepAfterLastPage = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,
   { optional }: Page,
-): string | null => {
+): NextStep | null => {
   const route = findRoute(context.course, routeId)
   if (route !== undefined) {
     const next = route.stops[route.stops.findIndex(({ lesson }) => lesson === id) + 1]
-    return next?.title ?? (hasRouteSummary(route) ? 'a summary' : enterLabelAfterRoutePages(route, context))
+    if (next !== undefined) return { label: next.title, isLesson: true }
+    return { label: hasRouteSummary(route) ? 'a summary' : enterLabelAfterRoutePages(route, context) }
   }
-  if (optional && lessonProgress(context.progress, id).status !== 'finished') return 'the main lesson'
-  return !optional && goingDeeperPages(context, id).length > 0 ? 'going deeper' : nextStepLabel(context, id)
+  if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }
+  return !optional && goingDeeperPages(context, id).length > 0 ? { label: 'going deeper' } : nextStepAfter(context, id)
 }
 
-/** An upper bound on the rows that these texts take below the prose, with a blank row before each. */
-const rowsOfTexts = (texts: readonly string[], { proseColumns }: Layout): number =>
+/**
+ * The most rows that these texts take below the prose, with a blank row before each. They are measured one column
+ * narrower than the pane, because Ink may carry a space over to the start of a wrapped line.
+ */
+const maxRowsOfTexts = (texts: readonly string[], { proseColumns }: Layout): number =>
   texts.reduce((rows, text) => rows + 1 + wrapText(withNoBreakSpaces(text), proseColumns - 1).length, 0)
+
+const tipTextOf = (task: LessonState['task']): string | null => {
+  if (task.kind === 'goal') return task.tipText
+  return task.kind === 'puzzle' ? (task.puzzle.tips[task.tipsShown - 1] ?? null) : null
+}
 
 export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactNode => {
   const { size, focus, notice, theme, course, workshop } = context
@@ -183,12 +193,11 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
   const { running, lesson, task } = state
   const layout = layoutOf(size)
   const number = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
-  const following = labelAfterLesson(context, lesson, page)
   // A tip is shown in the notice row, so that the prose and the goal stay visible with it.
-  const tipText = task.kind === 'goal' ? task.tipText : task.kind === 'puzzle' ? task.puzzle.tips[task.tip - 1] : null
+  const tipText = tipTextOf(task)
   const tip = tipText ? `Tip: ${tipText}` : null
   const indicator = <LessonProgressIndicator context={context} state={state} />
-  const vote = voteHints(task, role) ?? (role === 'instructor' ? optionExplanationHints(task) : null)
+  const workshopHints = voteHints(task, role) ?? (role === 'instructor' ? optionExplanationHints(task) : null)
   const [rightAnswer, explanation] = [describeRightAnswer(state), explainOutcome(state)]
   // On a tall screen the footer is too far from the prose to be noticed. So a prediction's right answer and the
   // explanation, which normally go in the footer, go directly below the prose.
@@ -202,17 +211,17 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
       (role === 'instructor' && tip === null ? instructorHint(state, focus) : null) ??
       notice ??
       tip ??
-      vote?.instruction ??
+      workshopHints?.instruction ??
       (layout.isTall ? null : explanation),
     aside: task.kind === 'predict' ? task.knobSummary : layout.isTall ? null : rightAnswer,
-    keys: vote?.keys ?? pageKeyHints(state, page).concat(exerciseHints),
-    commonKeyHints: lessonCommonKeyHints(state, context, following),
+    keys: workshopHints?.keys ?? pageKeyHints(state, page).concat(exerciseHints),
+    commonKeyHints: lessonCommonKeyHints(state, context, stepAfterLastPage(context, lesson, page)),
   }
   if (takesWholeWidth(page)) {
-    const { fullWidth, keys } = fullWidthPageView(state, context)
-    return <Screen {...common} fullWidth={fullWidth} keys={keys.concat(exerciseHints)} />
+    const { lines, keys } = fullWidthPageWindow(state, context)
+    return <Screen {...common} fullWidth={lines} keys={keys.concat(exerciseHints)} />
   }
-  if (state.view === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
+  if (state.stageMode === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
     const rows = drawTimeline(storyViewOf(running), lanesOfRun(running), size.columns - 2, layout.rows, theme)
     return <Screen {...common} fullWidth={rows} />
   }
@@ -230,7 +239,7 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
         page={page}
         glossary={context.glossary}
         size={size}
-        takenRows={rowsOfTexts(below, layout) + 1}
+        takenRows={maxRowsOfTexts(below, layout) + 1}
       />
     </>
   )

@@ -25,7 +25,7 @@ export const drawPageStage = (
 ): readonly Line[] => {
   const { task, running, lab } = state
   if (page.views.length === 0) return []
-  const views = viewsInStageMode(state.view, page.views)
+  const views = viewsInStageMode(state.stageMode, page.views)
   const highlighted = linkTargetsOf(page.blocks, 'highlight')
   if (task.kind !== 'predict' || task.hasRunStarted || page.views.includes('logs')) {
     const story = storyForViews(views, storyViewOf(running, title), running.session, theme)

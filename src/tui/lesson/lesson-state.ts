@@ -27,10 +27,7 @@ import { createPuzzleRun, type PuzzleTask, startPuzzle } from './puzzle-state.ts
 export type TaskState =
   | { readonly kind: 'read' }
   | PuzzleTask
-  /**
-   * `incidents` has the ids of the incidents that the page offers. Each id is a digit, which the learner presses to
-   * open the incident.
-   */
+  /** Incidents to solve. Each is given by its number, a digit that serves as its id and as the key that opens it. */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[]; readonly solved: readonly string[] }
   /**
    * Goals to reach. A goal's id stays in `reached` for good, even on a later visit. `tipText` is the latest tip shown.
@@ -51,22 +48,22 @@ export type TaskState =
       /** The indexes of the prediction's options, in the order in which they are displayed. */
       readonly order: readonly number[]
       /** The learner's answer, as an index into `prediction.options`. Null until they have answered. */
-      readonly chosen: number | null
+      readonly chosenIndex: number | null
       readonly hasRunStarted: boolean
       /**
-       * How many times the learner has voted on this prediction. Only set once a vote has begun, usually in a workshop,
-       * where participants vote once on their own, and again after talking to a neighbour.
+       * Whether the learner has begun to vote, which they can also do outside a workshop by pressing V. Unlike a plain
+       * answer, a vote does not start the run.
        */
-      readonly votes?: number
+      readonly isVoting: boolean
+      /** The latest round in which the learner voted: 1 before talking to a neighbour, 2 after it, or 0 for none. */
+      readonly lastVoteRound: number
     }
-  /**
-   * The page that reveals a prediction's answer. Both indexes are into the prediction's options, and `chosenIndex` is
-   * -1 if the learner skipped the prediction.
-   */
+  /** The page that reveals a prediction's answer. Both indexes are into `prediction.options`. */
   | {
       readonly kind: 'answer'
       readonly prediction: Prediction
-      readonly chosenIndex: number
+      /** Null if the learner skipped the prediction. */
+      readonly chosenIndex: number | null
       readonly correctIndex: number
     }
   /** Quiz questions to answer. Once all are answered, `quiz` is null and `results` has the outcome. */
@@ -88,10 +85,9 @@ export interface LessonState {
   readonly running: RunningLab
   /** The knob settings with which the page opened, so that tips can tell which knobs have since been set. */
   readonly openingSettings: KnobSettings
-  /** What the stage shows: the page's own views, the map, or the timeline. The learner switches with `tab`. */
-  readonly view: StageMode
+  readonly stageMode: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
-  readonly scrolled?: number
+  readonly scrolledRows?: number
   /** Whether the learner has been warned that the task is unfinished. After the warning, enter skips the task. */
   readonly hasWarnedAboutSkipping: boolean
   /** The state of the lesson's quiz, kept while the learner goes back to reread a page. */
@@ -108,8 +104,8 @@ export const withTask = <T extends TaskState>(state: LessonState, task: T, chang
   })
 
 /**
- * Whether the page ends its section of the lesson. A lesson has up to two sections: the main path, followed by the
- * optional pages. Pages that a workshop or a route leaves out (`skipped`) do not count.
+ * Whether this is the last page of the main path or the last optional page. Pages that a workshop or a route leaves out
+ * (`skipped`) do not count.
  */
 export const isLastPageOfSection = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
@@ -118,11 +114,20 @@ export const isLastPageOfSection = ({ lesson, page }: Pick<LessonState, 'lesson'
 export const isFirstPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(0, page).every(({ skipped }) => skipped)
 
-export const currentPageOf = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): Page => {
-  const found = lesson.pages[page]
-  if (found === undefined) throw new Error(`${lesson.id} has no page ${page + 1}`)
+export const pageAt = (lesson: Lesson, index: number): Page => {
+  const found = lesson.pages[index]
+  if (found === undefined) throw new Error(`${lesson.id} has no page ${index + 1}`)
   return found
 }
+
+export const currentPageOf = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): Page => pageAt(lesson, page)
+
+/** The option that the learner chose for a prediction, if any. */
+export const chosenOptionOf = ({
+  prediction,
+  chosenIndex,
+}: Extract<TaskState, { readonly kind: 'predict' | 'answer' }>): Prediction['options'][number] | undefined =>
+  chosenIndex === null ? undefined : prediction.options[chosenIndex]
 
 const predictionOf = (lab: Lab, id: string): Prediction => {
   const found = lab.predictions.find(prediction => prediction.id === id)
@@ -130,10 +135,11 @@ const predictionOf = (lab: Lab, id: string): Prediction => {
   return found
 }
 
-/** The index of the option that the learner last chose for this prediction, or -1. */
-export const previousAnswerIndex = (prediction: Prediction, lesson: string, progress: Progress): number => {
+/** The index of the option that the learner last chose for this prediction, if any. */
+export const previousAnswerIndex = (prediction: Prediction, lesson: string, progress: Progress): number | null => {
   const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.latestChoice
-  return indexOfStoredId(prediction.options, latest)
+  const index = indexOfStoredId(prediction.options, latest)
+  return index < 0 ? null : index
 }
 
 const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progress): TaskState => {
@@ -160,7 +166,8 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
       const prediction = predictionOf(lab, task.prediction)
       const order = shuffledOrder(prediction.options.length, prediction.id)
       const knobSummary = describeRelevantKnobs(lab, prediction, lesson.pages.slice(0, lesson.pages.indexOf(page)))
-      return { kind: 'predict', prediction, knobSummary, order, chosen: null, hasRunStarted: false }
+      const unanswered = { chosenIndex: null, hasRunStarted: false, isVoting: false, lastVoteRound: 0 }
+      return { kind: 'predict', prediction, knobSummary, order, ...unanswered }
     }
     case 'answer': {
       const prediction = predictionOf(lab, task.prediction)
@@ -267,7 +274,7 @@ const followsPuzzle = ({ pages }: Lesson, page: number): boolean => pages[page -
 
 /** Whether a page continues the previous page's run. */
 export const inheritsRun = (lesson: Lesson, page: number): boolean => {
-  const { start, task } = currentPageOf({ lesson, page })
+  const { start, task } = pageAt(lesson, page)
   return (
     page > 0 && !followsPuzzle(lesson, page) && start === null && !['predict', 'answer', 'puzzle'].includes(task.kind)
   )
@@ -294,7 +301,7 @@ export const openPage = (
   previousRun: RunningLab | null,
 ): LessonState => {
   const index = Math.max(0, Math.min(page, lesson.pages.length - 1))
-  const target = currentPageOf({ lesson, page: index })
+  const target = pageAt(lesson, index)
   const task = initialTaskState(target, lesson, lab, progress)
   const running = openingRunOf(
     target,
@@ -309,7 +316,7 @@ export const openPage = (
     task,
     running,
     openingSettings: running.session.settings,
-    view: 'page',
+    stageMode: 'page',
     hasWarnedAboutSkipping: false,
     savedQuestions: null,
   }
@@ -337,8 +344,8 @@ export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
 }
 
 /**
- * Whether two values serialise to the same JSON text. Unlike `isSameJson`, this depends on the order of object keys, so
- * data from a file counts as changed if its keys were only reordered.
+ * Unlike `isSameJson`, this counts reordered keys as a change. Their order matters in a lab's file, where it gives the
+ * order of the knobs and of their values.
  */
 export const isSameJsonInKeyOrder = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
@@ -358,7 +365,7 @@ export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab,
     showsBackgroundTraffic,
   ]
   const isSameLab = isSameJsonInKeyOrder([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])
-  const isSamePage = isSameJsonInKeyOrder(setup(currentPageOf({ lesson, page: index })), setup(before))
+  const isSamePage = isSameJsonInKeyOrder(setup(pageAt(lesson, index)), setup(before))
   if (isSameLab && isSamePage && isSameJsonInKeyOrder(lesson.quiz, state.lesson.quiz))
     return { ...state, lesson, page: index }
   return isSameLab

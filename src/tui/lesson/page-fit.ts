@@ -5,7 +5,7 @@ import type { Layout } from '../screen/layout.ts'
 import { layOutStage } from '../stage/stage.ts'
 import { viewsInStageMode } from '../stage/tab-cycle.ts'
 import { wrapText } from '../wrap-text.ts'
-import { currentPageOf, type LessonState } from './lesson-state.ts'
+import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 
 /**
  * An upper bound on the rows of a page's prose. Only pages that set a goal or reveal a prediction's answer are
@@ -30,7 +30,7 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
   const above = rowsOf(title, 0) + 1 + maxProseRows(blocks, columns)
   if (task.kind === 'goal') return task.goals.reduce((rows, goal) => rows + goalRows(goal), above)
   if (task.kind !== 'answer') return Number.POSITIVE_INFINITY
-  return above + 1 + rowsOf(`You said: ${task.prediction.options[task.chosenIndex]?.say ?? ''}`, 2)
+  return above + 1 + rowsOf(`You said: ${chosenOptionOf(task)?.say ?? ''}`, 2)
 }
 
 /**
@@ -42,7 +42,7 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
  */
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
   if (!layout.isTall && maxPageProseRows(state, layout.proseColumns) > rows) return false
-  const options = { views: viewsInStageMode(state.view, currentPageOf(state).views) }
+  const options = { views: viewsInStageMode(state.stageMode, currentPageOf(state).views) }
   const slots = layOutStage(state.running, { ...layout, rows }, options)
   const allSlotsFit = slots.every(({ top, height }) => top + height <= rows)
   return allSlotsFit && slots.length === layOutStage(state.running, layout, options).length

@@ -7,12 +7,12 @@ import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 
-const FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
+/** The faults that a page may show before the learner predicts. Any other fault waits until the run is played. */
+const PREVIEWED_FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash', 'pause']
 
 /**
- * The faults among the earliest of `commands`, and the time (`atUs`) at which they are all scheduled. A page can pause
- * its run at that time, to show the faults without giving away their effect. Null if there are none, or if the first
- * command has no fixed time.
+ * The faults with which `commands` begin, and the time (`atUs`) at which they are all scheduled. A page can pause its
+ * run at that time, to show the faults without giving away their effect. Null if there are none.
  */
 export const initialFaults = (
   lab: Lab,
@@ -21,7 +21,8 @@ export const initialFaults = (
   const isFault = ({ do: command }: ScheduledCommand): boolean =>
     command.verb === 'key'
       ? (pressedKeyOf(lab, command)?.commands.some(isFault) ?? false)
-      : FAULT_VERBS.includes(command.verb)
+      : PREVIEWED_FAULT_VERBS.includes(command.verb)
+  // If the first command has no fixed time, it may run before the faults.
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))
   const first = commands.filter(

@@ -68,7 +68,7 @@ const recordSolution = (state: PuzzleState): PuzzleTransition => {
     : `Solved in ${formatCount(moves, 'move')}. ${comparison}`
   if (task.best !== null && task.best <= moves) return { state, notice }
   return {
-    state: { ...state, task: { ...task, best: moves, tip: 0 } },
+    state: { ...state, task: { ...task, best: moves, tipsShown: 0 } },
     notice,
     events: [
       {
@@ -149,20 +149,18 @@ const checkPuzzleRun = (state: PuzzleState, { running, notice }: LabTransition):
 })
 
 /**
- * Plays one of the scenarios that test the learner's knob settings: the one at `requestedIndex`, or else the selected
- * one. All scenarios are simulated first, so the puzzle can count as solved before playback starts.
+ * Tests the knob settings against all scenarios, records them as a solution if they pass, and plays one scenario: the
+ * one at `requestedIndex`, or else the selected one.
  *
- * If the settings pass every scenario, the puzzle's explanation normally appears, and the scenario that illustrates it
- * is played instead.
+ * Settings that pass bring up the puzzle's explanation, whose own scenario is played instead. The exception is a
+ * learner who picks a scenario to watch after the settings have been tested.
  */
-const playScenario = (state: PuzzleState, settings: KnobSettings, requestedIndex?: number): PuzzleTransition => {
-  const taskWithResults =
-    state.task.scenarioResults.length > 0 ? state.task : simulateAllScenarios(state.task, settings)
+const testSettingsAndPlay = (state: PuzzleState, settings: KnobSettings, requestedIndex?: number): PuzzleTransition => {
+  const wasAlreadyTested = state.task.scenarioResults.length > 0
+  const taskWithResults = wasAlreadyTested ? state.task : simulateAllScenarios(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
-  // The explanation brings its own scenario, so omit it if the learner requests a scenario with settings that were
-  // already tested. (`taskWithResults` is then still `state.task`.)
-  const explanation =
-    passesAll && (requestedIndex === undefined || taskWithResults !== state.task) ? taskWithResults.puzzle.why : null
+  const picksScenarioToWatch = wasAlreadyTested && requestedIndex !== undefined
+  const explanation = passesAll && !picksScenarioToWatch ? taskWithResults.puzzle.why : null
   const task = {
     ...taskWithResults,
     scenarioIndex: explanation?.scenarioIndex ?? requestedIndex ?? taskWithResults.scenarioIndex,
@@ -194,24 +192,21 @@ const restartAttempt = (state: PuzzleState): PuzzleState => {
 const showSolution = (state: PuzzleState): PuzzleState => {
   const task = { ...state.task, ...FRESH_PUZZLE_ATTEMPT, isShowingSolution: true, hasSeenSolution: true }
   const { settings, commands } = task.puzzle.solution
-  if (task.puzzle.kind === 'hold') return playScenario({ ...state, task }, settings).state
+  if (task.puzzle.kind === 'hold') return testSettingsAndPlay({ ...state, task }, settings).state
   const run = { settings, commands: commandsOfPresses(keyPressesIn(commands)), untilUs: puzzleTimeLimitUs(task.lab) }
   return { ...state, task, running: playLab(createRunningLab(task.lab, run, state.running.showsBackgroundTraffic)) }
 }
 
 const showNextTip = (state: PuzzleState): PuzzleTransition => {
   const { task, lesson } = state
-  const level = task.tip + 1
+  const level = task.tipsShown + 1
   return {
-    state: level > task.puzzle.tips.length ? showSolution(state) : { ...state, task: { ...task, tip: level } },
+    state: level > task.puzzle.tips.length ? showSolution(state) : { ...state, task: { ...task, tipsShown: level } },
     events: [{ kind: 'tip-used', lesson: lesson.id, goal: task.puzzle.id, level }],
   }
 }
 
-/**
- * Handles one of the keymap's fixed keys, such as run, undo or tip, on a puzzle's page. `pressPuzzleKey` handles the
- * keys that the puzzle itself defines.
- */
+/** Handles one of the keymap's fixed keys, such as run, undo or tip, on a puzzle's page. */
 export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTransition => {
   const { task, running } = state
   const { session } = running
@@ -220,7 +215,7 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
   const movesForward = action === 'run' || action === 'right'
   if (task.puzzle.kind === 'hold') {
     const starts = task.scenarioResults.length === 0 ? movesForward : action === 'run' && isScenarioOver(task, running)
-    if (starts) return playScenario(state, learnerSettingsOf(state))
+    if (starts) return testSettingsAndPlay(state, learnerSettingsOf(state))
   } else if (movesForward && isAttemptOver(task, session)) return checkBreakAttempt(state)
   if (action === 'undo' && session.canUndo) {
     // Undo also rewinds to just before the last key press, so that another move can replace it.
@@ -245,7 +240,7 @@ export const pressPuzzleKey = (state: PuzzleState, keyId: string): PuzzleTransit
   const scenarioIndex = Number(keyId) - 1
   if (!currentPageOf(state).keys.includes(keyId))
     return scenarioIndex in task.puzzle.scenarios
-      ? playScenario(state, learnerSettingsOf(state), scenarioIndex)
+      ? testSettingsAndPlay(state, learnerSettingsOf(state), scenarioIndex)
       : { state }
   if (task.isShowingSolution || task.isShowingExplanation) return pressPuzzleKey(restartAttempt(state), keyId)
   if (task.lab.knobs.some(({ key }) => key === keyId))

@@ -18,21 +18,21 @@ export interface PuzzleTask {
   readonly puzzle: Puzzle
   /** The learner's best score, in moves (commands and changed knobs); null while the puzzle is unsolved. */
   readonly best: number | null
-  /** Which of the puzzle's tips is shown, counting from 1; 0 for none. */
-  readonly tip: number
+  /** How many of the puzzle's tips the learner has opened. The last of those is on the screen. */
+  readonly tipsShown: number
   /** Whether the stage is playing the solution, which does not count as solving the puzzle. */
   readonly isShowingSolution: boolean
   /** Whether the learner has had the solution shown, on this visit or an earlier one. */
   readonly hasSeenSolution: boolean
   readonly isShowingExplanation: boolean
   /**
-   * The condition on which playback pauses, to show the decisive moment that the author's explanation refers to. Null
-   * for no pause. Only used in a puzzle of the kind `hold`.
+   * The condition on which a scenario's playback pauses, to show the decisive moment that the author's explanation
+   * refers to. Null for no pause.
    */
   readonly stopCondition: Condition | null
   /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly GoalAttempt[]
-  /** The index of the test scenario that is on the stage. Only used in a puzzle of the kind `hold`. */
+  /** The index of the test scenario that is on the stage. It stays 0 in a "break it" puzzle, which has no scenarios. */
   readonly scenarioIndex: number
 }
 
@@ -48,9 +48,10 @@ export const FRESH_PUZZLE_ATTEMPT = {
 /** The state of the lab's puzzle when its page opens, with the learner's best score from earlier visits. */
 export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTask => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
-  // A request for the solution is saved as a request for one tip beyond the last.
+  // The journal's format stores a request for the solution as a request for the tip after the last. If the author later
+  // adds or removes a tip, old requests are read against the new count.
   const hasSeenSolution = (tipsOpened.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
-  return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasSeenSolution, tip: 0, ...FRESH_PUZZLE_ATTEMPT }
+  return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasSeenSolution, tipsShown: 0, ...FRESH_PUZZLE_ATTEMPT }
 }
 
 /**

@@ -10,7 +10,7 @@ import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { QuizScore } from '../quiz/result.tsx'
 import { MakeItHoldPuzzleBox, OutcomeMark } from './hold-puzzle-box.tsx'
-import type { LessonState, TaskState } from './lesson-state.ts'
+import { chosenOptionOf, type LessonState, type TaskState } from './lesson-state.ts'
 import { currentPuzzleMoves } from './puzzle-keys.ts'
 
 type Task<Kind extends TaskState['kind']> = Extract<TaskState, { readonly kind: Kind }>
@@ -112,18 +112,18 @@ export const TaskBox = ({
     )
   if (task.kind === 'incidents') return <Incidents task={task} />
   if (task.kind !== 'predict') return null
-  const { prediction, order, chosen } = task
+  const { prediction, order, chosenIndex } = task
   const options = order.map(index => prediction.options[index]?.say ?? '')
-  return <Choices compact={!isSideBySide} options={options} chosen={chosen === null ? [] : [order.indexOf(chosen)]} />
+  const chosen = chosenIndex === null ? [] : [order.indexOf(chosenIndex)]
+  return <Choices compact={!isSideBySide} options={options} chosen={chosen} />
 }
 
 /** Repeats the learner's prediction after the run, with a tick or a cross. */
 export const PredictionVerdict = ({ task }: { readonly task: Task<'answer'> }): ReactNode => {
   const { glyph } = useTheme()
-  const { prediction, chosenIndex, correctIndex } = task
-  const option = prediction.options[chosenIndex]
+  const option = chosenOptionOf(task)
   if (option === undefined) return null
-  const isRight = chosenIndex === correctIndex
+  const isRight = task.chosenIndex === task.correctIndex
   return (
     <HangingIndent
       marker={<StyledText style={isRight ? 'ok' : 'bad'}>{`${isRight ? glyph.ok : glyph.bad} `}</StyledText>}

@@ -1,6 +1,7 @@
-import type { Goal, KnobSettings } from '../../lab/definition/lab.ts'
+import type { Goal, Knob, KnobSettings } from '../../lab/definition/lab.ts'
 import { completeKnobSettings } from '../../lab/definition/lab-spec.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
+import type { RunView } from '../../lab/run/run-view.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { adviceForGoal, type GoalAdvice } from '../../lab/tasks/advice.ts'
 import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
@@ -36,8 +37,8 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
 /**
- * The wording for telling a user to play the run, such as "Let it run" and "Let it run until". An instructor gets
- * different wording.
+ * How advice says to play the run. A learner reads "Let it run", and an instructor "Press space to run"
+ * (`INSTRUCTOR_RUN_PHRASES`).
  */
 export interface RunPhrases {
   readonly run: string
@@ -79,13 +80,12 @@ const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // The same keys can have a different outcome if they are spaced differently. `knownMistake` does not apply if its
-  // timing makes the goal unreachable and the learner's timing does not.
-  const endsDifferently =
-    commands.length > 1 &&
-    whyGoalIsUnreachable(goal, session) === null &&
-    whyGoalIsUnreachable(goal, attemptGoal(lab, goal, knownMistake).run) !== null
-  return endsDifferently ? null : knownMistake.because
+  // Timing can change the outcome of the same key presses. If the author's timing rules the goal out and the learner's
+  // has not, the author's explanation would mislead.
+  const rulesOutGoal = (run: RunView): boolean => whyGoalIsUnreachable(goal, run) !== null
+  const wouldMislead =
+    commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
+  return wouldMislead ? null : knownMistake.because
 }
 
 /**
@@ -111,6 +111,8 @@ export const explainMissingWait = ({ solution }: Goal, { commands, settings }: S
     : null
 }
 
+const restartsRunWhenPressed = (knob: Knob): boolean => !knob.canChangeDuringRun || knob.restartsOnKeyPress
+
 /**
  * The notice to show when playback stops by itself before the goal is reached, or when the goal has just become
  * unreachable. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
@@ -119,14 +121,11 @@ export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: r
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
   const reason = explainWrongAttempt(goal, session) ?? explainMissingWait(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
+  // If the solution presses no key, merely playing the run is a try.
   const hasTried = reason !== null || session.commands.length > 0 || keyPressesIn(goal.solution.commands).length === 0
-  // If the advised knob restarts the run when changed, the notice need not suggest a restart.
-  if (
-    hasTried &&
-    advice?.do === 'set-knob' &&
-    session.lab.knobs.some(({ key, canChangeDuringRun }) => key === advice.key && !canChangeDuringRun)
-  )
-    return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
+  const adviceRestartsRun =
+    advice?.do === 'set-knob' && session.lab.knobs.some(knob => knob.key === advice.key && restartsRunWhenPressed(knob))
+  if (hasTried && adviceRestartsRun) return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
   if (reason !== null)
     return `${reason} ${whyUnreachable !== null || session.canUndo ? 'Press ! to start again, or t for a tip.' : 'Press t for a tip.'}`
   return advice?.do === 'restart'
@@ -148,8 +147,8 @@ export const goalTipText = (
 ): string => {
   const tip = goal.tips[tipNumber - 1] ?? ''
   if (hasUsedKeyFromTip(tip, goal, session)) return describeNextStep(goal, session, offeredKeys) ?? tip
-  // A tip before the last may hint at a knob without naming its key, which `hasUsedKeyFromTip` misses. So also treat
-  // such a tip as followed once the knobs have the solution's values.
+  // By convention the last tip names its keys. An earlier one may only hint at a knob, which `hasUsedKeyFromTip`
+  // misses, so it also counts as followed once the knobs have the solution's values.
   const wanted = completeKnobSettings(session.lab, goal.solution.settings)
   const knobsToChange = session.lab.knobs.filter(
     ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],

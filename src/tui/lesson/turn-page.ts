@@ -24,9 +24,10 @@ export interface PageTransition extends Transition<LessonState> {
 const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
   if (task.kind !== 'answer') return []
   const { id, options } = task.prediction
-  if (lessonProgress(progress, lesson.id).predictions.get(id)?.truth !== null) return []
-  const truth = options[task.correctIndex]?.id ?? ''
-  // The event requires an `option` as well as `truth`, so both get the same id.
+  const saved = lessonProgress(progress, lesson.id).predictions.get(id)
+  const truth = options[task.correctIndex]?.id
+  if (saved === undefined || saved.truth !== null || truth === undefined) return []
+  // The journal's format requires `option`, which in older events is the outcome that the learner reported.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
@@ -69,14 +70,11 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
-  // The new page may continue the previous page's run. After a jump, that run is rebuilt as if the skipped goals had
-  // been solved. When turning back, the current run is discarded, because it would show what happened on a later page.
-  const runToContinue =
-    jumpTarget !== null || lesson.pages[to - 1]?.skipped
-      ? runWithEarlierGoalsSolved(lesson, lab, to)
-      : direction === 1
-        ? state.running
-        : null
+  // The new page may continue the run of the page before it. If the learner did not come through that page, its run is
+  // rebuilt with the goals solved. Otherwise, turning back discards the current run, which shows a later page's events.
+  const followsBypassedPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
+  const currentRun = direction === 1 ? state.running : null
+  const runToContinue = followsBypassedPage ? runWithEarlierGoalsSolved(lesson, lab, to) : currentRun
   const turned = openPage(lesson, lab, to, progress, runToContinue)
   const savedQuestions = state.task.kind === 'questions' ? state.task : state.savedQuestions
   const next: LessonState = {

@@ -24,29 +24,39 @@ interface GradedOption extends OptionFeedback {
   readonly showsExplanation: boolean
 }
 
+type DisplayedOption = Omit<GradedOption, 'prefix'>
+
 /**
- * The graded options in display order. An ordering question lists its steps in the right order, and shows the
- * explanation of only one step. That is the first step that the learner misplaced or, if they misplaced none, the last
- * step.
+ * The steps of an ordering question, in the right order. A misplaced step is drawn like a wrongly chosen option. Only
+ * one step is explained: the first that the learner misplaced or, if there is none, the last.
  */
-const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[] => {
-  const { form, displayOrder, picked } = quiz.question
-  const options = quiz.feedback?.grade.options ?? []
-  const displayed =
-    form === 'order' || form === 'number' ? options : displayOrder.flatMap(index => options[index] ?? [])
-  // In the grade of an ordering question, `chosen` means that the learner put the step in its right place.
-  const stepToExplain = options.find(({ chosen }) => !chosen) ?? options.at(-1)
-  return displayed.map((option, position) => {
-    const yours = ` (yours: ${picked.indexOf(position) + 1})`
-    const isMisplaced = form === 'order' && !option.chosen
-    const graded = isMisplaced ? { ...option, say: option.say + yours, right: false, chosen: true } : option
+const displayedSteps = (steps: readonly OptionFeedback[], picked: readonly number[]): readonly DisplayedOption[] => {
+  const firstMisplaced = steps.findIndex((_, index) => picked[index] !== index)
+  const explainedIndex = firstMisplaced < 0 ? steps.length - 1 : firstMisplaced
+  return steps.map(({ say, why }, index) => {
+    const isInRightPlace = picked[index] === index
     return {
-      ...graded,
-      prefix: [...(form === 'number' ? [] : line(`${position + 1} `, 'dim')), optionMarkOf(graded, quiz, theme)],
-      showsExplanation: form === 'order' ? option === stepToExplain : option.chosen || option.right,
+      say: isInRightPlace ? say : `${say} (yours: ${picked.indexOf(index) + 1})`,
+      why,
+      right: isInRightPlace,
+      chosen: true,
+      showsExplanation: index === explainedIndex,
     }
   })
 }
+
+const displayedOptions = ({ question, feedback }: QuizState): readonly DisplayedOption[] => {
+  const options = feedback?.grade.options ?? []
+  if (question.form === 'order') return displayedSteps(options, question.picked)
+  const ordered = question.form === 'number' ? options : question.displayOrder.flatMap(index => options[index] ?? [])
+  return ordered.map(option => ({ ...option, showsExplanation: option.chosen || option.right }))
+}
+
+const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[] =>
+  displayedOptions(quiz).map((option, position) => {
+    const number = quiz.question.form === 'number' ? [] : line(`${position + 1} `, 'dim')
+    return { ...option, prefix: [...number, optionMarkOf(option, quiz, theme)] }
+  })
 
 /**
  * An option's explanation. If the learner got the option wrong, it starts with a phrase such as "Not quite.", because a
@@ -59,12 +69,10 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { question }: QuizS
 
 /**
  * Tells a learner who was sure but wrong that the question comes back early in the spaced-repetition review. Generated
- * questions never come back. They are recognised by their `figure` (a diagram), which no other question has.
+ * questions never come back.
  */
 const drawReviewNote = (quiz: QuizState, columns: number): LineBlock =>
-  quiz.feedback?.certainty === CERTAINTY_SURE &&
-  !quiz.feedback.grade.right &&
-  currentQuizItem(quiz).figure === undefined
+  quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizItem(quiz).isGenerated
     ? wrapHanging([], line('You were sure, so this comes back early in your review.', 'unknown'), columns)
     : []
 

@@ -7,11 +7,12 @@ export type LineBlock = readonly Line[]
 export const joinWithBlankRows = (blocks: readonly LineBlock[]): LineBlock =>
   blocks.flatMap(block => (block.length === 0 ? [] : [blankLine, ...block])).slice(1)
 
-/**
- * Returns the first block, which is a heading, and as many of the following blocks as fit in `rows`. Empty if only the
- * heading would fit.
- */
-export const takeBlocksThatFit = (blocks: readonly LineBlock[], rows: number): readonly LineBlock[] => {
-  const fitting = blocks.filter((_, index) => blocks.slice(0, index + 1).flat().length <= rows)
-  return fitting.length > 1 ? fitting : []
+/** As many of the first blocks as fit in `rows`. */
+export const takeBlocksThatFit = (blocks: readonly LineBlock[], rows: number): readonly LineBlock[] =>
+  blocks.filter((_, index) => blocks.slice(0, index + 1).flat().length <= rows)
+
+/** A heading with as many of the blocks as fit in `rows`. Empty if only the heading would fit. */
+export const sectionThatFits = (heading: Line, blocks: readonly LineBlock[], rows: number): LineBlock => {
+  const fitting = takeBlocksThatFit(blocks, rows - 1)
+  return fitting.length === 0 ? [] : [heading, ...fitting.flat()]
 }

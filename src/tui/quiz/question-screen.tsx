@@ -100,28 +100,27 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
   )
 }
 
+/** The rows below a lesson's heading with both panes (at 80x24), and with one (at 60x18). */
+const LESSON_PROSE_ROWS = { sideBySide: 17, singlePane: 12 }
+
 interface QuestionProseProps {
   readonly quiz: QuizState
   readonly isSideBySide: boolean
-  /** Whether the stage shows a prediction's run. The explanations are hidden until the learner leaves the run. */
   readonly isRunOnStage?: boolean
-  /**
-   * The rows available. The default is the room below a lesson's heading: 17 rows with both panes (80x24), or 12 rows
-   * with one (60x18).
-   */
   readonly rows?: number
 }
 
 /**
- * A question and its options. Once it is answered, each explanation appears below its option, unless a figure or code
- * is beside the prose: `drawQuestionStage` then draws the explanations. A "choose a line" question has its options on
- * the stage, so only the explanations appear here.
+ * A question and its options. Once it is answered, each explanation appears below its option, with three exceptions:
+ * - While a prediction's run is on the stage, the explanations wait until the learner leaves the run.
+ * - If a figure or code is beside the prose, `drawQuestionStage` draws the explanations.
+ * - A "choose a line" question has its options on the stage, so only the explanations appear here.
  */
 export const QuestionProse = ({
   quiz,
   isSideBySide,
   isRunOnStage = false,
-  rows = isSideBySide ? 17 : 12,
+  rows = isSideBySide ? LESSON_PROSE_ROWS.sideBySide : LESSON_PROSE_ROWS.singlePane,
 }: QuestionProseProps): ReactNode => {
   const theme = useTheme()
   const columns = useContext(ProseColumnsContext)

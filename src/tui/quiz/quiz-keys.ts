@@ -1,11 +1,18 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
+import { gradeAnswer } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Transition } from '../screen/transition.ts'
 import { playQuizRun } from './prediction-run.ts'
 import { onQuestionKey } from './question.ts'
-import { countItemAttempts, currentQuizItem, isAnswerRecorded, type QuizState, showFeedback } from './quiz-state.ts'
+import {
+  countItemAttempts,
+  currentQuizItem,
+  includesAnswerBeingSaved,
+  type QuizState,
+  showFeedback,
+} from './quiz-state.ts'
 import {
   advanceToNextQuestion,
   canStartQuizRound,
@@ -35,7 +42,7 @@ export const onQuizItemKey = (
   const next = { ...quiz, question, answerBeingSaved: answered }
   if (answered === null) return { quiz: next, events: [] }
   const item = currentQuizItem(quiz)
-  const right = showFeedback(next).feedback?.grade.right ?? false
+  const { right } = gradeAnswer(item, answered.answer)
   const attempt = countItemAttempts(progress, lesson, item) + 1
   return {
     quiz: next,
@@ -50,12 +57,12 @@ export const QUIZ_ROUND_KEY = 'r'
 /** The key on the result screen that asks the wrongly answered questions again. */
 export const QUIZ_RETRY_KEY = '!'
 
-const withQuestionRequest = (state: TopicQuiz): Transition<TopicQuiz> => ({ state, effects: requestQuestion(state) })
+const withQuestionLoading = (state: TopicQuiz): Transition<TopicQuiz> => ({ state, effects: requestQuestion(state) })
 
 const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
   if (action === 'next' || action === 'back') return { state, leaves: 'back' }
   if (id === QUIZ_RETRY_KEY && mistakesOf(state).length > 0)
-    return withQuestionRequest(retryMistakes(state, context.progress))
+    return withQuestionLoading(retryMistakes(state, context.progress))
   const { pages, current } = paginateWeakLessons(state, context)
   const weakLessonsPage = current + (id === 'right' ? 1 : id === 'left' ? -1 : 0)
   if (weakLessonsPage !== current && weakLessonsPage in pages) return { state: { ...state, weakLessonsPage } }
@@ -71,7 +78,7 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
   const { id, action } = key
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
-    return withQuestionRequest(startOrResumeQuizRound(state.topic, course, progress))
+    return withQuestionLoading(startOrResumeQuizRound(state.topic, course, progress))
   if (state.source === null) return onResultKey(state, key, context)
   if (action === 'back') {
     // If anything has been answered, the learner sees their score before they leave.
@@ -86,7 +93,7 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
   if (id === 'space') return { state: playQuizRun(state) }
   if (action !== 'next') return { state }
   if (state.predictionPage !== undefined) return { state: { ...state, predictionPage: undefined } }
-  return withQuestionRequest(advanceToNextQuestion(state, progress))
+  return withQuestionLoading(advanceToNextQuestion(state, progress))
 }
 
 /**
@@ -94,6 +101,6 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
  * the question is a prediction, plays its run.
  */
 export const onQuizProgressRecorded = (state: TopicQuiz, events: readonly NewProgressEvent[]): TopicQuiz =>
-  state.quiz !== null && isAnswerRecorded(state.quiz, events)
+  state.quiz !== null && includesAnswerBeingSaved(events, state.quiz)
     ? playQuizRun({ ...state, quiz: showFeedback(state.quiz) })
     : state

@@ -35,6 +35,7 @@ const titleOf = ({ topic, source, resultsBeforeRetry }: TopicQuiz): string => {
 const describeTeachingLesson = ({ source, quiz }: TopicQuiz, { course }: ScreenContext): string | null => {
   if (source === null || !quiz?.feedback) return null
   const { title, page } = teachingLessonOf(course, source)
+  // If no page teaches the question, `title` only names the lesson or track whose quiz holds it.
   return page === undefined ? null : `From the lesson "${sanitizeLine(title)}"`
 }
 

@@ -13,11 +13,12 @@ export interface QuizState {
   readonly items: readonly ResolvedQuizItem[]
   readonly itemIndex: number
   /**
-   * How many times each question was asked before, by its index in `items`. A missing entry means 0. Null until the
-   * counts have been read from the learner's progress. A count seeds the shuffle of the options, so that a repeated
-   * question looks different.
+   * How many times each question was asked before, by its index in `items`. The count seeds the shuffle of the options,
+   * so that a repeated question looks different.
    */
-  readonly timesAsked: readonly number[] | null
+  readonly timesAsked: readonly number[]
+  /** Whether `resumeLessonQuiz` has applied the learner's saved answers. */
+  readonly isResumed: boolean
   /**
    * The quiz's id, which is saved with each answer to record where it was given. Undefined for a first attempt at the
    * questions inside a lesson. Otherwise it is one of:
@@ -72,17 +73,23 @@ export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly 
   return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? shuffled
 }
 
-/**
- * Starts a quiz, carrying over the fields in `from`, such as `itemIndex` (default 0). Undefined if there is no question
- * at that index.
- */
-export const startQuiz = (items: readonly ResolvedQuizItem[], from: Partial<QuizState> = {}): QuizState | undefined => {
-  const { itemIndex = 0, timesAsked = null, results = [] } = from
-  const item = items[itemIndex]
+/** Asks the question at `itemIndex`. Undefined if there is none. */
+export const goToQuizItem = (
+  quiz: Pick<QuizState, 'items' | 'id' | 'timesAsked' | 'isResumed' | 'results'>,
+  itemIndex: number,
+): QuizState | undefined => {
+  const item = quiz.items[itemIndex]
   if (item === undefined) return undefined
-  const question = createQuestionState(formOf(item), optionOrderOf(item, timesAsked?.[itemIndex]))
-  return { ...from, items, itemIndex, timesAsked, results, question, answerBeingSaved: null, feedback: null }
+  const question = createQuestionState(formOf(item), optionOrderOf(item, quiz.timesAsked[itemIndex]))
+  return { ...quiz, itemIndex, question, answerBeingSaved: null, feedback: null }
 }
+
+/** Starts a quiz at its first question. Undefined if it has none. */
+export const startQuiz = (
+  items: readonly ResolvedQuizItem[],
+  options: Partial<Pick<QuizState, 'id' | 'timesAsked'>> = {},
+): QuizState | undefined =>
+  goToQuizItem({ items, timesAsked: items.map(() => 0), isResumed: false, results: [], ...options }, 0)
 
 /** How many times the learner has answered this question of the lesson with the id `lesson`. */
 export const countItemAttempts = (progress: Progress, lesson: string, { id }: ResolvedQuizItem): number =>
@@ -94,15 +101,11 @@ export const currentQuizItem = (quiz: QuizState): ResolvedQuizItem => {
   return item
 }
 
-/** Whether these progress events include the answer that the quiz is saving. */
-export const isAnswerRecorded = (quiz: QuizState, events: readonly NewProgressEvent[]): boolean =>
+export const includesAnswerBeingSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean =>
   quiz.answerBeingSaved !== null &&
   events.some(event => event.kind === 'answered' && event.item === currentQuizItem(quiz).id)
 
-/**
- * Grades the submitted answer and shows the feedback. The screens wait until the answer has been saved before they use
- * the result.
- */
+/** Grades the submitted answer, and adds it to `feedback` and `results`. Call it once the answer has been saved. */
 export const showFeedback = (quiz: QuizState): QuizState => {
   if (!quiz.answerBeingSaved) return quiz
   const itemGrade = gradeAnswer(currentQuizItem(quiz), quiz.answerBeingSaved.answer)
@@ -116,5 +119,4 @@ export const showFeedback = (quiz: QuizState): QuizState => {
 }
 
 /** Moves to the next question. Undefined after the last one. */
-export const advanceToNextItem = (quiz: QuizState): QuizState | undefined =>
-  startQuiz(quiz.items, { ...quiz, itemIndex: quiz.itemIndex + 1 })
+export const advanceToNextItem = (quiz: QuizState): QuizState | undefined => goToQuizItem(quiz, quiz.itemIndex + 1)

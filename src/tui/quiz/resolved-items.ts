@@ -10,6 +10,7 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
  */
 export type ResolvedQuizItem = Exclude<QuizItem, { kind: 'run' }> & {
   readonly figure?: QuestionFigure
+  readonly isGenerated?: boolean
   /** The prediction that this question was made from. Both have their options in the same order. */
   readonly sourcePrediction?: Prediction
   /** Whether to show the options without blank rows between them, to save room. */

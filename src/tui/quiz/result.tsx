@@ -8,7 +8,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { Layout, Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapHanging } from '../wrap-text.ts'
-import { joinWithBlankRows, takeBlocksThatFit } from './line-blocks.ts'
+import { joinWithBlankRows, sectionThatFits } from './line-blocks.ts'
 import type { ItemResult } from './quiz-state.ts'
 import type { ResolvedQuizItem } from './resolved-items.ts'
 
@@ -59,7 +59,7 @@ export const drawCorrectItems = (
     lines => lines.length <= rows,
   )
   if (items.length === 0) return []
-  return fullList ?? takeBlocksThatFit([[line('Some of what you got right', 'dim')], ...items.map(stemOf)], rows).flat()
+  return fullList ?? sectionThatFits(line('Some of what you got right', 'dim'), items.map(stemOf), rows)
 }
 
 /**

@@ -25,21 +25,14 @@ export type LoadedQuizItem = ResolvedQuizItem & { readonly predictionPage?: Less
 /** The state of a stand-alone quiz on a topic, such as a track or a lesson. It loads one question at a time. */
 export interface TopicQuiz {
   readonly topic: QuizTopic
-  /**
-   * The quiz's id, which is saved with each answer to record where it was given. It is the topic's id if all the
-   * topic's questions are asked. If a large topic is asked in short rounds, the round's number is appended, as in `#2`.
-   * In a second try at the mistakes, the id is `retry`.
-   */
+  /** Becomes the `QuizState.id` of each question, and so is saved with each answer. */
   readonly id: string
   /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
   readonly sources: readonly QuestionSource[]
   readonly questionIndex: number
   /** Identifies the current question. Null once the quiz is over and shows its result screen. */
   readonly source: QuestionSource | null
-  /**
-   * The state of the current question only. It is held as a quiz with a single item. Null while the question is
-   * loading, and on the result screen.
-   */
+  /** A quiz of just the current question. Null while that question is loading, and on the result screen. */
   readonly quiz: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
@@ -133,10 +126,12 @@ export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, pr
  */
 export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
   const fullQuiz = startOrResumeFullQuiz(topic, progress)
-  const latest = answersTo(topic.handWrittenSets, progress).findLast(({ quiz }) => quiz?.split('#')[0] === topic.id)
-  return !topic.hasRounds || (fullQuiz.questionIndex > 0 && latest?.quiz === topic.id)
-    ? fullQuiz
-    : startOrResumeQuizRound(topic, course, progress)
+  // The full quiz has the topic's id, and a round has an id such as `fallacies#2`.
+  const latest = answersTo(topic.handWrittenSets, progress).findLast(
+    ({ quiz }) => quiz === topic.id || quiz?.startsWith(`${topic.id}#`),
+  )
+  const stoppedInFullQuiz = fullQuiz.questionIndex > 0 && latest?.quiz === topic.id
+  return !topic.hasRounds || stoppedInFullQuiz ? fullQuiz : startOrResumeQuizRound(topic, course, progress)
 }
 
 /**
@@ -148,7 +143,7 @@ export const canStartQuizRound = ({ topic, id, source, quiz }: TopicQuiz): boole
   // the full quiz, which has the topic's id, until the learner begins to answer the current question.
   (source === null || (id === topic.id && quiz !== null && isQuestionUntouched(quiz.question)))
 
-/** The effect that loads the current question, if there is one. */
+/** Empty once the quiz is over. */
 export const requestQuestion = ({ source }: TopicQuiz): readonly AppEffect[] =>
   source === null ? [] : [{ type: 'load-question', source }]
 
@@ -166,7 +161,7 @@ export const onQuestionLoaded = (
   const timesAsked = [countItemAttempts(progress, lessonIdForAnswer(source), item)]
   return {
     ...state,
-    quiz: startQuiz([item], { id: state.id, timesAsked }) ?? null,
+    quiz: startQuiz([{ ...item, isGenerated: source.kind === 'generated' }], { id: state.id, timesAsked }) ?? null,
     predictionPage: item.predictionPage,
   }
 }

@@ -16,7 +16,7 @@ import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, type Size } from '../screen/layout.ts'
 import { stringWidth } from '../width.ts'
 import { wrapHanging } from '../wrap-text.ts'
-import { joinWithBlankRows, type LineBlock, takeBlocksThatFit } from './line-blocks.ts'
+import { joinWithBlankRows, type LineBlock, sectionThatFits, takeBlocksThatFit } from './line-blocks.ts'
 import { CERTAINTY_KEYS } from './question.ts'
 import { drawCorrectItems, formatScore } from './result.tsx'
 import { firstTryResults, rankedMisconceptions, type TopicQuiz } from './topic-quiz.ts'
@@ -108,9 +108,8 @@ const drawWeakLessons = (state: TopicQuiz, context: ScreenContext, table: Table)
 }
 
 /**
- * Lists the lessons in `scores` on which every answer was right. Skipping is suggested for an unstarted lesson with at
- * least `MIN_RIGHT_ANSWERS_TO_SKIP_LESSON` right answers that were not guesses. `unstartedLessonScores` counts those
- * over this and all earlier stand-alone quizzes.
+ * Lists the lessons on which every answer in this quiz (`scores`) was right, and marks those that seem safe to skip.
+ * `unstartedLessonScores` has the scores of the unstarted ones, summed over all quizzes so far.
  */
 const drawFlawlessLessons = (
   scores: readonly LessonScore[],
@@ -129,16 +128,14 @@ const drawFlawlessLessons = (
           columns,
         )
       : []
-  const blocks = [
-    table.heading('No mistakes', ''),
-    ...flawless
-      .toSorted((a, b) => Number(isSafeToSkip(b)) - Number(isSafeToSkip(a)))
-      .map(score => table.row('', score, isSafeToSkip(score) ? 'you might skip this lesson' : '')),
-  ]
-  const room = rows - caveat.length
+  const heading = table.heading('No mistakes', '')
+  const blocks = flawless
+    .toSorted((a, b) => Number(isSafeToSkip(b)) - Number(isSafeToSkip(a)))
+    .map(score => table.row('', score, isSafeToSkip(score) ? 'you might skip this lesson' : ''))
+  const room = rows - heading.length - caveat.length
   const visible = takeBlocksThatFit(blocks, blocks.flat().length <= room ? room : room - 1)
   const more = visible.length < blocks.length ? [line(`  and ${blocks.length - visible.length} more`, 'dim')] : []
-  return visible.length === 0 ? [] : [...visible.flat(), ...more, ...caveat]
+  return visible.length === 0 ? [] : [...heading, ...visible.flat(), ...more, ...caveat]
 }
 
 /** The misconceptions behind the wrong answers, each with its correction, as many as fit. */
@@ -149,7 +146,7 @@ const drawMisconceptions = (state: TopicQuiz, { course, theme }: ScreenContext, 
       ...wrapHanging(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(belief), 'dim'), columns),
       ...wrapHanging(line('  '), line(sanitizeLine(fact)), columns),
     ])
-  return takeBlocksThatFit([[line('Beliefs that often lead to such mistakes', 'strong')], ...entries], rows).flat()
+  return sectionThatFits(line('Beliefs that often lead to such mistakes', 'strong'), entries, rows)
 }
 
 /** Draws the result screen: the score, what to read and what to skip, and then whatever else fits. */

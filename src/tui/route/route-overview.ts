@@ -15,7 +15,7 @@ import { wrapHanging, wrapText } from '../wrap-text.ts'
 export interface RouteOverviewState {
   readonly route: Route
   readonly part: 'introduction' | 'summary'
-  readonly scrolled: number
+  readonly scrolledRows: number
 }
 
 const MAX_COLUMNS = 78
@@ -61,10 +61,10 @@ const drawSummary = ({ stops }: Route, columns: number): readonly Line[] => [
 
 /** The part of a route's overview that is visible at its scroll position. */
 export const routeOverviewWindow = (
-  { route, part, scrolled }: RouteOverviewState,
+  { route, part, scrolledRows }: RouteOverviewState,
   context: ScreenContext,
 ): ScrollWindow => {
   const columns = Math.min(context.size.columns - 2, MAX_COLUMNS)
   const lines = part === 'introduction' ? drawIntroduction(route, columns, context) : drawSummary(route, columns)
-  return scrollWindow(lines, context, scrolled)
+  return scrollWindow(lines, context, scrolledRows)
 }

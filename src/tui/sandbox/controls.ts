@@ -71,16 +71,17 @@ const COMMAND_LOG_ROWS = 3
  * watching (`lab.openAtMs`).
  */
 const drawCommandLog = ({ lab, commandLog }: Run, layout: Layout, rows: number): readonly Line[] => {
+  if (rows <= 0) return []
   const entries = commandLog
     .filter(
       ({ isScheduledByKeyPress, state, atUs }) =>
         !isScheduledByKeyPress && state === 'done' && atUs !== null && atUs >= lab.openAtMs * 1000,
     )
     .filter(({ command }) => !isKnobCommand(lab, command.do))
-    .slice(-layout.rows)
+    .slice(-rows)
     .map(({ command, atUs }) => `${Number(((atUs ?? 0) / 1e6).toFixed(2))} s ${describeCommandInLab(lab, command.do)}`)
     .map(text => wrapText(sanitizeLine(text), layout.proseColumns))
-  while (entries.flat().length > Math.max(0, rows)) entries.shift()
+  while (entries.flat().length > rows) entries.shift()
   return entries.flat()
 }
 

@@ -23,24 +23,24 @@ export interface FindingSearchTask {
    * found is shrunk to just the commands that are needed to produce the finding.
    */
   readonly usesSyntheticRequests: boolean
-  /** The current knob settings. They may have changed since the run on the screen started. */
+  /** The knob settings with which the exhaustive search starts its runs. They are the current ones. */
   readonly settings: KnobSettings
   /**
-   * The client requests that the learner sent without using a lab key. If empty, the exhaustive search takes them from
-   * the lab keys that are bound only to requests.
+   * The client requests that the exhaustive search interleaves: those that the learner chose from a menu, without any
+   * that a lab key sent. If there are none, `requestsToInterleave` takes the lab's keys that send only requests.
    */
   readonly requests: readonly ScheduledCommand[]
   readonly finding: FindingName
 }
 
-/**
- * A report from the search for a finding: what it is doing (`status`), the `run` that it found, or `why` it found none.
- */
-export interface FindingSearchProgress {
-  readonly status: string
-  readonly run: RunInputs | null
-  readonly why: string | null
-}
+/** A report from the search for a finding. */
+export type FindingSearchProgress =
+  /** The search goes on, and `status` says what it is doing. */
+  | { readonly status: string; readonly run: null; readonly why: null }
+  /** The search has found a run. */
+  | { readonly status: ''; readonly run: RunInputs; readonly why: null }
+  /** The search has ended without a run, and `why` tells the learner the reason. */
+  | { readonly status: ''; readonly run: null; readonly why: string }
 
 /**
  * The sandbox's mode while the learner chooses from a paged menu which finding to look for, or while the search runs.
@@ -80,9 +80,10 @@ export const seekToFinding = (running: RunningLab, finding: FindingName): Runnin
     session.advanceTo(Math.max(session.nowUs, session.lab.untilUs), { events: MAX_LOOKAHEAD_EVENTS })
   const extended = session.findings.some(isWanted) ? session : later()
   const found = extended.findings.find(isWanted)
-  return found === undefined
-    ? null
-    : withSession(withSession(running, extended), extended.seek({ index: found.atIndex + 1 }))
+  if (found === undefined) return null
+  // Visit the later moment first, so that its story lines stay visible after the rewind.
+  const withFullStory = withSession(running, extended)
+  return withSession(withFullStory, extended.seek({ index: found.atIndex + 1 }))
 }
 
 /**
@@ -98,7 +99,7 @@ const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
  */
 const prepareSeedSweep = (session: Session): Pick<FindingSearchTask, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session
-  const seedSweep = { ...createSweepMode(session).task, count: SEEDS_TO_TRY }
+  const seedSweep = { ...createSweepMode(session).sweep, count: SEEDS_TO_TRY }
   const sendsRequest = (command: Command): boolean =>
     requestsToInterleave(lab, [{ do: command, when: { type: 'soon' } }]) !== null
   if (commands.some(({ do: command }) => sendsRequest(command))) return { seedSweep, usesSyntheticRequests: false }

@@ -154,10 +154,10 @@ export const onSandboxKey = (
   const isHidden = focus === 'stage' && !layoutOf(size).isSideBySide && !theme.screenReader
   const transition = isHidden && hasMenu(state) && /^[0-9]$/.test(key.id) ? { state } : onModeKey(state, key)
   if (transition.state.mode.kind === 'letters') return { ...transition, focus: 'stage' }
-  // The timeline would cover the menu, so return to the default view, which is called `page`.
-  const view = transition.state.view === 'timeline' ? 'page' : transition.state.view
+  // The timeline would cover the menu, so return to the sandbox's usual panels.
+  const stageMode = transition.state.stageMode === 'timeline' ? 'page' : transition.state.stageMode
   return hasMenu(transition.state)
-    ? { ...transition, state: { ...transition.state, view }, focus: 'prose' }
+    ? { ...transition, state: { ...transition.state, stageMode }, focus: 'prose' }
     : transition
 }
 
@@ -190,8 +190,9 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   if (action === 'letters') return change(paused, { mode: { kind: 'letters' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.running.session) })
   if (action === 'search-for-finding') return change(paused, { selection: null, mode: { kind: 'findings', page: 0 } })
-  if (action === 'back' && state.selection === null && state.view === 'page') return { state: paused, leaves: 'back' }
-  if (action === 'back') return change(state, state.selection === null ? { view: 'page' } : { selection: null })
+  if (action === 'back' && state.selection === null && state.stageMode === 'page')
+    return { state: paused, leaves: 'back' }
+  if (action === 'back') return change(state, state.selection === null ? { stageMode: 'page' } : { selection: null })
   const running = state.replacedRuns.at(-1)
   if (action === 'undo' && running !== undefined && !state.running.session.canUndo) {
     const replacedRuns = state.replacedRuns.slice(0, -1)
@@ -216,7 +217,7 @@ const idOf = (selection: Exclude<MapSelection, { type: 'link' }>): string =>
  * clears the selection. Clicks are ignored while the stage shows the story's timeline or the charts of a seed sweep.
  */
 export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y: number): SandboxState => {
-  if (state.view === 'timeline' || state.mode.kind === 'sweep') return state
+  if (state.stageMode === 'timeline' || state.mode.kind === 'sweep') return state
   const hit = hitTestStage(state.running, layout, x, y, sandboxStageOptions(state.running, state, layout))
   const selection =
     selectableItems(state.running).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null

@@ -165,7 +165,7 @@ const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): 
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
 export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): ReactNode => {
-  const { running, selection, mode, leftOut, isStoryCausallyFiltered, view } = state
+  const { running, selection, mode, leftOut, isStoryCausallyFiltered, stageMode } = state
   const { session } = running
   const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
@@ -180,15 +180,18 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
           { key: 'u', label: 'undo' },
         ]
       : []),
-    { key: 'esc', label: hasNoMenu && mode.kind === 'run' && leftOut === null && view === 'page' ? 'leave' : 'close' },
+    {
+      key: 'esc',
+      label: hasNoMenu && mode.kind === 'run' && leftOut === null && stageMode === 'page' ? 'leave' : 'close',
+    },
     ...(hasNoMenu && leftOut === null ? toolKeyHints(state) : []),
-    ...tabHints(nextSandboxTabDestination(state, context), view, layout.isSideBySide),
+    ...tabHints(nextSandboxTabDestination(state, context), stageMode, layout.isSideBySide),
     { key: '?', label: 'more' },
   ]
   const common = { context, title: `Sandbox  ${session.lab.title}`, keys: modeKeyHints(state, size), commonKeyHints }
   const isFullWidth =
     mode.kind !== 'sweep' &&
-    view === 'timeline' &&
+    stageMode === 'timeline' &&
     (layout.isSideBySide || context.focus === 'stage') &&
     !theme.screenReader
   const rows = useMemo(() => {
@@ -198,9 +201,9 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
     if (isFullWidth) return drawTimeline(story, lanesOfRun(visible), size.columns - 2, layout.rows, theme)
     return drawStage(visible, layout, theme, {
       story,
-      ...sandboxStageOptions(visible, { view, selection, mode, isStoryCausallyFiltered }, layout),
+      ...sandboxStageOptions(visible, { stageMode, selection, mode, isStoryCausallyFiltered }, layout),
     })
-  }, [visible, session, layout, size, theme, selection, mode, isStoryCausallyFiltered, view, isFullWidth])
+  }, [visible, session, layout, size, theme, selection, mode, isStoryCausallyFiltered, stageMode, isFullWidth])
   const { lab, commandLog, settings } = session
   const controls = useMemo(
     () => paintLines(drawSandboxControls({ lab, commandLog, settings }, size, theme), theme),

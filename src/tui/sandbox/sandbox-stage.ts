@@ -30,15 +30,15 @@ const viewsOf = (lab: Lab, { isTall }: Layout): readonly ViewName[] => {
 export const sandboxStageOptions = (
   running: DrawableLab,
   {
-    view,
+    stageMode,
     selection,
     mode,
     isStoryCausallyFiltered,
-  }: Pick<SandboxState, 'view' | 'selection' | 'mode' | 'isStoryCausallyFiltered'>,
+  }: Pick<SandboxState, 'stageMode' | 'selection' | 'mode' | 'isStoryCausallyFiltered'>,
   layout: Layout,
 ): StageOptions => {
   const options = {
-    views: viewsInStageMode(view, viewsOf(running.session.lab, layout)),
+    views: viewsInStageMode(stageMode, viewsOf(running.session.lab, layout)),
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
@@ -52,16 +52,15 @@ export const sandboxStageOptions = (
 }
 
 /**
- * The pane and the `view` that `tab` leads to next. Null if `tab` must not change the view: while `mode` is not `run`,
- * or while a small screen has the selection's menu open. `tab` then only switches panes, which has no visible effect if
- * both panes are shown.
+ * Where `tab` leads next. Null if it must leave the stage as it is: outside the `run` mode, or while a small screen has
+ * the selection's menu open. `onTabKey` then at most moves the focus to the other pane.
  */
 export const nextSandboxTabDestination = (
-  { running, view, selection, mode }: SandboxState,
+  { running, stageMode, selection, mode }: SandboxState,
   context: ScreenContext,
 ): TabDestination | null => {
   const { lab } = running.session
   const layout = layoutOf(context.size)
   const isBusy = mode.kind !== 'run' || (selection !== null && !layout.isSideBySide)
-  return isBusy ? null : nextTabDestination(view, viewsOf(lab, layout), lab, context)
+  return isBusy ? null : nextTabDestination(stageMode, viewsOf(lab, layout), lab, context)
 }

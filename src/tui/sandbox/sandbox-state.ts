@@ -24,11 +24,8 @@ export interface SandboxDemo {
   readonly about: string
   /** What the learner can do after watching the demo. */
   readonly hint: string
-  /**
-   * The id of the goal at which playback stops. Without a goal, playback stops as usual, but not while commands
-   * scheduled by a key press are pending.
-   */
-  readonly goal?: string
+  /** The id of the goal at which playback stops, if any. */
+  readonly stopAtGoal?: string | undefined
 }
 
 /**
@@ -42,10 +39,6 @@ export const RUN_MODE: SandboxMode = { kind: 'run' }
 
 /** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
-  /**
-   * The lab's id. When the learner leaves the sandbox, the app keeps its state under this id for as long as the app
-   * runs.
-   */
   readonly name: string
   readonly running: RunningLab
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
@@ -56,7 +49,8 @@ export interface SandboxState {
   readonly leftOut: { readonly index: number; readonly original: RunningLab } | null
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
-  readonly view: StageMode
+  /** A sandbox has no lesson page, so `page` stands for its own usual panels (see `sandboxStageOptions`). */
+  readonly stageMode: StageMode
   /** The runs that were on the stage before a search showed its result, oldest first. Undo restores them. */
   readonly replacedRuns: readonly RunningLab[]
   /** Set if the sandbox opened with a ready-made run from the atlas or `netsplit gallery`. */
@@ -77,7 +71,7 @@ export const openSandbox = (lab: Lab, run: RunInputs, atUs: number | null = null
   mode: RUN_MODE,
   leftOut: null,
   isStoryCausallyFiltered: false,
-  view: 'page',
+  stageMode: 'page',
   replacedRuns: [],
 })
 
@@ -94,31 +88,31 @@ export const countPendingKeyCommands = ({ session }: RunningLab): number =>
 /** Opens one of the classic failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
 export const openFromGallery = (entry: GalleryEntry, lab: Lab, run: RunInputs): SandboxState => {
   const hint = `Press ! to start again. The lesson ${entry.lesson} explains this run.`
-  const state = openDemo({ ...entry, hint }, lab, run)
+  const state = openDemo({ title: entry.title, about: entry.about, hint, stopAtGoal: entry.goal }, lab, run)
   return { ...state, running: { ...state.running, script: run.commands ?? [] } }
 }
 
-/**
- * Advances the sandbox's playback by `elapsedMs` of real time. Playback normally speeds up the longer it has been
- * watched (`watchedMs`), and stops when there is nothing more to see. A ready-made run (`demo`) is different:
- *
- * - With a goal, it keeps its speed and stops at the goal. Once the learner gives a command, it plays like any run.
- * - Without a goal, it neither speeds up nor stops while commands scheduled by a key press are pending.
- */
-export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
-  const { demo, running: before } = state
+/** Playback speeds up the longer it has been watched, so resetting that time keeps its speed. */
+const withoutSpeedup = (running: Extract<RunningLab, { playing: true }>): RunningLab => ({ ...running, watchedMs: 0 })
+
+/** Advances a demo's playback. Unlike `tickLab`, it does not speed up before the demo has shown what it is about. */
+const tickDemo = ({ stopAtGoal }: SandboxDemo, before: RunningLab, elapsedMs: number): RunningLab => {
   const running = tickLab(before, elapsedMs)
-  if (demo === undefined || !before.playing) return { ...state, running }
-  const { goal } = demo
-  if (goal === undefined) {
-    if (countPendingKeyCommands(running) === 0 || running.session.ended) return { ...state, running }
-    return {
-      ...state,
-      running: { ...(running.playing ? running : tickLabWithoutAutoStop(before, elapsedMs)), watchedMs: 0 },
-    }
+  if (!before.playing) return running
+  if (stopAtGoal === undefined) {
+    // A demo's script may press a lab key, and playback must not stop until that key's delayed commands have run.
+    if (countPendingKeyCommands(running) === 0 || running.session.ended) return running
+    return withoutSpeedup(running.playing ? running : tickLabWithoutAutoStop(before, elapsedMs))
   }
-  if (!running.playing || before.session.canUndo || goal in before.session.goals) return { ...state, running }
-  return { ...state, running: goal in running.session.goals ? stopLab(running) : { ...running, watchedMs: 0 } }
+  const hasLearnerActed = before.session.canUndo
+  if (!running.playing || hasLearnerActed || stopAtGoal in before.session.goals) return running
+  return stopAtGoal in running.session.goals ? stopLab(running) : withoutSpeedup(running)
+}
+
+/** Advances the sandbox's playback by `elapsedMs` of real time. */
+export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
+  const { demo, running } = state
+  return { ...state, running: demo === undefined ? tickLab(running, elapsedMs) : tickDemo(demo, running, elapsedMs) }
 }
 
 /** Opens a fresh sandbox on the run that a search has found, and keeps the previous run for undo. */

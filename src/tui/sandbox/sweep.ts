@@ -20,9 +20,9 @@ import { wrapText } from '../wrap-text.ts'
 /** The sandbox's state while its stage shows the charts of a sweep: the same run repeated with many seeds. */
 export interface SweepMode {
   readonly kind: 'sweep'
-  readonly task: SeedSweep
+  readonly sweep: SeedSweep
   /** The combined results of the seeds that have been run so far; null until the first batch is done. */
-  readonly runs: LabRunResults | null
+  readonly results: LabRunResults | null
 }
 
 const SWEEP_RUN_COUNT = 1000
@@ -34,8 +34,8 @@ const SWEEP_RUN_COUNT = 1000
  */
 export const createSweepMode = ({ lab, seed, initialSettings: settings, commands, nowUs }: Session): SweepMode => ({
   kind: 'sweep',
-  task: { lab, inputs: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: SWEEP_RUN_COUNT },
-  runs: null,
+  sweep: { lab, inputs: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: SWEEP_RUN_COUNT },
+  results: null,
 })
 
 const percent = (share: number): number => Math.round(share * 100)
@@ -98,19 +98,23 @@ const fitCharts = (views: readonly ChartView[], rows: number): readonly ChartVie
  * Draws the charts of a seed sweep: how often each finding, such as a stale read, occurred (as a confidence interval),
  * and the request latencies. The charts update while the sweep runs.
  */
-export const drawSweep = ({ task, runs }: SweepMode, { rows, stageColumns }: Layout, theme: Theme): readonly Line[] => {
-  const done = runs?.count ?? 0
-  const views = viewsOf(runs)
-  const warningText = warningOf(runs)
+export const drawSweep = (
+  { sweep, results }: SweepMode,
+  { rows, stageColumns }: Layout,
+  theme: Theme,
+): readonly Line[] => {
+  const done = results?.count ?? 0
+  const views = viewsOf(results)
+  const warningText = warningOf(results)
   const warning = warningText === null ? [] : wrapText(line(warningText, 'unknown'), stageColumns)
   if (theme.screenReader) {
-    const results = views.flatMap(({ title, bars }) =>
+    const spoken = views.flatMap(({ title, bars }) =>
       bars.map(({ label, valueText }) => line(`${title}: ${label} ${valueText}`)),
     )
     // A screen reader gets only the final result.
-    return done < task.count ? [] : [...results, ...warning]
+    return done < sweep.count ? [] : [...spoken, ...warning]
   }
   const room = Math.max(0, rows - warning.length)
-  const progress = `${formatWithCommas(done)} of ${formatWithCommas(task.count)} runs`
+  const progress = `${formatWithCommas(done)} of ${formatWithCommas(sweep.count)} runs`
   return [...drawCharts(fitCharts(views, room), progress, stageColumns, room, theme), ...warning]
 }

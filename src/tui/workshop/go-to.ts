@@ -1,4 +1,4 @@
-import { allLessons } from '../../course/catalogue/course.ts'
+import { allLessons, type LessonSummary } from '../../course/catalogue/course.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Transition } from '../screen/transition.ts'
@@ -14,16 +14,26 @@ const goToExercise = (typed: string, { course }: ScreenContext): Transition<stri
     : { state: typed, leaves: 'home', effects: [{ type: 'open-exercise', id: exercise.id }] }
 }
 
+/** The highest page number that the lesson shows. */
+const lastPageNumberOf = (lesson: LessonSummary): number => {
+  // A workshop that hides pages renumbers the rest. Otherwise the optional pages, if any, follow the main path.
+  if (lesson.positions !== undefined) return lesson.positions.length
+  return lesson.optionalPages.at(-1)?.position ?? lesson.pages
+}
+
 /** Opens the page that was typed: "2.5" is the page that the second lesson shows as page 5. */
 const goToPage = (typed: string, context: ScreenContext): Transition<string> => {
   const lessons = allLessons(context.course)
   const [number = 0, page = 1] = typed.split('.').filter(Boolean).map(Number)
   const lesson = lessons[number - 1]
-  const lastPage = lesson?.positions?.length ?? lesson?.optionalPages.at(-1)?.position ?? lesson?.pages ?? 0
+  const lastPage = lesson === undefined ? 0 : lastPageNumberOf(lesson)
   if (lesson !== undefined && page >= 1 && page <= lastPage) {
-    // A workshop may hide some of a lesson's pages and renumber the rest. `positions` gives their original numbers.
-    const position = lesson.positions?.[page - 1] ?? page
-    return { state: typed, leaves: 'home', effects: [{ type: 'open-lesson', id: lesson.id, page: position }] }
+    const positionInFullLesson = lesson.positions?.[page - 1] ?? page
+    return {
+      state: typed,
+      leaves: 'home',
+      effects: [{ type: 'open-lesson', id: lesson.id, page: positionInFullLesson }],
+    }
   }
   const notice = lesson
     ? `Lesson ${number} has pages 1 to ${lastPage}.`

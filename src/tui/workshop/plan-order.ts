@@ -1,4 +1,3 @@
-import { allLessons } from '../../course/catalogue/course.ts'
 import type { ExerciseSummary } from '../../course/exercises/exercise.ts'
 import type { ScreenContext } from '../screen/context.ts'
 
@@ -23,12 +22,14 @@ export const nextPlannedExercise = (
 export const lessonBeforeExercise = (context: ScreenContext, exercise: string): string | undefined =>
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
-/**
- * The short footer label for what follows a lesson or exercise. It is normally "next". A workshop's plan mixes lessons
- * and exercises, so a lesson's title then becomes "next lesson". Any other `nextLabel`, such as "the exercise", is
- * short already.
- */
-export const shortNextLabel = ({ course }: ScreenContext, nextLabel: string): string => {
+/** What follows a lesson or an exercise. `label` is a lesson's title, or a phrase such as "the exercise". */
+export interface NextStep {
+  readonly label: string
+  readonly isLesson?: boolean
+}
+
+/** The label for a crowded footer. A workshop's plan mixes lessons and exercises, so there it says which comes next. */
+export const shortNextLabel = ({ course }: ScreenContext, { label, isLesson }: NextStep): string => {
   if (!course.isWorkshopSelection) return 'next'
-  return allLessons(course).some(({ title }) => title === nextLabel) ? 'next lesson' : nextLabel.toLowerCase()
+  return isLesson ? 'next lesson' : label.toLowerCase()
 }

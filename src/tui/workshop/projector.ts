@@ -7,6 +7,7 @@ import { describeNextStep, type RunPhrases } from '../lesson/tips.ts'
 import { isQuestionUntouched } from '../quiz/question.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
+import type { WorkshopHints } from './workshop.ts'
 
 const INSTRUCTOR_RUN_PHRASES: RunPhrases = { run: 'Press space to run', runUntil: 'Press → until' }
 
@@ -45,9 +46,9 @@ const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
 
 /**
  * The instructor's key hint after a question is answered, which says that pressing an option's digit explains that
- * option. Null if there is nothing to explain. The result has the same shape as that of `voteHints`.
+ * option. Null if there is nothing to explain.
  */
-export const optionExplanationHints = (task: TaskState) => {
+export const optionExplanationHints = (task: TaskState): WorkshopHints | null => {
   const key = gradedOptions(task)
     .map((_, index) => index + 1)
     .join(' ')

@@ -3,37 +3,24 @@ import type { PressedKey } from '../keymap.ts'
 import { answerPrediction, type LessonTransition, startPredictionRun } from '../lesson/lesson-keys.ts'
 import { type LessonState, previousAnswerIndex, type TaskState, withTask } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { KeyHint } from '../screen/keys.tsx'
-import type { WorkshopRole } from './workshop.ts'
+import type { WorkshopHints, WorkshopRole } from './workshop.ts'
 
 // In a workshop, a prediction is answered by peer instruction (Mazur, 1997): participants vote on their own, talk to a
 // neighbour, vote again, and only then see the run.
 
-/**
- * How many times the learner has voted on this prediction: 0, 1 (before talking to a neighbour) or 2 (after). Null if
- * no vote is in progress. That is the case once the run has started, and also outside a workshop until the learner
- * presses V to vote.
- */
-const votesSoFar = (task: TaskState, role: WorkshopRole): number | null =>
-  task.kind !== 'predict' || task.hasRunStarted ? null : (task.votes ?? (role === 'alone' ? null : 0))
+/** The task's `lastVoteRound`, or null if no vote is in progress. A workshop votes until the run starts. */
+const roundsVoted = (task: TaskState, role: WorkshopRole): number | null =>
+  task.kind === 'predict' && !task.hasRunStarted && (task.isVoting || role !== 'alone') ? task.lastVoteRound : null
 
-/**
- * Restores the learner's latest round of voting on this prediction (1 or 2) and their chosen option from saved
- * progress, if they are in a workshop.
- */
+/** Restores the learner's saved vote, if a vote is in progress and they have not voted since the page opened. */
 export const withSavedVotes = (state: LessonState, { progress, workshop }: ScreenContext): LessonState => {
   const { task, lesson } = state
-  if (task.kind !== 'predict' || votesSoFar(task, workshop.role) !== 0) return state
-  const votes = lessonProgress(progress, lesson.id).predictions.get(task.prediction.id)?.lastVoteRound
-  const chosen = previousAnswerIndex(task.prediction, lesson.id, progress)
-  return votes === undefined || chosen < 0 ? state : withTask(state, task, { votes, chosen })
-}
-
-const castVote = (state: LessonState, digit: number, votes: number): LessonTransition => {
-  const { task } = state
-  if (task.kind !== 'predict') return { state }
-  const transition = answerPrediction(withTask(state, task, { chosen: null, votes }), digit)
-  return transition.events === undefined ? { state } : transition
+  if (task.kind !== 'predict' || roundsVoted(task, workshop.role) !== 0) return state
+  const lastVoteRound = lessonProgress(progress, lesson.id).predictions.get(task.prediction.id)?.lastVoteRound
+  const chosenIndex = previousAnswerIndex(task.prediction, lesson.id, progress)
+  return lastVoteRound === undefined || chosenIndex === null
+    ? state
+    : withTask(state, task, { isVoting: true, lastVoteRound, chosenIndex })
 }
 
 /**
@@ -46,14 +33,15 @@ export const onVoteKey = (
   { id, action }: PressedKey,
   role: WorkshopRole,
 ): LessonTransition | null => {
-  const votes = votesSoFar(state.task, role)
-  if (votes === null) return null
-  if (/^[1-9]$/.test(id)) return role === 'instructor' ? { state } : castVote(state, Number(id), Math.min(2, votes + 1))
+  const rounds = roundsVoted(state.task, role)
+  if (rounds === null) return null
+  if (/^[1-9]$/.test(id))
+    return role === 'instructor' ? { state } : answerPrediction(state, Number(id), Math.min(2, rounds + 1))
   if (action !== 'run' && action !== 'next') return null
-  if (votes === 2 || role === 'instructor')
+  if (rounds === 2 || role === 'instructor')
     return action === 'run' ? { state: startPredictionRun(state) } : { state, notice: 'Space starts the run.' }
   const notice =
-    votes === 0
+    rounds === 0
       ? 'Vote first: press the number of your answer.'
       : 'Vote again before the run. You may keep your answer.'
   return { state, notice }
@@ -63,12 +51,9 @@ export const onVoteKey = (
  * The instruction and the key hints to show while a workshop votes on the answer to a prediction. Null if no vote is in
  * progress.
  */
-export const voteHints = (
-  task: TaskState,
-  role: WorkshopRole,
-): { readonly instruction: string; readonly keys: readonly KeyHint[] } | null => {
-  const votes = votesSoFar(task, role)
-  if (votes === null || task.kind !== 'predict') return null
+export const voteHints = (task: TaskState, role: WorkshopRole): WorkshopHints | null => {
+  const rounds = roundsVoted(task, role)
+  if (rounds === null || task.kind !== 'predict') return null
   const digits = task.order.map((_, index) => index + 1).join(' ')
   const holdUpHint = { key: 'V', label: 'hold it up' }
   if (role === 'instructor')
@@ -76,9 +61,9 @@ export const voteHints = (
       instruction: 'Vote alone, talk to your neighbour, then vote again.',
       keys: [{ key: 'space', label: 'run, after the second vote' }],
     }
-  if (votes === 0) return { instruction: 'First vote: decide on your own.', keys: [{ key: digits, label: 'vote' }] }
-  const votedDigit = task.order.indexOf(task.chosen ?? -1) + 1
-  return votes === 1
+  if (rounds === 0) return { instruction: 'First vote: decide on your own.', keys: [{ key: digits, label: 'vote' }] }
+  const votedDigit = task.order.indexOf(task.chosenIndex ?? -1) + 1
+  return rounds === 1
     ? {
         instruction: `You voted ${votedDigit}. Hold it up, then talk to your neighbour.`,
         keys: [holdUpHint, { key: digits, label: 'vote again' }],

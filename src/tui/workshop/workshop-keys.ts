@@ -1,7 +1,7 @@
 import type { PressedKey } from '../keymap.ts'
 import type { LessonTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import { withTask } from '../lesson/lesson-state.ts'
+import { chosenOptionOf, withTask } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { onInstructorQuestionKey } from './projector.ts'
 import { onVoteKey } from './vote.ts'
@@ -38,22 +38,20 @@ export const pasteUnlockCode = (state: LessonState, text: string, { workshop }: 
     : { state, notice: 'What you pasted is not the code. Try again.' }
 }
 
-/** Shows the learner's answer to a prediction as a full-screen banner, for the room to see. */
-const showVoteBanner = (state: LessonState): LessonTransition => {
+/** Shows the learner's answer to a prediction as a banner for the room to see. Without an answer, starts a vote. */
+const startVoteOrShowBanner = (state: LessonState): LessonTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
-  // There is no answer to show yet. Setting the number of votes cast to 0 starts a vote, even outside a workshop.
-  if (task.chosen === null) return { state: withTask(state, task, { votes: 0 }) }
-  const banner = {
-    digit: task.order.indexOf(task.chosen) + 1,
-    optionText: task.prediction.options[task.chosen]?.say ?? '',
-  }
-  // A second vote soon after the first is normally ignored as a double tap. This key press came in between, so the next
-  // vote is deliberate: set the first vote's time far in the past.
-  return { state, workshop: { banner, firstVoteAtMs: 0 } }
+  if (task.chosenIndex === null) return { state: withTask(state, task, { isVoting: true }) }
+  const banner = { digit: task.order.indexOf(task.chosenIndex) + 1, optionText: chosenOptionOf(task)?.say ?? '' }
+  // With this key press in between, the next digit is no double tap.
+  return { state, workshop: { banner, doubleTapGuardStartMs: null } }
 }
 
-/** A second vote this soon after the first is ignored as an accidental double tap. */
+/**
+ * Learners vote in two rounds, before and after a discussion. A digit this soon after the first round's vote is a
+ * double tap, and does not count for the second round.
+ */
 const DOUBLE_TAP_MS = 2000
 
 const onDebouncedVoteKey = (
@@ -63,9 +61,11 @@ const onDebouncedVoteKey = (
 ): LessonTransition | null => {
   const transition = onVoteKey(state, key, workshop.role)
   if (transition === null) return null
-  const vote = transition.events?.find(event => event.kind === 'predicted')?.vote
-  if (vote === 2 && Math.abs(nowMs - workshop.firstVoteAtMs) < DOUBLE_TAP_MS) return { state }
-  return vote === 1 ? { ...transition, workshop: { firstVoteAtMs: nowMs } } : transition
+  const round = transition.events?.find(event => event.kind === 'predicted')?.vote
+  if (round === 1) return { ...transition, workshop: { doubleTapGuardStartMs: nowMs } }
+  const startMs = workshop.doubleTapGuardStartMs
+  const isDoubleTap = round === 2 && startMs !== null && Math.abs(nowMs - startMs) < DOUBLE_TAP_MS
+  return isDoubleTap ? { state } : transition
 }
 
 /**
@@ -96,7 +96,8 @@ export const onWorkshopKey = (state: LessonState, key: PressedKey, context: Scre
   if (key.action === 'status-banner') return { state, workshop: { banner: 'done' } }
   const code = requiredUnlockCode(state, workshop)
   if (code !== null) return onLockedPageKey(state, key, code, workshop)
-  if (key.action === 'vote-banner' || (key.id === 'v' && state.task.kind === 'predict')) return showVoteBanner(state)
+  if (key.action === 'vote-banner' || (key.id === 'v' && state.task.kind === 'predict'))
+    return startVoteOrShowBanner(state)
   return (
     (workshop.role === 'instructor' ? onInstructorQuestionKey(state, key, progress) : null) ??
     onDebouncedVoteKey(state, key, context)

@@ -1,5 +1,6 @@
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
+import type { KeyHint } from '../screen/keys.tsx'
 
 /**
  * The user's role in a workshop. A `participant` votes twice on every prediction, before and after talking to a
@@ -14,6 +15,12 @@ export type WorkshopRole = 'alone' | 'participant' | 'instructor'
  */
 export type WorkshopBanner = 'done' | 'help' | { readonly digit: number; readonly optionText: string }
 
+/** What a workshop puts into a lesson's footer: an instruction, and key hints that replace the page's own. */
+export interface WorkshopHints {
+  readonly instruction: string | null
+  readonly keys: readonly KeyHint[]
+}
+
 export interface WorkshopState {
   readonly role: WorkshopRole
   /** The banner that the learner is showing to the room, if any. It fills their own screen until the next key press. */
@@ -25,11 +32,8 @@ export interface WorkshopState {
    * reveals these digits.
    */
   readonly typedUnlockDigits: string
-  /**
-   * When the learner cast their first vote on a prediction. A second vote right after it is ignored as a double tap.
-   * The value is 0 before any vote, and after the vote has been shown as a banner.
-   */
-  readonly firstVoteAtMs: number
+  /** The time of the first-round vote, while the next digit could be a double tap of that key. Otherwise null. */
+  readonly doubleTapGuardStartMs: number | null
 }
 
 /**

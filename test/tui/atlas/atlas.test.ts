@@ -17,7 +17,7 @@ test('a digit chooses a setting, space puts it on the stage, and after a fresh s
   expect(shown(trial)).toMatch(/Alice writes \$300 +no answer/)
   expect(shown(trial.press('2'))).toMatch(/Lost after an OK +\$300/)
   expect(shown(trial.press('space ! p'))).toMatch(/Sandbox {2}MongoDB, w:1.*e the whole experiment.*You cut n1 off/s)
-  expect(trial.press('escape').screen.kind).toBe('system')
+  expect(trial.press('escape').screen.kind).toBe('atlas-system')
 })
 
 test.each(['space', 'space ! e'])('"%s" plays the experiment to its end, however long the timeouts are', keys => {
@@ -54,7 +54,7 @@ test('a page that names a system links to it, and escape leads back to the lesso
   expect(linkTargetsOf(pages[0]?.blocks ?? [], 'system')).toEqual(['cassandra'])
   const trial = new Trial(course).openLesson('pacelc/four-quadrants').press('?')
   expect(shown(trial)).toContain('About Cassandra')
-  expect(trial.choose('system cassandra').screen.kind).toBe('system')
+  expect(trial.choose('system cassandra').screen.kind).toBe('atlas-system')
   expect(trial.press('escape').screen.kind).toBe('lesson')
 })
 

@@ -64,7 +64,7 @@ export const saidBy = (trial: Trial): readonly string[] => {
       : task.kind === 'predict'
         ? task.prediction.options.map(({ say }) => say)
         : task.kind === 'answer'
-          ? [task.prediction.options[task.chosenIndex]?.say ?? '']
+          ? [task.prediction.options[task.chosenIndex ?? -1]?.say ?? '']
           : []
   return [page.title, ...page.blocks.flatMap(phrasesOf), ...asks]
 }

@@ -44,6 +44,12 @@ it('once nothing moves any more the screen says by itself whether the goal can s
   expect(trial.press('! w space').play().model.notice).toMatch(/start again/)
 })
 
+it('does not suggest a restart when pressing the advised switch restarts the run anyway', () => {
+  const trial = atGoal('failures/timing')
+  while (!currentPageOf(trial.lesson).keys.includes('e')) next(trial)
+  expect(trial.press('x w b space').play().model.notice).toMatch(/Try another setting, or press t for a tip\.$/)
+})
+
 it('a wrong attempt does not explain a run that has the same keys but avoids its dead end', () => {
   const trial = atGoal('cap/the-ca-myth')
   while (!currentPageOf(trial.lesson).keys.includes('h')) next(trial)

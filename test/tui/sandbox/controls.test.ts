@@ -42,6 +42,6 @@ test('a sweep warns of a command that was not carried out', () => {
   const trial = open('raft').press('k %')
   const { mode } = trial.sandbox
   if (mode.kind !== 'sweep') throw new Error('no sweep')
-  const runs = runSeedBatch(mode.task.lab, mode.task.inputs, 0, 2)
+  const runs = runSeedBatch(mode.sweep.lab, mode.sweep.inputs, 0, 2)
   expect(textOf(trial.send({ type: 'sweep-progress', runs }))).toMatch(/was not carried out/)
 })
