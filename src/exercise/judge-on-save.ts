@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
-import { type CodeError, UnusableCode } from './code/code-error.ts'
+import { type CodeError, UnusableCodeError } from './code/code-error.ts'
 import { type ExerciseVerdict, PENDING_VERDICT } from './judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from './judging-setup.ts'
 import { runJudgeJob } from './process/run-job.ts'
@@ -21,7 +21,7 @@ const contentOf = (file: string): string | CodeError => {
   try {
     return readSolution(file).text
   } catch (error) {
-    if (error instanceof UnusableCode) return error.codeError
+    if (error instanceof UnusableCodeError) return error.codeError
     throw error
   }
 }

@@ -31,24 +31,27 @@ const taskLines = (exercise: Exercise): readonly string[] => [
   lastSentenceOf(exercise),
 ]
 
-/**
- * The task as a Markdown file, or null if the task goes in the solution file's header comment. The parts of a
- * multi-part exercise share one solution file (`exercise.file`), whose header cannot hold all their tasks.
- */
+/** The stages of a project share one solution file (`exercise.file`), whose header cannot hold all their tasks. */
+const hasSeparateTaskFile = (exercise: Exercise): boolean => exercise.file !== undefined
+
+/** The task as a Markdown file, or null if the task goes in the solution file's header comment. */
 export const taskFileOf = (exercise: Exercise): TextFile | null =>
-  exercise.file === undefined
-    ? null
-    : { file: `${exercise.id}.md`, text: `\n# ${exercise.title}\n\n${taskLines(exercise).join('\n')}\n` }
+  hasSeparateTaskFile(exercise)
+    ? { file: `${exercise.id}.md`, text: `\n# ${exercise.title}\n\n${taskLines(exercise).join('\n')}\n` }
+    : null
 
 const commentLines = (exercise: Exercise): readonly string[] =>
-  exercise.file === undefined
-    ? taskLines(exercise)
-    : [
+  hasSeparateTaskFile(exercise)
+    ? [
         `The task is in ${exercise.id}.md. Each stage that you open puts its task beside this file.`,
         lastSentenceOf(exercise),
       ]
+    : taskLines(exercise)
 
-/** Normalises a text for comparison, by dropping line breaks, punctuation, backticks and case. */
+/**
+ * Reduces a text to its words in lower case, and its `<` and `>` signs. The version marks in learners' files are hashes
+ * of this form, so it must not change.
+ */
 const normalizeText = (text: string): string => (text.toLowerCase().match(/[\p{L}\p{N}]+|[<>]/gu) ?? []).join(' ')
 
 const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 6)
@@ -85,13 +88,13 @@ export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
   versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
 
 /**
- * Whether the comment at the top of the learner's file has outdated instructions. False if the learner has edited or
- * deleted the comment. Also false for a part of a multi-part exercise, whose instructions are in a separate file.
+ * Whether the comment at the top of the learner's file has outdated instructions. False if the learner has deleted the
+ * comment, or is known to have edited it.
  */
 export const hasOutdatedTask = (exercise: Exercise, text: string): boolean => {
   const [headerTask] = splitTaskAndCode(text)
   const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]
-  if (exercise.file !== undefined || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
+  if (hasSeparateTaskFile(exercise) || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
   const starterVersion = starterVersionOf(exercise, text)
   // A legacy file for a user's own exercise has no known hash, so there is no telling whether its comment was edited.
   // Check only that the comment has every line of the current instructions.

@@ -5,7 +5,7 @@ import { ContentError } from '../course/loading/content-error.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFile } from '../files/read-file.ts'
-import { UnusableCode } from './code/code-error.ts'
+import { UnusableCodeError } from './code/code-error.ts'
 import { describeDocumentFormat } from './code/document-kind.ts'
 import { taskFileOf, withTaskComment } from './task-comment.ts'
 import { adaptForWorkspace, otherMachinesSource, sharedTypings, writeTsconfig } from './typings.ts'
@@ -47,7 +47,7 @@ const whyMissing = (file: string): string => {
     : `does not exist, but ${sibling} does; name that file, or open the exercise again`
 }
 
-/** Reads the learner's file. Throws UnusableCode if it is missing, too large or not plain text. */
+/** Reads the learner's file. Throws UnusableCodeError if it is missing, too large or not plain text. */
 export const readSolution = (file: string): TextFile => {
   try {
     const bytes = readUserFile(file, MAX_FILE_BYTES)
@@ -57,7 +57,7 @@ export const readSolution = (file: string): TextFile => {
     return { file, text: decodeTextOrThrow(bytes) }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error
-    throw new UnusableCode({ file, line: null, text: `The file ${error.message}.` })
+    throw new UnusableCodeError({ file, line: null, text: `The file ${error.message}.` })
   }
 }
 
@@ -66,7 +66,7 @@ export const tryReadSolutionText = (file: string): string | null => {
   try {
     return readSolution(file).text
   } catch (error) {
-    if (error instanceof UnusableCode) return null
+    if (error instanceof UnusableCodeError) return null
     throw error
   }
 }

@@ -156,7 +156,7 @@ it('a disk shows its values, what is not synced, and what a crash has wiped', as
   ])
 })
 
-describe('the folded story', () => {
+describe('the summary', () => {
   it('of minutes of gossip keeps its requests, faults, changes and last steps, in a bounded recording', async () => {
     const code = `let value = null; m.inspect(() => ({ value }))
       m.on('write', body => { value = body.value; return {} }); m.on('read', () => ({ value: 13 }))

@@ -19,7 +19,7 @@ export const formatCodeError = ({ file, line, text }: CodeError): string =>
  * Thrown when a problem with a file makes a verdict impossible, for example because the file cannot be read or
  * compiled. The file may be the learner's or one of the exercise's.
  */
-export class UnusableCode extends Error {
+export class UnusableCodeError extends Error {
   readonly codeError: CodeError
 
   constructor(codeError: CodeError) {
@@ -28,9 +28,6 @@ export class UnusableCode extends Error {
   }
 }
 
-/**
- * Makes text produced by untrusted code safe to show: one line without terminal control characters, cut off with `...`
- * if the text is longer than `maxLength`.
- */
-export const toShortLine = (text: string, maxLength = 200): string =>
+/** Makes text from untrusted code safe to show, as one line without terminal control characters. */
+export const sanitizeAndTruncate = (text: string, maxLength = 200): string =>
   toPrintable((text.length > maxLength ? `${text.slice(0, maxLength - 3)}...` : text).replace(/\s*\n\s*/g, ' '))

@@ -2,7 +2,7 @@ import { type Node, parse } from 'acorn'
 import { simple } from 'acorn-walk'
 import { transform } from 'sucrase'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
-import { toShortLine, UnusableCode } from './code-error.ts'
+import { sanitizeAndTruncate, UnusableCodeError } from './code-error.ts'
 import { findPasteError } from './paste-error.ts'
 import { IMPORTABLE_MODULE_NAMES } from './supplied/node-modules.ts'
 
@@ -80,12 +80,12 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
  * Turns a TypeScript or JavaScript module into CommonJS with the same line numbers. The result reports every loop
  * iteration and function call to the `ExecutionMonitor`, which stops endless loops.
  *
- * Throws UnusableCode for a syntax error, or for an import that `canImport` refuses. Imports of netsplit's typings are
- * always allowed.
+ * Throws UnusableCodeError for a syntax error, or for an import that `canImport` refuses. Imports of netsplit's typings
+ * are always allowed.
  */
 export const compileAndInstrument = ({ file, text }: TextFile, canImport: (name: string) => boolean): string => {
   const fail = (line: number | null, sentence: string): never => {
-    throw new UnusableCode({ file, line, text: sentence })
+    throw new UnusableCodeError({ file, line, text: sentence })
   }
   // Sucrase would silently drop a namespace.
   const namespace = text.split('\n').findIndex(line => /^\s*(export\s+)?namespace\s+[\w.]+\s*\{/.test(line))
@@ -98,11 +98,11 @@ export const compileAndInstrument = ({ file, text }: TextFile, canImport: (name:
       const remedy = `import only ${IMPORTABLE_MODULE_NAMES.filter(known => !known.endsWith('/strict')).join(', ')}`
       fail(
         line,
-        `A simulated machine cannot import "${toShortLine(name, 60)}"; keep the code in one file, and ${remedy}.`,
+        `A simulated machine cannot import "${sanitizeAndTruncate(name, 60)}"; keep the code in one file, and ${remedy}.`,
       )
     })
   } catch (error) {
-    if (error instanceof UnusableCode) throw error
+    if (error instanceof UnusableCodeError) throw error
     const { message, loc } = error as Error & { loc?: { line: number; column: number } }
     const pasted = findPasteError(text)
     if (pasted !== null) fail(pasted.line, pasted.text)
@@ -112,6 +112,9 @@ export const compileAndInstrument = ({ file, text }: TextFile, canImport: (name:
     const hasAwait = /\bawait\b/.test(line)
     // Sucrase accepts a misplaced await. Only acorn rejects it, and acorn's errors have `raisedAt`.
     const hint = hasAwait && 'raisedAt' in (error as Error) ? '; "await" only works inside an async function' : ''
-    return fail(loc?.line ?? null, `Syntax error: ${toShortLine(message.replace(/\.? \(\d+:\d+\)$/, ''))}${hint}.`)
+    return fail(
+      loc?.line ?? null,
+      `Syntax error: ${sanitizeAndTruncate(message.replace(/\.? \(\d+:\d+\)$/, ''))}${hint}.`,
+    )
   }
 }

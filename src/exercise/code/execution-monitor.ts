@@ -1,9 +1,8 @@
-import { types } from 'node:util'
 import type { CodeError, CodeLocation } from './code-error.ts'
 
 /** The most steps (loop iterations and function calls) that handling one event may take. */
 const MAX_STEPS_PER_EVENT = 1_000_000
-/** The loop iterations and function calls that a run may use per ten simulated seconds. Unused ones carry over. */
+/** A run's budget of steps grows by this much for each ten simulated seconds. */
 const MAX_STEPS_PER_TEN_SECONDS = 50_000_000
 
 /**
@@ -95,17 +94,14 @@ export class ExecutionMonitor {
     this.heartbeat()
   }
 
-  /**
-   * Sets the limit on loop iterations and function calls for the next event. It is the lesser of the limit per event
-   * and what remains of the run's budget, which is `MAX_STEPS_PER_TEN_SECONDS` times `limitMultiplier`.
-   */
-  startEvent(limitMultiplier: number, nowMs: number): void {
+  /** Resets the state that is kept per event. The event may take `MAX_STEPS_PER_EVENT`, if the run's budget allows. */
+  startEvent(tenSecondPeriods: number, nowMs: number): void {
     // Whenever simulated time reaches a new second, tell the watchdog that the code is not hanging. Code that keeps
     // time moving but does too much work is stopped by `#stepLimit`.
     const second = Math.floor(nowMs / 1000)
     if (second > this.#latestSimulatedSecond) this.heartbeat()
     this.#latestSimulatedSecond = second
-    this.#stepLimit = Math.min(this.steps + MAX_STEPS_PER_EVENT, limitMultiplier * MAX_STEPS_PER_TEN_SECONDS)
+    this.#stepLimit = Math.min(this.steps + MAX_STEPS_PER_EVENT, tenSecondPeriods * MAX_STEPS_PER_TEN_SECONDS)
     this.#suspectLoop = null
     if (this.#caught.size > 0) this.#caught.clear()
   }
@@ -126,17 +122,17 @@ export class ExecutionMonitor {
     throw HALT
   }
 
-  /**
-   * Records an error that the solution has caught, if it is a TypeError or ReferenceError. Returns true if the current
-   * event has now exceeded `MAX_CAUGHT_PER_EVENT`, in which case the caller should end the run with this error.
-   */
-  recordCaught(error: unknown): error is Error {
-    if (!types.isNativeError(error) || !['TypeError', 'ReferenceError'].includes(error.name)) return false
+  /** Records a TypeError or ReferenceError that the solution has caught. */
+  recordCaught(error: Error): void {
     // Keep the first error, but prefer a ReferenceError. Code may catch a TypeError on purpose, whereas a
     // ReferenceError is almost always a bug.
     if (this.swallowedError === null || (this.swallowedError.name === 'TypeError' && error.name !== 'TypeError'))
       this.swallowedError = error
-    return this.#caught.add(error).size > MAX_CAUGHT_PER_EVENT
+    this.#caught.add(error)
+  }
+
+  get hasCaughtTooMany(): boolean {
+    return this.#caught.size > MAX_CAUGHT_PER_EVENT
   }
 
   /**

@@ -1,9 +1,8 @@
 import { inspect, types } from 'node:util'
 import { constants, createContext, runInContext, Script } from 'node:vm'
-import type { Data } from '../../../lessons/exercises/netsplit.d.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { type CodeError, type CodeLocation, toShortLine, UnusableCode } from './code-error.ts'
+import { type CodeError, type CodeLocation, sanitizeAndTruncate, UnusableCodeError } from './code-error.ts'
 import { compileAndInstrument } from './compile.ts'
 import { ExecutionMonitor, type InstrumentationHooks } from './execution-monitor.ts'
 import { formatCodePoint } from './paste-error.ts'
@@ -12,13 +11,15 @@ import { MISSING_GLOBAL_HINTS } from './supplied/globals.ts'
 import { copyIntoRealm, createNodeModuleStandIn, installGlobals } from './supplied/install.ts'
 import { createRealmHost, type MachineRuntime, type RealmHost } from './supplied/realm-host.ts'
 
+type ModuleExports = Readonly<Record<string, unknown>>
+
 /**
  * A compiled file. `evaluate` runs the file and returns its exports. Every evaluation has its own variables and its own
  * `globalThis`.
  */
 export interface CompiledModule {
   readonly file: string
-  evaluate(): Data
+  evaluate(): ModuleExports
 }
 
 /** Returns built-ins and helpers that belong to the realm. Its source text is evaluated inside the realm. */
@@ -97,7 +98,7 @@ export class Realm {
 
   /**
    * Compiles a file without running it. `isSolution` marks the learner's file. `imports` holds the other modules that
-   * the file may import, keyed by specifier. Throws UnusableCode if the file does not compile.
+   * the file may import, keyed by specifier. Throws UnusableCodeError if the file does not compile.
    */
   load(source: TextFile, isSolution: boolean, imports: Readonly<Record<string, CompiledModule>> = {}): CompiledModule {
     const { file } = source
@@ -118,7 +119,7 @@ export class Realm {
       const [globals, bind] = runInContext(wrapped, this.#context, { filename })
       const hooks: InstrumentationHooks = { ...this.monitor.hooksFor(file, isSolution), caught: this.#onCaught }
       const require = (name: string): unknown => nodeModules.get(name) ?? lookup(imports, name)?.evaluate() ?? {}
-      const evaluate = (): Data => {
+      const evaluate = (): ModuleExports => {
         const module = { exports: {} }
         const moduleGlobal = Object.create(globals)
         bind(hooks, module, module.exports, require, moduleGlobal, moduleGlobal)()
@@ -126,7 +127,7 @@ export class Realm {
       }
       return { file, evaluate }
     } catch (error) {
-      throw new UnusableCode({ ...this.locationOf(error, file), text: describeThrown(error) })
+      throw new UnusableCodeError({ ...this.locationOf(error, file), text: describeThrown(error) })
     }
   }
 
@@ -152,18 +153,22 @@ export class Realm {
     const error = this.monitor.swallowedError
     if (error === null) return null
     const remedy = remedyFor(error)
-    const text = `The code swallows a ${summaryOf(error)}.${remedy === null ? '' : ` ${remedy}`}`
+    const text = `The code swallows a ${nameAndMessageOf(error)}.${remedy === null ? '' : ` ${remedy}`}`
     return { ...this.locationOf(error, this.#solutionFile), text }
   }
 
   readonly #onCaught = (error: unknown): void => {
-    if (!this.currentRuntime?.isSolution || !this.monitor.recordCaught(error)) return
-    const text = `A "catch" hides the same error on every try: ${toShortLine(error.message)}.`
+    if (!this.currentRuntime?.isSolution || !types.isNativeError(error)) return
+    if (error.name !== 'TypeError' && error.name !== 'ReferenceError') return
+    this.monitor.recordCaught(error)
+    if (!this.monitor.hasCaughtTooMany) return
+    const text = `A "catch" hides the same error on every try: ${sanitizeAndTruncate(error.message)}.`
     this.monitor.report(this.locationOf(error, this.#solutionFile), text)
   }
 }
 
-const summaryOf = ({ name, message }: Error): string => toShortLine(`${name}: ${message}`).replace(/\.$/, '')
+const nameAndMessageOf = ({ name, message }: Error): string =>
+  sanitizeAndTruncate(`${name}: ${message}`).replace(/\.$/, '')
 
 const remedyFor = ({ message }: Error): string | null => {
   const hidden = /\p{Cf}/u.exec(message)?.[0]
@@ -176,5 +181,5 @@ const remedyFor = ({ message }: Error): string | null => {
 
 export const describeThrown = (error: unknown): string =>
   types.isNativeError(error)
-    ? (remedyFor(error) ?? `The code throws ${summaryOf(error)}.`)
-    : `The code throws ${toShortLine(inspect(error))}.`
+    ? (remedyFor(error) ?? `The code throws ${nameAndMessageOf(error)}.`)
+    : `The code throws ${sanitizeAndTruncate(inspect(error))}.`

@@ -18,6 +18,8 @@ export interface JudgeOptions {
 export interface SearchWorkers {
   start(): void
   stop(): void
+  /** Tells the workers which run the judge has reached, so that they stay ahead of it. */
+  advanceTo(runIndex: number): void
   /**
    * The cost of a run in simulated events, if a worker has found that the run passes. The judge then skips the run, but
    * still counts its cost, so that the verdict does not depend on the workers. Null if the run fails or no worker has
@@ -55,9 +57,8 @@ const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<Replay> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Shrinking starts from a scenario that lists the faults that struck, instead of random ones. That replacement can
-  // reorder events within a microsecond, and so hide the failure. In that case, record the scenario as it was
-  // generated.
+  // Shrinking starts from `failure.scenario`, which lists the faults that struck in place of the random faults of
+  // `originalScenario`. That can reorder events within a microsecond, and so hide the failure.
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 
@@ -136,6 +137,7 @@ export async function* judge(
         (runner.totalCostInEvents / runCount) * (runs - runCount) > WORKER_THRESHOLD.events
       if (failures.length > 0) workers?.stop()
       else if (isLongSearch) workers?.start()
+      workers?.advanceTo(runCount)
       const cost = await workers?.costOfPassingRun(runCount)
       if (cost) {
         runner.totalCostInEvents += cost

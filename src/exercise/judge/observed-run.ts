@@ -32,7 +32,7 @@ export const observedRunOf = ({ scenario, simulation, requests, network, notes, 
   requests: [...requests.started],
   calls: network.calls,
   get served() {
-    return network.calls.map(call => call.served)
+    return network.calls.map(call => call.asSeenByServer())
   },
   messages: network.packets,
   notes: notes.all,

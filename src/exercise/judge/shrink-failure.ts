@@ -1,14 +1,19 @@
 import type { ExerciseScenario } from '../run/scenario.ts'
 import type { RunOutcome, SolutionRunner } from './solution-runner.ts'
 
-/**
- * The budget for shrinking, in simulated events, is `BUDGET_IN_RERUNS` times the cost of the failing run. It is kept
- * between `MIN_BUDGET_EVENTS` and `MAX_BUDGET_EVENTS`.
- */
-const MIN_BUDGET_EVENTS = 40_000
-
 const BUDGET_IN_RERUNS = 25
+const MIN_BUDGET_EVENTS = 40_000
 const MAX_BUDGET_EVENTS = 600_000
+
+/**
+ * The budget for shrinking a failing run, in simulated events. A run that ended in a code error gets only the minimum.
+ * If that run had many events, it was probably flooding the network or another resource, and repeating the flood would
+ * only use up memory.
+ */
+const budgetFor = ({ codeError, costInEvents }: RunOutcome): number =>
+  codeError === null
+    ? Math.min(Math.max(MIN_BUDGET_EVENTS, BUDGET_IN_RERUNS * costInEvents), MAX_BUDGET_EVENTS)
+    : MIN_BUDGET_EVENTS
 
 /**
  * The size that shrinking minimises: the number of requests and faults, plus one for each second of the scenario's own
@@ -27,17 +32,12 @@ export const shrinkFailure = async (
   failing: RunOutcome,
   rule: string,
 ): Promise<ExerciseScenario> => {
-  // A run that ended in a code error gets only the minimum budget. If that run had many events, it was probably
-  // flooding the network or another resource, and repeating the flood would only use up memory.
-  const reruns = failing.codeError === null ? BUDGET_IN_RERUNS : 0
-  const limit =
-    runner.totalCostInEvents +
-    Math.min(Math.max(MIN_BUDGET_EVENTS, reruns * failing.costInEvents), MAX_BUDGET_EVENTS) -
-    failing.costInEvents
+  const maxTotalCost = runner.totalCostInEvents + budgetFor(failing)
+  const canAffordRerun = (): boolean => runner.totalCostInEvents <= maxTotalCost - failing.costInEvents
   let best = failing.scenario
   const tryWithout = async (part: 'requests' | 'faults', start: number, end: number): Promise<void> => {
     const rest = best[part].filter((item, index) => index < start || index >= end || ('keep' in item && item.keep))
-    if (rest.length === best[part].length || runner.totalCostInEvents > limit) return
+    if (rest.length === best[part].length || !canAffordRerun()) return
     const candidate = { ...best, [part]: rest }
     const { breaches, scenario } = await runner.run(candidate)
     // The returned `scenario` has only the faults that took effect. For example, a fault that delays a particular

@@ -3,7 +3,7 @@ import type { Breach, Day, Random, Rules } from '../../../lessons/exercises/nets
 import { CODE_ERROR_RULE, type Exercise } from '../../course/exercises/exercise.ts'
 import { SeededRandom } from '../../course/generated/seeded-random.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
-import { type CodeError, toShortLine, UnusableCode } from '../code/code-error.ts'
+import { type CodeError, sanitizeAndTruncate, UnusableCodeError } from '../code/code-error.ts'
 import { findJsonProblem } from '../code/json-problem.ts'
 import { type CompiledModule, describeThrown, type Realm } from '../code/realm.ts'
 import { INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
@@ -25,7 +25,6 @@ interface JudgeModule {
    */
   goodDay?(random: Random): Day
   readonly rules?: Rules
-  /** Creates the checker for the invariants, which are the rules that must hold after every event. */
   readonly watch?: CreateInvariantWatcher
 }
 
@@ -55,8 +54,9 @@ export interface RunOutcome {
 export const FAULT_FREE_RUN_COUNT = 5
 
 /**
- * Runs one solution through the scenarios that the exercise's judge.ts generates. The constructor throws UnusableCode
- * if a file does not compile. The methods throw UnusableCode if judge.ts misbehaves or a run is not repeatable.
+ * Runs one solution through the scenarios that the exercise's judge.ts generates. The constructor throws
+ * UnusableCodeError if a file does not compile. The methods throw UnusableCodeError if judge.ts misbehaves or a run is
+ * not repeatable.
  */
 export class SolutionRunner {
   readonly exercise: Exercise
@@ -65,23 +65,24 @@ export class SolutionRunner {
    * than in time, so that a verdict is the same on every computer.
    */
   totalCostInEvents = 0
-  readonly #program: CompiledExercise
+  readonly #compiled: CompiledExercise
   readonly #judge: JudgeModule
 
   constructor(realm: Realm, exercise: Exercise, source: TextFile) {
     const solution = realm.load(source, true)
     const machines = realm.load(exercise.files.machines, false)
     this.exercise = exercise
-    this.#program = { exercise, realm, solution, machines, solutionText: source.text }
+    this.#compiled = { exercise, realm, solution, machines, solutionText: source.text }
     const imports: Record<string, CompiledModule> = {
       './machines': machines,
       './netsplit-days': createScenarioHelpersModule(realm),
     }
     for (const { id, judge } of exercise.earlierProjectStages)
       imports[`../${id}/judge`] = realm.load(judge, false, { ...imports })
-    this.#judge = this.#runAuthorCode(realm.load(exercise.files.judge, false, imports).evaluate)
+    const judgeExports: unknown = this.#runAuthorCode(realm.load(exercise.files.judge, false, imports).evaluate)
+    this.#judge = judgeExports as JudgeModule
     const { day, rules = {}, watch } = this.#judge
-    this.#program = { ...this.#program, watch }
+    this.#compiled = { ...this.#compiled, createInvariantWatcher: watch }
     if (typeof day !== 'function') this.#throwJudgeError('There is no "export function day(random)"; add it.')
     const [declared, implemented] = [Object.keys(exercise.rules).sort(), Object.keys(rules)]
     // Every rule in exercise.yaml needs a function in `rules`, unless judge.ts exports `watch`, which can check the
@@ -107,7 +108,7 @@ export class SolutionRunner {
     return this.validateScenario(JSON.parse(JSON.stringify(scenario)))
   }
 
-  /** Returns the scenario if it is valid. Otherwise throws UnusableCode, blaming judge.ts. */
+  /** Returns the scenario if it is valid. Otherwise throws UnusableCodeError, blaming judge.ts. */
   validateScenario(scenario: ExerciseScenario): ExerciseScenario {
     const problem = findScenarioProblem(scenario, this.exercise)
     return problem === null ? scenario : this.#throwJudgeError(problem)
@@ -115,7 +116,7 @@ export class SolutionRunner {
 
   /** Runs the scenario and checks the exercise's correctness rules, without making a recording. */
   run(scenario: ExerciseScenario): Promise<RunOutcome> {
-    return this.#outcomeOf(new Cluster(this.#program, scenario, false))
+    return this.#outcomeOf(new Cluster(this.#compiled, scenario, false))
   }
 
   /**
@@ -123,15 +124,20 @@ export class SolutionRunner {
    * the first broken rule in the exercise's order. If every rule holds, the recording covers the whole run.
    */
   async record(scenario: ExerciseScenario, preferredRule = ''): Promise<Replay> {
-    const cluster = new Cluster(this.#program, scenario, true)
+    const cluster = new Cluster(this.#compiled, scenario, true)
     const { breaches, codeError, swallowedError } = await this.#outcomeOf(cluster)
     const [rule = null] = breaches.has(preferredRule) ? [preferredRule] : breaches.keys()
     const { text, atMs } = breaches.get(rule ?? '') ?? { text: 'Every rule holds in this run' }
-    const line = codeError?.file === this.#program.solution.file ? codeError.line : null
+    const line = codeError?.file === this.#compiled.solution.file ? codeError.line : null
     // An exception that the solution has caught may explain a failure. If the run ended with an error on the same line,
     // the solution has rethrown that exception, so do not report it twice.
     const reportsSwallowedError = rule !== null && swallowedError?.line !== codeError?.line
-    const recording = cluster.recorder!.finish(toShortLine(text, 400), atMs ?? cluster.simulation.nowMs, line, rule)
+    const recording = cluster.recorder!.finish(
+      sanitizeAndTruncate(text, 400),
+      atMs ?? cluster.simulation.nowMs,
+      line,
+      rule,
+    )
     return {
       ...recording,
       scenario,
@@ -148,11 +154,11 @@ export class SolutionRunner {
    * variables cannot affect the verdict or the story.
    */
   async inspect(replay: Replay): Promise<Replay> {
-    const cluster = new Cluster(this.#program, replay.scenario, true)
+    const cluster = new Cluster(this.#compiled, replay.scenario, true)
     const recorder = cluster.recorder!
     recorder.inspector = new VariableInspector()
     await collectRejections(() => cluster.run())
-    this.#program.realm.restoreBuiltIns()
+    this.#compiled.realm.restoreBuiltIns()
     const { text, atUs, line } = replay.steps.at(-1)!
     const recording = recorder.finish(
       text,
@@ -161,23 +167,23 @@ export class SolutionRunner {
       replay.rule,
     )
     if (recording.fingerprint === replay.fingerprint) return { ...replay, ...recording }
-    return { ...replay, inspectProblem: INSPECT_PROBLEMS.effect }
+    return { ...replay, inspectProblem: INSPECT_PROBLEMS.hasSideEffect }
   }
 
   /**
    * Reruns and records a scenario that is known to break the exercise's rule `rule`. If the rule now holds, the code is
-   * nondeterministic and no verdict can be trusted, so this throws UnusableCode.
+   * nondeterministic and no verdict can be trusted, so this throws UnusableCodeError.
    */
   async reproduce(scenario: ExerciseScenario, rule: string): Promise<Replay> {
     const replay = await this.record(scenario, rule)
     if (replay.rule === rule) return replay
     const remedy = "look for state that outlives a run, in this file or in the exercise's judge.ts"
     const text = `The same run gave two different results, so there is no verdict; ${remedy}.`
-    throw new UnusableCode({ file: this.#program.solution.file, line: null, text })
+    throw new UnusableCodeError({ file: this.#compiled.solution.file, line: null, text })
   }
 
   async #outcomeOf(cluster: Cluster): Promise<RunOutcome> {
-    const { realm, solution } = this.#program
+    const { realm, solution } = this.#compiled
     const rejections = await collectRejections(() => cluster.run())
     realm.restoreBuiltIns()
     const swallowedError = cluster.recorder && realm.swallowedError
@@ -225,18 +231,18 @@ export class SolutionRunner {
 
   /** Runs code from the exercise's judge.ts, and blames any error on that file rather than on the solution. */
   #runAuthorCode<Result>(action: () => Result): Result {
-    const { realm } = this.#program
+    const { realm } = this.#compiled
     realm.monitor.startRun(false)
     try {
       return action()
     } catch (error) {
       const location = realm.locationOf(error, this.exercise.files.judge.file)
-      throw new UnusableCode(realm.monitor.codeError ?? { ...location, text: describeThrown(error) })
+      throw new UnusableCodeError(realm.monitor.codeError ?? { ...location, text: describeThrown(error) })
     }
   }
 
   #throwJudgeError(text: string): never {
-    throw new UnusableCode({ file: this.exercise.files.judge.file, line: null, text })
+    throw new UnusableCodeError({ file: this.exercise.files.judge.file, line: null, text })
   }
 }
 

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { deserialize } from 'node:v8'
-import { toShortLine } from '../code/code-error.ts'
+import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { PENDING_VERDICT } from '../judge/verdict.ts'
 import { type JobReport, type JudgeJob, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE, sourceNameToBlame } from './job.ts'
 
@@ -76,7 +76,7 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       if (report.hasInspected && report.status === 'judging' && !signal?.aborted)
         return resolve(runJudgeJob({ ...job, skipsInspect: true }, options))
       const isOutOfMemory = /^(FATAL ERROR|# Fatal).*(memory|invalid (size|array length))/im.test(errors)
-      const reason = toShortLine(/^\w*Error\b.*/m.exec(errors)?.[0] ?? `${killedBy ?? code}`)
+      const reason = sanitizeAndTruncate(/^\w*Error\b.*/m.exec(errors)?.[0] ?? `${killedBy ?? code}`)
       const text = isOutOfMemory ? OUT_OF_MEMORY_MESSAGE : `The judge stopped without a verdict (${reason}); try again.`
       apply({
         status: isOutOfMemory ? 'failed' : 'unusable',

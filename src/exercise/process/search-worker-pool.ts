@@ -31,7 +31,7 @@ export class SearchWorkerPool implements SearchWorkers {
   readonly #children: ChildProcess[] = []
   /** Each assigned run's cost in simulated events, by run index. Null if the run fails or its worker dies. */
   readonly #assignedRuns = new Map<number, Promise<number | null>>()
-  #judgeIndex = 0
+  #judgeRunIndex = 0
   #lastAssignedIndex = 0
 
   constructor(job: JudgeJob & { kind: 'judge' }, count: number) {
@@ -47,14 +47,17 @@ export class SearchWorkerPool implements SearchWorkers {
     for (const child of this.#children) child.kill('SIGKILL')
   }
 
+  advanceTo(runIndex: number): void {
+    this.#judgeRunIndex = runIndex
+  }
+
   async costOfPassingRun(index: number): Promise<number | null> {
-    this.#judgeIndex = index
     return (await this.#assignedRuns.get(index)) ?? null
   }
 
   /** Picks a worker's next run, leaving an equal share of the runs for this process to execute itself. */
   #assignNextRun(): number {
-    this.#lastAssignedIndex = Math.max(this.#lastAssignedIndex + 1, this.#judgeIndex + MIN_RUNS_AHEAD)
+    this.#lastAssignedIndex = Math.max(this.#lastAssignedIndex + 1, this.#judgeRunIndex + MIN_RUNS_AHEAD)
     if (this.#lastAssignedIndex % (this.#count + 1) === 0) this.#lastAssignedIndex++
     return this.#lastAssignedIndex
   }

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { json } from 'node:stream/consumers'
 import { serialize, setFlagsFromString } from 'node:v8'
-import { UnusableCode } from '../code/code-error.ts'
+import { UnusableCodeError } from '../code/code-error.ts'
 import { Realm } from '../code/realm.ts'
 import { judge } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
@@ -26,7 +26,7 @@ const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partia
   const inspected = new Map<Replay, Replay>()
   const inspect = async (replay: Replay): Promise<Replay> => {
     if (!replay.usesInspect) return replay
-    if (job.skipsInspect) return { ...replay, inspectProblem: INSPECT_PROBLEMS.exhausted }
+    if (job.skipsInspect) return { ...replay, inspectProblem: INSPECT_PROBLEMS.skipped }
     if (inspected.size === 0) report({ hasInspected: true })
     if (!inspected.has(replay)) inspected.set(replay, await runner.inspect(replay))
     return inspected.get(replay)!
@@ -82,7 +82,7 @@ export const serveJob = async (): Promise<void> => {
   try {
     await perform(job, new Realm(startWatchdog(sourceNameToBlame(job))))
   } catch (error) {
-    if (!(error instanceof UnusableCode)) throw error
+    if (!(error instanceof UnusableCodeError)) throw error
     report({ status: 'unusable', codeError: error.codeError, broken: {}, replays: [] })
   }
 }

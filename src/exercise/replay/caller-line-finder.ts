@@ -21,8 +21,8 @@ const linesOnStack = (): readonly number[] => {
 export class CallerLineFinder {
   readonly #lines: readonly string[]
   /**
-   * The line that last called each of the solution's helper functions, such as a retry loop. The key joins the
-   * arguments of `find` and the line inside the helper.
+   * The line that last called a helper of the solution, such as a retry loop, keyed by `ACTIVITY TYPE_OR_KEY
+   * HELPER_LINE`. Later attempts need it, because an async stack trace omits a caller that does not await the helper.
    */
   readonly #lastCallerOfHelper = new Map<string, number>()
   /**
@@ -59,8 +59,7 @@ export class CallerLineFinder {
     if (caller === innermost && caller === this.#onlyLineWith(typeOrKey))
       this.#cachedLines.set(`${activityId} ${typeOrKey}`, caller)
     if (caller === innermost) return caller
-    // The API was called from a helper, such as a retry loop. Remember the caller for later attempts, because an async
-    // stack trace omits a caller that does not await the helper.
+    // The API was called from a helper.
     const key = `${activityId} ${typeOrKey} ${innermost}`
     if (caller !== undefined) this.#lastCallerOfHelper.set(key, caller)
     return this.#lastCallerOfHelper.get(key) ?? innermost
@@ -79,7 +78,7 @@ export class CallerLineFinder {
   // a handler with `.on(` does not count.
   #mentions(line: number, typeOrKey: string, moreLines = 3): boolean {
     const text = this.#lines[line - 1] ?? ''
-    if ([`'${typeOrKey}'`, `"${typeOrKey}"`, `\`${typeOrKey}\``].some(typeOrKey => text.includes(typeOrKey)))
+    if ([`'${typeOrKey}'`, `"${typeOrKey}"`, `\`${typeOrKey}\``].some(literal => text.includes(literal)))
       return !text.slice(0, text.lastIndexOf(typeOrKey) - 1).endsWith('.on(')
     return moreLines > 0 && /[(,]$/.test(text.trimEnd()) && this.#mentions(line + 1, typeOrKey, moreLines - 1)
   }

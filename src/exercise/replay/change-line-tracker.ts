@@ -1,10 +1,11 @@
 import type { MachineProcess } from '../run/machine/machine-process.ts'
 
 /**
- * The limit on steps (loop iterations plus function calls) each time that the tracker calls a `machine.inspect`
- * callback, which it does after every statement.
+ * The most loop iterations and function calls that a `machine.inspect` callback may take when the tracker calls it.
+ * This is lower than `MAX_STEPS_PER_SNAPSHOT`, because the tracker calls it after every statement. A callback between
+ * the two limits shows its variables, but no line is cited for their changes.
  */
-const MAX_STEPS_PER_CHECK = 10_000
+const MAX_STEPS_PER_LINE_CHECK = 10_000
 
 /**
  * A cheap stand-in for a value: the value itself or, for an array, its length and last item. Comparing fingerprints
@@ -31,7 +32,7 @@ export class ChangeLineTracker {
     this.#isReading = true
     try {
       for (const [field, value] of Object.entries(
-        realm.monitor.runUncounted(MAX_STEPS_PER_CHECK, inspectCallback).result as object,
+        realm.monitor.runUncounted(MAX_STEPS_PER_LINE_CHECK, inspectCallback).result as object,
       )) {
         const [key, fingerprint] = [`${id} ${field}`, fingerprintOf(value)]
         const previous = this.#changes.get(key)

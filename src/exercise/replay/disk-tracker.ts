@@ -40,14 +40,13 @@ export class DiskTracker {
     return true
   }
 
-  /**
-   * Rechecks the unsynced keys against what the simulator has made durable. Returns whether any key was unsynced before
-   * the check.
-   */
-  refreshUnsynced(): boolean {
-    const keys = [...this.#unsynced]
-    for (const key of keys) this.#put(key, this.#values.get(key))
-    return keys.length > 0
+  get hasUnsyncedKeys(): boolean {
+    return this.#unsynced.size > 0
+  }
+
+  /** Rechecks the unsynced keys against what the simulator has made durable. */
+  refreshUnsynced(): void {
+    for (const key of [...this.#unsynced]) this.#put(key, this.#values.get(key))
   }
 
   /** Reverts the tracker's copy of each unsynced key to its durable value, and returns those keys. */

@@ -3,7 +3,7 @@ import { toDisplayName } from '../../check/format.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { DAY_MS } from '../../kernel/time.ts'
-import { toShortLine } from '../code/code-error.ts'
+import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 
 /**
@@ -16,7 +16,8 @@ const formatInline = (value: unknown): string =>
     '...$1',
   )
 
-const formatBrief = (value: unknown): string => toShortLine(typeof value === 'string' ? value : formatInline(value), 60)
+const formatBrief = (value: unknown): string =>
+  sanitizeAndTruncate(typeof value === 'string' ? value : formatInline(value), 60)
 
 /** Formats a duration, rounded, in a unit that suits it: `250 ms`, `1.5 s`, `3 days`. */
 export const formatRoughDurationMs = (ms: number): string => {
@@ -40,13 +41,19 @@ const replyLabelOf = (body: unknown): string => {
   const nonNumericFields = fields.filter(([, value]) => typeof value !== 'number')
   const [name = '', value] = nonNumericFields.length === 1 ? nonNumericFields[0]! : []
   if (typeof value !== 'boolean') return 'reply'
-  return value ? (name.length <= 8 ? toShortLine(name) : 'yes') : 'no'
+  return value ? (name.length <= 8 ? sanitizeAndTruncate(name) : 'yes') : 'no'
 }
 
 /** The short label that the map shows on a message in flight. */
 export const packetLabelOf = (packet: ExercisePacket): string => {
   if (packet.kind === 'answer') return replyLabelOf(packet.body)
-  return packet.kind === 'refusal' ? 'no' : toShortLine(packet.type, 12)
+  return packet.kind === 'refusal' ? 'no' : sanitizeAndTruncate(packet.type, 12)
+}
+
+/** What a sentence calls a message: its type, such as `charge`, or for a reply `answer` or `refusal`. */
+const nounOf = ({ kind, type, call }: ExercisePacket): string => {
+  const isReply = call !== null
+  return isReply ? kind : type
 }
 
 /** Describes machines and messages for the story, using the exercise's sentence templates where it has any. */
@@ -62,11 +69,14 @@ export class ExerciseNarrator {
     return lookup(this.#exercise.machines, id)?.client ? toDisplayName(id) : id
   }
 
-  /**
-   * Names a message in a sentence, for example `shop's charge to bank`. A reply is named like `bank's answer to shop`.
-   */
-  describePacket({ from, to, kind, type, call }: ExercisePacket): string {
-    return `${this.nameOf(from)}'s ${call === null ? type : kind} to ${this.nameOf(to)}`
+  /** Names a message in a sentence: `shop's charge to bank`. */
+  describePacket(packet: ExercisePacket): string {
+    return `${this.nameOf(packet.from)}'s ${nounOf(packet)} to ${this.nameOf(packet.to)}`
+  }
+
+  /** Names a message in a sentence about its receiver: `n2's gossip`, or `n2's late gossip`. */
+  describeIncoming(packet: ExercisePacket, isDelayed: boolean): string {
+    return `${this.nameOf(packet.from)}'s ${isDelayed ? 'late ' : ''}${nounOf(packet)}`
   }
 
   /** Whether the story omits this message, because its sentence template under `story` in exercise.yaml is empty. */

@@ -1,14 +1,12 @@
 import type { ExerciseRecording, ReplayStep } from '../run/recording.ts'
 
-/**
- * A row of the folded story, a short summary of the run. `line` is the solution's source line. `step` is an index into
- * the recording's steps, or null if the row only says how much time passes.
- */
+/** A row of a run's summary, the short form of its story. */
 export interface FoldedLine extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
+  /** An index into the recording's steps. Null if the row only says how much time passes. */
   readonly step: number | null
 }
 
-/** At least this much time between two lines gets a line of its own, such as `12 s pass`. */
+/** At least this much time between two rows gets a row of its own, such as `12 s pass`. */
 const LONG_GAP_US = 10e6
 
 const describeGap = (us: number): string => {
@@ -16,18 +14,15 @@ const describeGap = (us: number): string => {
   return seconds < 120 ? `${seconds} s pass` : `${Math.round(seconds / 60)} min pass`
 }
 
-/**
- * The lines of the folded story, a summary of the run. It replaces repeats with a count, and omits background traffic
- * such as gossip and polling.
- */
+/** The steps that the summary shows, with a row for each long gap between them. */
 export const foldedStoryOf = ({ steps }: Pick<ExerciseRecording, 'steps'>): readonly FoldedLine[] => {
-  const lines: FoldedLine[] = []
+  const rows: FoldedLine[] = []
   for (const [step, { atUs, foldedText, line }] of steps.entries()) {
     if (foldedText === null) continue
-    const sinceUs = lines.at(-1)?.atUs ?? 0
+    const sinceUs = rows.at(-1)?.atUs ?? 0
     if (atUs - sinceUs >= LONG_GAP_US)
-      lines.push({ atUs: sinceUs, text: describeGap(atUs - sinceUs), line: null, step: null })
-    lines.push({ atUs, text: foldedText, line, step })
+      rows.push({ atUs: sinceUs, text: describeGap(atUs - sinceUs), line: null, step: null })
+    rows.push({ atUs, text: foldedText, line, step })
   }
-  return lines
+  return rows
 }

@@ -1,14 +1,11 @@
 import type { RunLogEntry } from './run-log-entry.ts'
 
 /**
- * Reduces the summary of a long run to an outline, which keeps only:
- * - the requests and `world.note` calls whose type is in `types`, a list from `outline` in exercise.yaml (default: all
- *   types)
+ * Applies `outline` of exercise.yaml, by giving entries the role `background`, so that the summary shows only:
+ * - the requests and `world.note` calls whose type is in `types` (default: all types)
  * - the faults, except for messages lost at a cut link or a crashed machine
- *
- * Every other entry gets the role `background`, which hides it from the summary.
  */
-export const restrictToOutline = (
+export const hideEntriesOutsideOutline = (
   entries: readonly RunLogEntry[],
   types: readonly string[] | undefined,
 ): readonly RunLogEntry[] =>
@@ -18,5 +15,6 @@ export const restrictToOutline = (
       requestOrNoteType === undefined
         ? kind === 'fault' && !faultGroup?.isUnreachable
         : (types?.includes(requestOrNoteType) ?? true)
+    // The summary counts the entries of a `faultGroup` whatever their role, so a hidden entry must leave its group.
     return isIncluded ? entry : { ...entry, role: 'background', faultGroup: undefined }
   })

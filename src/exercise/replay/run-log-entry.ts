@@ -2,9 +2,9 @@ import type { ExercisePacket } from '../run/packet.ts'
 import type { ClusterState, ReplayStep } from '../run/recording.ts'
 
 /**
- * A group of similar message faults, which the folded story (a run's summary) reports in one sentence, such as "12
- * messages are delayed". Log entries belong to the same group only if they share this very object, so two groups with
- * equal fields get separate sentences.
+ * Similar message faults, which the run's summary reports in one sentence, such as "12 messages are delayed". Log
+ * entries belong to the same group only if they share this very object, so two groups with equal fields get separate
+ * sentences.
  */
 export interface FaultGroup {
   /** What happens to the messages, such as "are delayed". */
@@ -16,10 +16,10 @@ export interface FaultGroup {
   readonly isUnreachable: boolean
 }
 
-/** An entry in the `Recorder`'s full log of a run. `abridgeEntries` turns the important entries into `ReplayStep`s. */
+/** An entry in the `Recorder`'s full log of a run. The important entries become `ReplayStep`s. */
 export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' | 'machine'> {
   /**
-   * How the folded story, a short summary of the run, treats the entry:
+   * How the run's summary treats the entry:
    * - `scenario`: always shown. The entry is one of the scenario's requests, or a fault such as a crash or a cut link.
    * - `main`: shown, but replaced by a count if it repeats.
    * - `peer-message`: a message between the solution's machines. Changes of variables are shown in place of such
@@ -33,21 +33,21 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
    */
   readonly text: string | (() => string) | null
   /** Text that is appended to `text` only in the run's summary, for example ` and loses 3 unsynced keys`. */
-  readonly foldedSuffix?: string
+  readonly summarySuffix?: string
   /**
-   * Similar entries share this key, such as all `charge` calls from shop to bank, and the run's summary may replace
-   * them with a count. If they also share `detail`, such as the message body, the count reads "N more times" rather
-   * than "and N more like it".
+   * The summary may replace entries that have the same key with a count, such as all `charge` calls from shop to bank.
    */
   readonly repeatKey: string
-  readonly detail: string
+  /**
+   * If repeats match in this too, such as a message body, they count as "N more times" rather than "N more like it".
+   */
+  readonly exactRepeatKey: string
   /**
    * The type of the request or `world.note` call that the entry describes, if any. An exercise can limit the run's
    * summary to certain types.
    */
   readonly requestOrNoteType?: string
-  /** How much a fault has delayed the entry's message, on top of its latency. */
-  readonly lateMs?: number
+  readonly extraDelayMs?: number
   /**
    * Set on a lost, delayed or duplicated message that the summary may count with others, as in "12 messages are
    * delayed".

@@ -31,17 +31,17 @@ export class Cluster {
   /** Null unless the exercise has invariants, which its judge.ts declares by exporting `watch`. */
   readonly invariantMonitor: InvariantMonitor | null
   readonly quota: Quota
-  readonly #program: CompiledExercise
+  readonly #compiled: CompiledExercise
   readonly #injector: FaultInjector
 
-  constructor(program: CompiledExercise, scenario: ExerciseScenario, isRecorded: boolean) {
-    const { exercise } = program
+  constructor(compiled: CompiledExercise, scenario: ExerciseScenario, isRecorded: boolean) {
+    const { exercise } = compiled
     const simulation: Simulation = new Simulation(exercise, scenario.seed, {
       boot: (...machine) => new MachineIncarnation(environment, ...machine),
       onUndelivered: packet => recorder?.recordUndelivered(network.packets[packet]!),
     })
     const recorder = isRecorded ? new Recorder(exercise, simulation.world) : null
-    const lineFinder = isRecorded ? new CallerLineFinder(program.solutionText) : null
+    const lineFinder = isRecorded ? new CallerLineFinder(compiled.solutionText) : null
     const requests = new RequestScheduler(exercise.machines, simulation, recorder)
     const faults = new FaultLog(simulation, scenario.faults)
     const sampler = new FaultSampler(exercise, scenario, simulation, faults)
@@ -52,12 +52,12 @@ export class Cluster {
     const triggered = new NoteTriggeredFaults(exercise, simulation, injector, faults, scenario.faults)
     const network = new Network(simulation, sampler, injector, recorder)
     const notes = new NoteLog(simulation, injector, triggered, recorder)
-    const invariantMonitor = program.watch
-      ? new InvariantMonitor(program.watch, program, simulation, notes, recorder)
+    const invariantMonitor = compiled.createInvariantWatcher
+      ? new InvariantMonitor(compiled.createInvariantWatcher, compiled, simulation, notes, recorder)
       : null
-    const quota = new Quota(program.realm.monitor, simulation)
+    const quota = new Quota(compiled.realm.monitor, simulation)
     const environment = {
-      program,
+      compiled,
       scenario,
       simulation,
       injector,
@@ -78,7 +78,7 @@ export class Cluster {
     this.notes = notes
     this.invariantMonitor = invariantMonitor
     this.quota = quota
-    this.#program = program
+    this.#compiled = compiled
     this.#injector = injector
   }
 
@@ -88,17 +88,17 @@ export class Cluster {
    */
   run(): void {
     const { scenario, simulation, requests } = this
-    const { exercise, realm } = this.#program
+    const { exercise, realm } = this.#compiled
     realm.monitor.startRun(this.recorder !== null)
     this.#injector.schedule(scenario.faults)
     simulation.start()
     requests.schedule(scenario.requests)
     this.#runUntilQuiet(scenario.settleMs ?? exercise.settleMs)
     simulation.isInFinalPhase = true
-    // If a request is still unfinished and the exercise sets `patienceMs`, the wait above has run out. The closing
-    // requests (`finalRequests`) check a system that has come to rest, so they are then skipped.
-    const hasGivenUp = exercise.patienceMs !== undefined && !requests.areFinished
-    if (scenario.finalRequests.length > 0 && !hasGivenUp) {
+    // The final requests check a system that has come to rest. An exercise that sets `patienceMs` asks to skip them if
+    // a request is still unfinished.
+    const skipsFinalRequests = exercise.patienceMs !== undefined && !requests.areFinished
+    if (scenario.finalRequests.length > 0 && !skipsFinalRequests) {
       requests.schedule(scenario.finalRequests)
       this.#runUntilQuiet(0)
     }
@@ -109,7 +109,7 @@ export class Cluster {
   // unfinished. The run never goes beyond `limitMs` from now, except to settle.
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this
-    const { exercise, realm } = this.#program
+    const { exercise, realm } = this.#compiled
     const limitUs = simulation.world.nowUs + msToUs(this.scenario.limitMs ?? exercise.limitMs)
     const patienceUs = (exercise.patienceMs ?? Infinity) * 1000
     while (realm.monitor.codeError === null && !this.invariantMonitor?.breach) {

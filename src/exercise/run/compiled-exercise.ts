@@ -16,6 +16,6 @@ export interface CompiledExercise {
   readonly solutionText: string
   /** The exercise's machines.ts: the code of the machines that do not run the solution. */
   readonly machines: CompiledModule
-  /** Creates the checker of the exercise's invariants. Undefined if the exercise has no invariants. */
-  readonly watch?: CreateInvariantWatcher | undefined
+  /** Undefined if the exercise has no invariants. */
+  readonly createInvariantWatcher?: CreateInvariantWatcher | undefined
 }

@@ -1,5 +1,5 @@
 import type { Breach, Watcher } from '../../../lessons/exercises/netsplit-judge.d.ts'
-import { toShortLine } from '../code/code-error.ts'
+import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { ChangeLineTracker } from '../replay/change-line-tracker.ts'
 import type { CompiledExercise, CreateInvariantWatcher } from './compiled-exercise.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
@@ -37,32 +37,33 @@ export class InvariantMonitor {
   // The machine most recently passed to the `Watcher`. The watcher's reports are attributed to this machine.
   #observedMachine = ''
   readonly #lines = new ChangeLineTracker()
-  readonly #create: CreateInvariantWatcher
-  readonly #program: CompiledExercise
+  readonly #createWatcher: CreateInvariantWatcher
+  readonly #compiled: CompiledExercise
   readonly #simulation: Simulation
   readonly #notes: NoteLog
   readonly #recorder: Recorder | null
 
   constructor(
-    create: CreateInvariantWatcher,
-    program: CompiledExercise,
+    createWatcher: CreateInvariantWatcher,
+    compiled: CompiledExercise,
     simulation: Simulation,
     notes: NoteLog,
     recorder: Recorder | null,
   ) {
-    this.#create = create
-    this.#program = program
+    this.#createWatcher = createWatcher
+    this.#compiled = compiled
     this.#simulation = simulation
     this.#notes = notes
     this.#recorder = recorder
   }
 
   /**
-   * Starts tracking which lines change the machine's variables, so that a breach can cite a line. Only the learner's
-   * replay shows that line, so tracking is limited to the rerun that `SolutionRunner.inspect` makes.
+   * Starts tracking which source lines change the machine's variables, so that a breach can cite one. Only the
+   * learner's replay shows it, so only the rerun by `SolutionRunner.inspect` tracks them.
    */
   beforeEvent(machineProcess: MachineProcess): void {
-    if (this.#recorder?.inspector)
+    const isInspectRerun = Boolean(this.#recorder?.inspector)
+    if (isInspectRerun)
       machineProcess.realm.monitor.onStatement = line => this.#lines.afterStatement(machineProcess, line)
   }
 
@@ -89,12 +90,12 @@ export class InvariantMonitor {
   }
 
   #watcherOf(machine: string): Watcher {
-    const { realm, solution, exercise } = this.#program
+    const { realm, solution, exercise } = this.#compiled
     this.#observedMachine = machine
-    this.#watcher ??= this.#create({
+    this.#watcher ??= this.#createWatcher({
       note: (type, data = {}, field) =>
         this.#notes.add(this.#observedMachine, type, data, this.#lines.lineOf(this.#observedMachine, field)),
-      complain: message => realm.monitor.halt({ file: solution.file, line: null }, toShortLine(message, 400)),
+      complain: message => realm.monitor.halt({ file: solution.file, line: null }, sanitizeAndTruncate(message, 400)),
       breach: (rule, text, { field, item: offendingListPosition } = {}) => {
         if (!Object.hasOwn(exercise.rules, rule))
           realm.monitor.halt(

@@ -38,21 +38,21 @@ export class Network {
     const isOnWire = packet.from !== to && !link.cut
     const fate = isOnWire
       ? this.#sampler.decideFate(packet)
-      : { latencyMs: 0, isLost: link.cut, lateMs: 0, duplicateDelaysMs: [] }
+      : { baseLatencyMs: 0, isLost: link.cut, extraDelayMs: 0, duplicateDelaysMs: [] }
     this.#recorder?.recordSend(packet, fate, link.cut)
     this.#injector.afterAction(packet.from, packet.call === null ? 'send' : 'answer', packet.type)
     if (fate.isLost) return
-    for (const lateMs of [fate.lateMs, ...fate.duplicateDelaysMs]) {
+    for (const extraDelayMs of [fate.extraDelayMs, ...fate.duplicateDelaysMs]) {
       // The simulator reads a message's latency from the link. Each copy of the packet has its own delay, so overwrite
       // the link's latency before every send.
-      link.overrides = { latencyMs: fate.latencyMs + lateMs }
+      link.overrides = { latencyMs: fate.baseLatencyMs + extraDelayMs }
       outbox.send(to, index)
     }
   }
 
   /** Called when a packet reaches its machine. `line` is the solution's source line that handles it, if known. */
   onArrival(packet: ExercisePacket, line: number | null): void {
-    this.#simulation.correlationId = packet.correlationId
+    this.#simulation.originId = packet.originId
     this.#recorder?.recordReceive(packet, line)
     this.#injector.afterAction(packet.to, 'receive', packet.type)
     packet.receivedMs ??= this.#simulation.nowMs

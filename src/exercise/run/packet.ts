@@ -2,7 +2,7 @@ import type { Call, Message } from '../../../lessons/exercises/netsplit-judge.d.
 
 type PacketFields = Pick<
   ExercisePacket,
-  'kind' | 'from' | 'to' | 'type' | 'json' | 'atMs' | 'correlationId' | 'line' | 'call'
+  'kind' | 'from' | 'to' | 'type' | 'json' | 'atMs' | 'originId' | 'line' | 'call'
 >
 
 /** A message between the machines of an exercise. Its body travels as text, so that machines share nothing. */
@@ -13,11 +13,8 @@ export class ExercisePacket implements Message {
   declare readonly type: string
   declare readonly json: string
   declare readonly atMs: number
-  /**
-   * Identifies what led to this message, such as the id of a client request. It is the value of
-   * `Simulation.correlationId` at the send.
-   */
-  declare readonly correlationId: string
+  /** `Simulation.originId` at the send. */
+  declare readonly originId: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null
   /** For a reply, the call that it answers. */
@@ -43,24 +40,25 @@ export class ExercisePacket implements Message {
   }
 }
 
-/** What the network has decided to do to one packet. `lateMs` is the extra delay that faults add to the latency. */
+/** What the network has decided to do to one packet. */
 export interface PacketFate {
-  latencyMs: number
+  baseLatencyMs: number
   isLost: boolean
-  lateMs: number
-  /** The extra delay of each duplicate, on top of `latencyMs`. */
+  /** The delay that faults add to `baseLatencyMs`. */
+  extraDelayMs: number
+  /** The delay of each duplicate, on top of `baseLatencyMs`. */
   duplicateDelaysMs: number[]
 }
 
-/** A call and its outcome. `body` and `answer` are parsed on demand. */
+/** A call and its outcome. */
 export class CallExchange implements Call {
   readonly from: string
   readonly to: string
   readonly type: string
   readonly atMs: number
   readonly request: ExercisePacket
-  // The reply that reached the caller, if any. In contrast, `request.reply` is set even if the reply was lost.
-  reply: ExercisePacket | null = null
+  /** Null until a reply reaches the caller, whereas `request.reply` is set even if the reply is lost. */
+  receivedReply: ExercisePacket | null = null
   endMs: number | null = null
   outcome: Call['outcome'] = 'open'
 
@@ -75,17 +73,14 @@ export class CallExchange implements Call {
   /** Ends the call with the reply that reached the caller, or with null after a timeout. */
   end(atMs: number, reply: ExercisePacket | null): void {
     this.endMs = atMs
-    this.reply = reply
+    this.receivedReply = reply
     this.outcome = reply === null ? 'timeout' : reply.kind === 'answer' ? 'ok' : 'refused'
   }
 
-  /**
-   * The call as the serving machine saw it. Unlike this object, the result includes a reply that was sent but has not
-   * reached the caller.
-   */
-  get served(): CallExchange {
+  /** The call, including a reply that was sent but has not reached the caller. */
+  asSeenByServer(): CallExchange {
     const { reply } = this.request
-    if (this.reply !== null || reply === null) return this
+    if (this.receivedReply !== null || reply === null) return this
     const served = new CallExchange(this.request)
     served.end(reply.atMs, reply)
     return served
@@ -95,7 +90,8 @@ export class CallExchange implements Call {
     return this.request.body
   }
 
+  /** The body of the reply, whether that is an answer or a refusal. */
   get answer(): unknown {
-    return this.reply?.body
+    return this.receivedReply?.body
   }
 }

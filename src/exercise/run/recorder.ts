@@ -4,15 +4,15 @@ import { lookup } from '../../kernel/lookup.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { World } from '../../sim/world.ts'
-import { toShortLine } from '../code/code-error.ts'
-import { abridgeEntries, REPLAY_STEP_DEFAULTS } from '../replay/abridge-entries.ts'
+import { sanitizeAndTruncate } from '../code/code-error.ts'
+import { buildAbridgedRecording, REPLAY_STEP_DEFAULTS } from '../replay/abridged-recording.ts'
 import { DiskTracker } from '../replay/disk-tracker.ts'
 import { ExerciseNarrator, formatRoughDurationMs } from '../replay/exercise-narrator.ts'
 import { describeVariableChanges } from '../replay/format-snapshot.ts'
-import { restrictToOutline } from '../replay/outline.ts'
+import { hideEntriesOutsideOutline } from '../replay/outline.ts'
 import type { FaultGroup, RunLogEntry } from '../replay/run-log-entry.ts'
 import { Snapshotter } from '../replay/snapshot.ts'
-import { TrafficClassifier } from '../replay/traffic-classifier.ts'
+import { TrafficTracker } from '../replay/traffic-tracker.ts'
 import type { VariableInspector } from '../replay/variable-inspector.ts'
 import { type DiskContents, diskPropertyOf } from './disk-contents.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
@@ -32,7 +32,7 @@ export class Recorder {
   readonly #exercise: Exercise
   readonly #world: World
   readonly #narrator: ExerciseNarrator
-  readonly #traffic: TrafficClassifier
+  readonly #traffic: TrafficTracker
   readonly #entries: RunLogEntry[] = []
   readonly #snapshots = new Snapshotter()
   readonly #disks = new Map<string, DiskTracker>()
@@ -51,27 +51,29 @@ export class Recorder {
     this.#exercise = exercise
     this.#world = world
     this.#narrator = new ExerciseNarrator(exercise)
-    this.#traffic = new TrafficClassifier(exercise)
+    this.#traffic = new TrafficTracker(exercise)
     this.#log(null, { role: 'background' })
   }
 
   /**
-   * Builds the recording up to `atMs`. Its last step is the judge's conclusion, `text`, which points at `line` of the
-   * solution. `rule` is the broken rule, if any. For each rule, `outline` in exercise.yaml may list the requests and
-   * notes that the run's summary shows.
+   * Builds the recording up to `atMs`. Its last step is the judge's `conclusion`, which points at `line` of the
+   * solution. `brokenRule` selects the list in `outline` of exercise.yaml, which filters the run's summary.
    */
-  finish(text: string, atMs: number, line: number | null, rule: string | null): ExerciseRecording {
+  finish(conclusion: string, atMs: number, line: number | null, brokenRule: string | null): ExerciseRecording {
     const atUs = msToUs(atMs)
     const { outline } = this.#exercise
     const all = this.#entries.filter((entry, index) => index === 0 || entry.atUs <= atUs)
-    const entries = outline ? restrictToOutline(all, lookup(outline, rule ?? '')) : all
-    const { steps, ...rest } = abridgeEntries(entries, this.#narrator)
+    const entries = outline ? hideEntriesOutsideOutline(all, lookup(outline, brokenRule ?? '')) : all
+    const { steps, ...rest } = buildAbridgedRecording(entries, this.#narrator)
     const hash = createHash('sha256').update(`${this.#world.nowUs / 1000}`)
     for (const entry of this.#entries)
-      if (entry.kind !== 'change') hash.update(`${entry.atUs} ${entry.repeatKey} ${entry.detail}`)
+      if (entry.kind !== 'change') hash.update(`${entry.atUs} ${entry.repeatKey} ${entry.exactRepeatKey}`)
     return {
       ...rest,
-      steps: [...steps, { ...REPLAY_STEP_DEFAULTS, atUs, kind: 'finding', text, foldedText: text, line }],
+      steps: [
+        ...steps,
+        { ...REPLAY_STEP_DEFAULTS, atUs, kind: 'finding', text: conclusion, foldedText: conclusion, line },
+      ],
       fingerprint: hash.digest('hex'),
       usesInspect: this.#usesInspect,
       inspectProblem: this.inspector?.problem ?? null,
@@ -105,20 +107,21 @@ export class Recorder {
   /** Logs a `disk.set`, or a deletion if `json` is undefined. The summary omits a write that changes nothing. */
   recordWrite(machine: string, key: string, json: string | undefined, line: number | null): void {
     const disk = this.#diskOf(machine)
-    const isNew = disk.set(key, json)
-    if (isNew) this.#setState(machine, disk.state)
+    const hasChanged = disk.set(key, json)
+    if (hasChanged) this.#setState(machine, disk.state)
     const text = `${this.#narrator.nameOf(machine)} sets "${key}" on its disk`
-    this.#log(text, { machine, line, detail: json ?? '', role: isNew ? 'main' : 'background' })
+    this.#log(text, { machine, line, exactRepeatKey: json ?? '', role: hasChanged ? 'main' : 'background' })
   }
 
   recordSync(machine: string, line: number | null): void {
     const disk = this.#diskOf(machine)
-    const isNew = disk.refreshUnsynced()
-    if (isNew) this.#setState(machine, disk.state)
+    const hadUnsyncedKeys = disk.hasUnsyncedKeys
+    disk.refreshUnsynced()
+    if (hadUnsyncedKeys) this.#setState(machine, disk.state)
     this.#log(`${this.#narrator.nameOf(machine)} has synced its disk`, {
       machine,
       line,
-      role: isNew ? 'main' : 'background',
+      role: hadUnsyncedKeys ? 'main' : 'background',
     })
   }
 
@@ -128,7 +131,7 @@ export class Recorder {
    */
   recordNote(subject: string, type: string, data: unknown, line: number | null): void {
     const packet = this.#cause?.packet
-    const cause = packet?.to === subject && this.#traffic.describe(packet)
+    const cause = packet?.to === subject && this.#describeIncoming(packet)
     const text = this.#narrator.fillTemplate(
       `note ${type}`,
       { by: subject },
@@ -153,29 +156,29 @@ export class Recorder {
    */
   recordSend(
     packet: ExercisePacket,
-    { latencyMs, lateMs, isLost, duplicateDelaysMs }: PacketFate,
+    { baseLatencyMs, extraDelayMs, isLost, duplicateDelaysMs }: PacketFate,
     isCut: boolean,
   ): void {
     const { kind, from, to, type, json, line } = packet
     this.#log(this.#narrator.isHidden(packet) ? null : () => this.#narrator.describeSend(packet), {
-      role: this.#traffic.classifySend(packet),
+      role: this.#traffic.recordSend(packet),
       repeatKey: `${kind} ${from} ${to} ${type}`,
-      detail: json,
+      exactRepeatKey: json,
       packet,
       line,
-      latenciesMs: isLost ? [] : [lateMs, ...duplicateDelaysMs].map(ms => latencyMs + ms),
+      latenciesMs: isLost ? [] : [extraDelayMs, ...duplicateDelaysMs].map(ms => baseLatencyMs + ms),
       arrow: isLost ? undefined : 'arrives',
     })
     if (isLost && isCut) this.#logLoss(packet, ' at the cut', this.#traffic.unreachableGroup('are lost at the cut'))
     else if (isLost) this.#logLoss(packet, '', this.#traffic.randomFaultGroup(packet, 'are lost'))
-    else if (lateMs > 0) {
-      this.#traffic.delayedPackets.add(packet)
+    else if (extraDelayMs > 0) {
+      this.#traffic.recordDelay(packet)
       const packetName = this.#narrator.describePacket(packet)
       const faultGroup = this.#traffic.randomFaultGroup(packet, 'are delayed')
-      this.#log(`${packetName} is delayed by ${formatRoughDurationMs(lateMs)}`, {
+      this.#log(`${packetName} is delayed by ${formatRoughDurationMs(extraDelayMs)}`, {
         kind: 'fault',
         repeatKey: `late ${packetName}`,
-        lateMs,
+        extraDelayMs,
         packet,
         faultGroup,
       })
@@ -196,7 +199,7 @@ export class Recorder {
         kind: 'fault',
         faultGroup,
       })
-    } else if (this.#traffic.delayedPackets.has(packet)) {
+    } else if (this.#traffic.isDelayed(packet)) {
       const role = this.#traffic.isBetweenSolutionMachines(packet) ? 'peer-message' : 'main'
       this.#log(`${this.#narrator.describePacket(packet)} arrives at last`, { ...about, role })
     }
@@ -210,16 +213,16 @@ export class Recorder {
   recordTimeout(call: ExercisePacket): void {
     const { from, to, line } = call
     this.#cause = { packet: call, line, needsMention: false }
-    const role = this.#traffic.classifyTimeout(call)
+    const role = this.#traffic.recordTimeout(call)
     this.#log(`${this.#narrator.nameOf(from)} times out on ${this.#narrator.nameOf(to)}`, { line, role })
   }
 
   /** Logs the text that `machine.show` puts in the machine's box (its card) on the map. */
   recordCard(machine: string, text: string): void {
-    const lines = text.split('\n', 3).map(line => toShortLine(line, 40))
+    const lines = text.split('\n', 3).map(line => sanitizeAndTruncate(line, 40))
     if (`${lines}` === `${this.#clusterState.cards[machine]}`) return
     this.#clusterState = { ...this.#clusterState, cards: { ...this.#clusterState.cards, [machine]: lines } }
-    this.#log(null, { role: 'background', detail: `${lines}` })
+    this.#log(null, { role: 'background', exactRepeatKey: `${lines}` })
   }
 
   /** Logs a crash, a pause, or the end of either. A crash blanks the machine's card and loses its unsynced writes. */
@@ -284,7 +287,7 @@ export class Recorder {
     const names = Object.keys(after).filter(name => !Object.is(after[name], before[name]))
     const name = this.#narrator.nameOf(id)
     const cause = this.#cause
-    const arrival = cause?.needsMention && `${name} gets ${this.#traffic.describe(cause.packet)}`
+    const arrival = cause?.needsMention && `${name} gets ${this.#describeIncoming(cause.packet)}`
     const prefix = hasLostVariables ? `${name} starts with` : `${arrival || name}:`
     const text = (): string => {
       const change = describeVariableChanges(before, after)
@@ -326,6 +329,10 @@ export class Recorder {
     }
   }
 
+  #describeIncoming(packet: ExercisePacket): string {
+    return this.#narrator.describeIncoming(packet, this.#traffic.isDelayed(packet))
+  }
+
   #runsSolution(id: string | null | undefined): id is string {
     return this.#exercise.machines[id ?? '']?.runs === LEARNER_PROGRAM
   }
@@ -339,14 +346,10 @@ export class Recorder {
     })
   }
 
-  #logScenarioFault(text: string, machine: string | null, foldedSuffix = ''): void {
-    this.#logScenarioEntry(text || null, { kind: 'fault', machine, foldedSuffix })
+  #logScenarioFault(text: string, machine: string | null, summarySuffix = ''): void {
+    this.#logScenarioEntry(text || null, { kind: 'fault', machine, summarySuffix })
   }
 
-  /**
-   * Logs one of the scenario's requests or faults. After such an entry, the summary's counts, such as "12 messages are
-   * lost", start again from zero.
-   */
   #logScenarioEntry(text: string | null, rest: Partial<RunLogEntry>): void {
     this.#traffic.startNewRandomFaultGroups()
     this.#log(text, { ...rest, role: 'scenario', packet: null })
@@ -359,7 +362,7 @@ export class Recorder {
       kind: 'machine',
       role: 'main',
       repeatKey: plainText,
-      detail: plainText,
+      exactRepeatKey: plainText,
       line: null,
       ...rest,
       atUs: this.#world.nowUs,

@@ -8,7 +8,7 @@ export interface RecordedEnvelope {
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /** Whether the run's summary omits the message. While the summary is shown, the map hides such a message too. */
+  /** The map hides such a message while the summary is shown. */
   readonly isBackground: boolean
 }
 
@@ -35,8 +35,8 @@ export interface ReplayStep {
   readonly kind: 'machine' | 'fault' | 'change' | 'gap' | 'finding'
   readonly text: string
   /**
-   * The step's sentence in the folded story, a summary of the run in which repeats are collapsed. The sentence may
-   * cover later steps too, as in "12 messages are delayed". Null if the folded story omits the step.
+   * The step's sentence in the run's summary, the short form of its story. The sentence may cover later steps too, as
+   * in "12 messages are delayed". Null if the summary omits the step.
    */
   readonly foldedText: string | null
   /** The line of the solution that sent, handled, wrote or threw in this step. */
@@ -46,8 +46,9 @@ export interface ReplayStep {
    * receiver, in that order. Null if none of them runs the solution.
    */
   readonly machine: string | null
-  /** The message that the space-time diagram draws as this step's arrow, if it has one. */
+  /** The arrow that the space-time diagram draws for this step, if any. */
   readonly envelope: RecordedEnvelope | null
+  /** The body of the message that the step is about, or that caused it. A step without an arrow may have one too. */
   readonly message: MessageBody | null
 }
 

@@ -57,7 +57,7 @@ export class RequestScheduler {
 
   #start(request: ScenarioRequest): void {
     const simulation = this.#simulation
-    const { id: correlationId, by, type, body } = request
+    const { id: originId, by, type, body } = request
     const observed: RequestScheduler['started'][number] = {
       ...request,
       atMs: simulation.nowMs,
@@ -76,6 +76,6 @@ export class RequestScheduler {
         if (next !== undefined) this.#start(next)
       })
     }
-    simulation.deliverScenarioInput(by, { correlationId, type, body, done })
+    simulation.deliverScenarioInput(by, { originId, type, body, done })
   }
 }

@@ -20,12 +20,7 @@ const PERFECT_NETWORK: LinkSpec = {
 
 /** The code of one machine, as the simulator sees it. */
 export interface MachineEventHandler {
-  /**
-   * Handles one event. The simulator carries only indexes, so a message is an index into `Network.packets`.
-   *
-   * The simulator has no event for a client request, or for a fault that the exercise defines itself. Both arrive as a
-   * `configured` event, whose `config` is an index into `Simulation.scenarioInputs`.
-   */
+  /** Handles one event. Its `message` or `config` is an index; see `createProtocolAdapter`. */
   handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void
 }
 
@@ -45,8 +40,8 @@ export type BootMachine = (
  * the simulator gets indexes instead:
  * - a node's memory is an index into `instances`
  * - a message is an index into `Network.packets`
- * - a node's configuration is an index into `Simulation.scenarioInputs`, because the simulator has no event for client
- *   requests
+ * - the `config` of a `configured` event is an index into `Simulation.scenarioInputs`. Client requests and custom
+ *   faults arrive this way, because the simulator's `request` event carries only operations on a key.
  *
  * As a result, the simulator's state cannot be copied, and the screen uses a recording to step backwards.
  */
@@ -94,6 +89,7 @@ export const exerciseSimSpecOf = (
     network: PERFECT_NETWORK,
     links: {},
     addresses: {},
-    deadlineUs: 0,
+    // The deadline applies only to the simulator's own client operations, which an exercise never starts.
+    deadlineUs: Infinity,
   }
 }

@@ -14,22 +14,15 @@ import { type BootMachine, exerciseSimSpecOf } from './sim-spec.ts'
  * A custom fault is a disturbance that the exercise's author defines, and its handler carries it out.
  */
 export interface ScenarioInput {
-  /**
-   * Identifies the origin of every message and timer that stems from this input. It is the request's id. A custom fault
-   * has no id, so its type is used.
-   */
-  readonly correlationId: string
+  /** The request's id or, for a custom fault, its type. See `Simulation.originId`. */
+  readonly originId: string
   readonly type: string
   readonly body: unknown
   /** Called with the result of the machine's handler, once the handler has finished. */
   done(result: unknown): void
 }
 
-/**
- * A solution's limits, such as those on loop iterations, calls and messages, are allowances for each period of this
- * length in simulated time.
- */
-const LIMIT_PERIOD_US = 10e6
+const TEN_SECONDS_US = 10e6
 
 interface SimulationListener {
   readonly boot: BootMachine
@@ -47,11 +40,11 @@ export class Simulation {
   readonly scenarioInputs: ScenarioInput[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
-   * The origin of the current event: a client request (its id), a custom fault (its type) or a machine's start (the
-   * machine's id). Messages, timers and syncs carry this id along. `FaultSampler` numbers messages per origin, so that
-   * their numbers survive the shrinking of a scenario.
+   * What the current event stems from: a client request (its id), a custom fault (its type) or a machine's start (the
+   * machine's id). Messages, timers and syncs carry this id along. A fault names its message by origin and count, so
+   * that shrinking can remove one request without renumbering the messages of the others.
    */
-  correlationId = ''
+  originId = ''
   /**
    * Whether the scenario's main requests and faults are over, and only its `finalRequests` remain. No message, action
    * or note triggers a fault in this phase.
@@ -88,12 +81,12 @@ export class Simulation {
   }
 
   /**
-   * The factor by which the solution's limits, such as those on loop iterations and messages, grow in a long run: one
-   * for each `LIMIT_PERIOD_US` that has begun. Only time up to the scenario's last request or fault counts, so code
-   * that never finishes a request does not get a larger budget.
+   * How many periods of ten simulated seconds have begun. The solution's limits, such as those on loop iterations and
+   * messages, are multiplied by this. Only time up to the scenario's last request or fault counts, so code that never
+   * finishes a request does not get a larger budget.
    */
-  get limitMultiplier(): number {
-    return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / LIMIT_PERIOD_US))
+  get tenSecondPeriods(): number {
+    return Math.max(1, Math.ceil(Math.min(this.world.nowUs, this.scenarioEndUs) / TEN_SECONDS_US))
   }
 
   /**
@@ -111,10 +104,10 @@ export class Simulation {
     return this.#syncMs + Math.max(0, ...delays)
   }
 
-  /** Schedules a callback, and returns a function that cancels it. A callback at Infinity never runs. */
-  at(ms: number, callback: () => void): () => void {
-    if (ms === Infinity) return () => {}
-    const entry = { us: Math.max(msToUs(ms), this.world.nowUs), callback }
+  /** Schedules a callback for `atMs`, or for now if that time has passed. Returns a function that cancels it. */
+  at(atMs: number, callback: () => void): () => void {
+    if (atMs === Infinity) return () => {}
+    const entry = { us: Math.max(msToUs(atMs), this.world.nowUs), callback }
     this.#scheduled.splice(this.#scheduled.findLastIndex(({ us }) => us > entry.us) + 1, 0, entry)
     return () => {
       if (this.#scheduled.includes(entry)) this.#scheduled.splice(this.#scheduled.indexOf(entry), 1)
@@ -129,10 +122,7 @@ export class Simulation {
     return !('refused' in applyAction(this.#spec, this.world, action))
   }
 
-  /**
-   * Delivers a client request or a custom fault to a machine. The simulator has no event for such inputs, so a
-   * `configure` action carries an index into `scenarioInputs`.
-   */
+  /** Delivers a client request or a custom fault to a machine; see `createProtocolAdapter`. */
   deliverScenarioInput(machine: string, input: ScenarioInput): void {
     this.apply({ act: 'configure', node: nodeId(machine), config: this.scenarioInputs.push(input) - 1 })
   }
@@ -169,8 +159,7 @@ export class Simulation {
   #step(): void {
     const cause = runNextEvent(this.#spec, this.world)?.cause
     if (cause?.type === 'arrive' && this.world.nodes[cause.node]?.status === 'down')
-      // The simulator carries each packet as its index in `Network.packets`, and uses that index as the message's
-      // label.
+      // The trace omits a message's content, so the packet's index is read from the label that the adapter gave it.
       this.#listener.onUndelivered(Number(cause.message.info.label))
   }
 }

@@ -102,7 +102,12 @@ it('the verdict is the same on one core and on three', async () => {
 it('a run that a scout has found clean is counted, and not made again', async () => {
   const runner = runnerOf('raft-election', ours('fast'))
   const run = vi.spyOn(runner, 'run')
-  const scouts = { start() {}, stop() {}, costOfPassingRun: async index => (index % 2 === 1 ? 1 : null) }
+  const scouts = {
+    start() {},
+    stop() {},
+    advanceTo() {},
+    costOfPassingRun: async index => (index % 2 === 1 ? 1 : null),
+  }
   let last = {}
   for await (const change of judge(
     runner,

@@ -1,7 +1,7 @@
 import { extname, sep } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { TextFile } from '../../../course/loading/read-content-file.ts'
-import { type CodeError, UnusableCode } from '../../../exercise/code/code-error.ts'
+import { type CodeError, UnusableCodeError } from '../../../exercise/code/code-error.ts'
 import type { ExerciseVerdict } from '../../../exercise/judge/verdict.ts'
 import { isUntouchedStarter } from '../../../exercise/task-comment.ts'
 import { readSolution, tryReadSolutionText } from '../../../exercise/workspace.ts'
@@ -47,19 +47,17 @@ export interface SolutionToGrade {
 const isStarter = (exercise: Exercise, text: string): boolean =>
   isUntouchedStarter(exercise, text) || text.trim() === exercise.files.starter.text.trim()
 
-/**
- * Sorts a student's files so that the likeliest solution comes first. In order of priority, prefers a file that:
- * - has been edited;
- * - has nothing else in its name (pay-once.ts rather than pay-once-v2.ts);
- * - is named after this project stage (one part of a multi-part exercise) rather than the whole project;
- * - is least deeply nested, then is TypeScript, then has the shortest path.
- */
+/** Sorts a student's files so that the likeliest solution comes first. Earlier penalties outrank later ones. */
 const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): readonly string[] => {
   const penaltiesOf = ({ file, rest, exercises }: SubmittedFile): readonly number[] => {
     const text = tryReadSolutionText(file)
     const isUnedited = text !== null && (text.trim() === '' || isStarter(exercise, text))
+    // pay-once.ts beats pay-once-v2.ts, and a file named after one stage beats a file named after the whole project.
+    const hasMoreInName = rest !== ''
+    const matchingExerciseCount = exercises.length
+    const depth = file.split(sep).length
     const isJavaScript = extname(file).toLowerCase() === '.js'
-    return [isUnedited, rest !== '', exercises.length, file.split(sep).length, isJavaScript, file.length].map(Number)
+    return [isUnedited, hasMoreInName, matchingExerciseCount, depth, isJavaScript, file.length].map(Number)
   }
   return files
     .map(submitted => ({ file: submitted.file, penalties: penaltiesOf(submitted) }))
@@ -102,7 +100,7 @@ export const prepareForGrading = ({ name, files, folders, misnamed }: Student, e
     const codeToJudge = readSolution(file)
     return isStarter(exercise, codeToJudge.text) ? entry('untouched') : { ...entry('unjudged'), codeToJudge }
   } catch (error) {
-    if (error instanceof UnusableCode) return entry('unusable', error.codeError)
+    if (error instanceof UnusableCodeError) return entry('unusable', error.codeError)
     throw error
   }
 }

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../../course/exercises/exercise.ts'
-import { formatCodeError, UnusableCode } from '../../../exercise/code/code-error.ts'
+import { formatCodeError, UnusableCodeError } from '../../../exercise/code/code-error.ts'
 import { DEFAULT_JUDGE_SEED, type ExerciseVerdict, PENDING_VERDICT } from '../../../exercise/judge/verdict.ts'
 import type { JudgingSetup } from '../../../exercise/judging-setup.ts'
 import { runJudgeJob } from '../../../exercise/process/run-job.ts'
@@ -26,7 +26,8 @@ const judgeFile = async ({ file, ...job }: JudgingSetup, context: CommandContext
     const onChange = ({ runs }: ExerciseVerdict): void => show(`Judging: ${runs} of ${formatCount(job.runs, 'run')}`)
     return await runJudgeJob({ kind: 'judge', ...job, source: readSolution(file) }, { onChange })
   } catch (error) {
-    if (error instanceof UnusableCode) return { ...PENDING_VERDICT, status: 'unusable', codeError: error.codeError }
+    if (error instanceof UnusableCodeError)
+      return { ...PENDING_VERDICT, status: 'unusable', codeError: error.codeError }
     throw error
   } finally {
     show('')

@@ -7,10 +7,12 @@ import {
   makeIntlAtomicsAndGcDeterministic,
 } from './globals.ts'
 import {
+  installConsumingIteratorHelpers,
+  installDisposeSymbols,
+  installIteratorGlobal,
   installLazyIteratorHelpers,
   installSetMethods,
   installStaticMethods,
-  installTerminalIteratorHelpers,
   removeUnsupportedBuiltIns,
 } from './language.ts'
 import { findModuleFactory, toImportableModule } from './node-modules.ts'
@@ -19,11 +21,13 @@ import { installTextEncoding } from './text.ts'
 
 const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   removeUnsupportedBuiltIns,
+  installDisposeSymbols,
   makeIntlAtomicsAndGcDeterministic,
   installStaticMethods,
   installSetMethods,
   installLazyIteratorHelpers,
-  installTerminalIteratorHelpers,
+  installConsumingIteratorHelpers,
+  installIteratorGlobal,
   installSimulatedTime,
   installSeededRandomness,
   installConsoleAndClone,

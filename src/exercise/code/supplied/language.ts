@@ -101,8 +101,8 @@ export const installLazyIteratorHelpers = ({ define }: RealmHost): void =>
     },
   })
 
-/** Polyfills the iterator helpers that consume the iterator, such as `find` and `toArray`, and `Iterator.from`. */
-export const installTerminalIteratorHelpers = ({ define }: RealmHost): void => {
+/** Polyfills the iterator helpers that consume the iterator, such as `find` and `toArray`. */
+export const installConsumingIteratorHelpers = ({ define }: RealmHost): void => {
   const prototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()))
   const findFirst = (items: Items, predicate: Visitor): [unknown] | null => {
     let index = 0
@@ -129,6 +129,10 @@ export const installTerminalIteratorHelpers = ({ define }: RealmHost): void => {
       return [...this]
     },
   })
+}
+
+export const installIteratorGlobal = ({ define }: RealmHost): void => {
+  const prototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()))
   function* from(source: Items | Iterator<unknown>) {
     yield* Symbol.iterator in Object(source) ? (source as Items) : ({ [Symbol.iterator]: () => source } as Items)
   }
@@ -158,8 +162,10 @@ export const removeUnsupportedBuiltIns = (): void => {
   remove(RegExp, 'escape')
   remove(Uint8Array, 'fromBase64 fromHex')
   remove(Uint8Array.prototype, 'setFromBase64 setFromHex toBase64 toHex')
-  // These symbols cannot be deleted from newer versions of Node, so add them to older versions to make all versions
-  // alike.
+}
+
+/** Adds `Symbol.dispose` and `Symbol.asyncDispose` to older versions of Node, as newer ones cannot delete them. */
+export const installDisposeSymbols = (): void => {
   for (const name of ['dispose', 'asyncDispose'])
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol(`Symbol.${name}`) })
 }

@@ -81,7 +81,7 @@ export class FaultInjector {
       this.#log.addAndExtendRun(fault, forMs)
       this.#recorder?.recordScenarioInput('event', machines[0] ?? '', type, body)
       for (const machine of machines)
-        simulation.deliverScenarioInput(machine, { correlationId: type, type, body, done: () => {} })
+        simulation.deliverScenarioInput(machine, { originId: type, type, body, done: () => {} })
     }
     return undefined
   }

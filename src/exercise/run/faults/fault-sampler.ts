@@ -9,11 +9,16 @@ import type { FaultLog } from './fault-log.ts'
 
 type InScenario<Kind> = ScenarioFault & Kind
 
-/**
- * The first ordinal for faults that a `world.note` triggers. An ordinal is a number that is mixed into a fault's random
- * draws. The other message faults count from 1, so the two ranges never collide.
- */
-const FIRST_TRIGGERED_ORDINAL = 1_000_000
+interface MessageFaultEntry {
+  readonly fault: InScenario<MessageFault>
+  /** Seeds the fault's random draws, together with the id of the message. */
+  readonly drawIndex: number
+}
+
+/** Other message faults count from 1, so they never share their draws with a fault that a `world.note` triggers. */
+const FIRST_TRIGGERED_DRAW_INDEX = 1_000_000
+
+const ANY_MESSAGE = ''
 
 const isAmong = (names: readonly string[] | undefined, name: string): boolean => names?.includes(name) ?? true
 
@@ -36,16 +41,12 @@ export class FaultSampler {
   readonly #simulation: Simulation
   readonly #log: FaultLog
   /**
-   * The message faults, each paired with a number that seeds its random draws. The key is the id of the one message
-   * that the fault targets, or '' for any message. A scenario that repeats an earlier run may target thousands of
-   * single messages, so a linear search would be slow.
+   * The message faults, keyed by the id of the one message that they target, or by `ANY_MESSAGE`. A scenario that
+   * repeats an earlier run may target thousands of single messages, so a linear search would be slow.
    */
-  readonly #messageFaults = new Map<string, (readonly [number, InScenario<MessageFault>])[]>()
+  readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
   readonly #afterActionFaults: readonly InScenario<MachineFault>[]
-  /**
-   * How often each kind of message or machine action has occurred so far, counted separately for each `correlationId`.
-   * `#nextInjectionPointId` builds its ids from these counts.
-   */
+  /** How often each kind of message or action has occurred for each `Simulation.originId`. */
   readonly #injectionPointCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
 
@@ -55,27 +56,21 @@ export class FaultSampler {
     this.#seed = scenario.seed
     this.#simulation = simulation
     this.#log = log
-    for (const [index, fault] of faults.filter(isMessageFault).entries()) {
-      const { injectionPointId = '' } = fault
-      this.#messageFaults.set(injectionPointId, [
-        ...(this.#messageFaults.get(injectionPointId) ?? []),
-        [index + 1, fault],
-      ])
-    }
+    for (const [index, fault] of faults.filter(isMessageFault).entries())
+      this.#addMessageFault(fault.injectionPointId ?? ANY_MESSAGE, { fault, drawIndex: index + 1 })
     this.#afterActionFaults = faults.filter(isAfterActionFault)
   }
 
   /**
-   * Puts a message fault into force, starting now and lasting for its `forMs`. Called when the fault's `when` trigger
-   * fires.
+   * Puts a message fault into force for its `forMs`, once its `when` trigger has fired. Faults of the same `when.turn`
+   * share their random draws.
    */
   activate(fault: InScenario<MessageFault>): void {
     const atMs = this.#simulation.nowMs
-    const active = { ...fault, atMs, untilMs: atMs + (fault.forMs ?? 0) }
-    this.#messageFaults.set('', [
-      ...(this.#messageFaults.get('') ?? []),
-      [FIRST_TRIGGERED_ORDINAL + (fault.when?.turn ?? 0), active],
-    ])
+    this.#addMessageFault(ANY_MESSAGE, {
+      fault: { ...fault, atMs, untilMs: atMs + (fault.forMs ?? 0) },
+      drawIndex: FIRST_TRIGGERED_DRAW_INDEX + (fault.when?.turn ?? 0),
+    })
   }
 
   /** Samples the packet's latency, and applies and logs the faults that strike it. */
@@ -84,28 +79,28 @@ export class FaultSampler {
     const { from, to, kind, type } = packet
     const injectionPointId = this.#nextInjectionPointId(`${from}>${to} ${kind} ${type}`)
     const injectionPointHash = randomSubstreamOf(injectionPointId)
-    const sampleBetween = ([min, max]: readonly [number, number], ordinal: number): number =>
-      min + (max - min) * sampleUniform(this.#seed, RANDOM_STREAMS.latency, injectionPointHash, ordinal)
+    const sampleBetween = ([min, max]: readonly [number, number], drawIndex: number): number =>
+      min + (max - min) * sampleUniform(this.#seed, RANDOM_STREAMS.latency, injectionPointHash, drawIndex)
     const link = exercise.links.find(({ between }) => between.includes(from) && between.includes(to))
     const fate: PacketFate = {
-      latencyMs: sampleBetween((link ?? exercise).latencyMs, 0),
+      baseLatencyMs: sampleBetween((link ?? exercise).latencyMs, 0),
       isLost: false,
-      lateMs: 0,
+      extraDelayMs: 0,
       duplicateDelaysMs: [],
     }
-    for (const [ordinal, fault] of [
+    for (const { fault, drawIndex } of [
       ...(this.#messageFaults.get(injectionPointId) ?? []),
-      ...(this.#messageFaults.get('') ?? []),
+      ...(this.#messageFaults.get(ANY_MESSAGE) ?? []),
     ]) {
       if (!this.#isDue(fault, injectionPointId, type) || !matchesPacket(fault, packet)) continue
-      if (!this.#tryStrike(fault, Infinity, injectionPointHash, ordinal)) continue
+      if (!this.#tryStrike(fault, Infinity, injectionPointHash, drawIndex)) continue
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
-      const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, ordinal))
+      const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, drawIndex))
       // Pin the fault to this message, so that a replay can repeat it without relying on chance. `NoteTriggeredFaults`
       // has already logged any fault that has a `when` trigger.
       if (fault.when === undefined) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
-      if (fault.kind === 'delay') fate.lateMs += byMs
-      this.#log.addAndExtendRun({ ...fault, from: [from], to: [to], type, byMs }, Math.max(byMs, fate.lateMs))
+      if (fault.kind === 'delay') fate.extraDelayMs += byMs
+      this.#log.addAndExtendRun({ ...fault, from: [from], to: [to], type, byMs }, Math.max(byMs, fate.extraDelayMs))
       if (fault.kind === 'lose') return { ...fate, isLost: true }
       if (fault.kind === 'duplicate') fate.duplicateDelaysMs.push(byMs)
     }
@@ -118,18 +113,22 @@ export class FaultSampler {
    */
   faultAfter(machine: string, action: MachineFault['after'], typeOrKey: string): ScenarioFault | undefined {
     let injectionPointId: string | undefined
-    for (const [ordinal, fault] of this.#afterActionFaults.entries()) {
+    for (const [drawIndex, fault] of this.#afterActionFaults.entries()) {
       if (fault.machine !== machine || fault.after !== action) continue
       injectionPointId ??= this.#nextInjectionPointId(`${machine} ${action} ${typeOrKey}`)
       if (
         !this.#isDue(fault, injectionPointId, typeOrKey) ||
-        !this.#tryStrike(fault, 1, randomSubstreamOf(injectionPointId), ordinal)
+        !this.#tryStrike(fault, 1, randomSubstreamOf(injectionPointId), drawIndex)
       )
         continue
       this.#log.deterministicFaults.push({ ...fault, injectionPointId })
       return fault
     }
     return undefined
+  }
+
+  #addMessageFault(target: string, entry: MessageFaultEntry): void {
+    this.#messageFaults.set(target, [...(this.#messageFaults.get(target) ?? []), entry])
   }
 
   /**
@@ -140,7 +139,7 @@ export class FaultSampler {
    * ids, and with them their random faults and latencies.
    */
   #nextInjectionPointId(what: string): string {
-    const name = `${this.#simulation.correlationId} ${what}`
+    const name = `${this.#simulation.originId} ${what}`
     const count = (this.#injectionPointCounts.get(name) ?? 0) + 1
     this.#injectionPointCounts.set(name, count)
     return `${name} ${count}`
@@ -158,11 +157,12 @@ export class FaultSampler {
 
   // Decides whether a fault that is in force takes effect this time. It does so with probability `chance`, and at most
   // `times` times in a run. A fault that is pinned to one message or action (`injectionPointId`) always does.
-  #tryStrike(fault: InScenario<Aimed>, defaultTimes: number, injectionPointHash: Word64, ordinal: number): boolean {
+  #tryStrike(fault: InScenario<Aimed>, defaultTimes: number, injectionPointHash: Word64, drawIndex: number): boolean {
     if (fault.injectionPointId !== undefined) return true
     const strikeCount = this.#strikeCounts.get(fault) ?? 0
     if (strikeCount >= (fault.times ?? defaultTimes)) return false
-    if (sampleUniform(this.#seed, RANDOM_STREAMS.loss, injectionPointHash, ordinal) >= (fault.chance ?? 1)) return false
+    if (sampleUniform(this.#seed, RANDOM_STREAMS.loss, injectionPointHash, drawIndex) >= (fault.chance ?? 1))
+      return false
     this.#strikeCounts.set(fault, strikeCount + 1)
     return true
   }

@@ -8,30 +8,24 @@ import type { FaultLog } from './fault-log.ts'
 type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
 /**
- * Replaces the placeholders `$0`, `$1` and so on, which the exercise's author writes in a fault in place of machine
- * names. Each is an index into `machines`. An index beyond the end wraps around.
+ * Replaces the placeholders that a fault has in place of machine names. `$0` is the machine that the note is about,
+ * `$1` the next that runs the same code, and so on around the ring.
  */
-const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]): Fault =>
-  JSON.parse(
-    JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(machines[index % machines.length])),
-  )
+const resolveTargets = (fault: NoteTriggeredFault, ring: readonly string[]): Fault =>
+  JSON.parse(JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(ring[index % ring.length])))
 
 /**
- * Injects the faults that wait for a note, such as "crash `$0` once it is elected". Such faults do not depend on the
- * solution's timing. A fault's `when` field names the type of `world.note`, and `$0` stands for the machine that the
- * note is about.
+ * Injects the faults that wait for a `world.note` of the type `when.note`, such as "crash `$0` once it is elected".
+ * Such faults do not depend on the solution's timing.
  *
- * Faults with the same `when.turn` form a wave, and strike together. The waves follow in order, each after a new note:
- * crash the first leader, say, and then cut off the second. The numbers may have gaps, because shrinking a failing
- * scenario removes faults.
+ * One note triggers all faults of the same `when.turn`, each after its `when.waitMs`. The turns follow in order, each
+ * after a new note: crash the first leader, say, and then cut off the second. Turn numbers may have gaps, because
+ * shrinking a failing scenario removes faults.
  */
 export class NoteTriggeredFaults {
   #waiting: readonly NoteTriggeredFault[]
-  /**
-   * Functions that end the active faults marked `when.untilNextTurn`. They are called when the next wave of faults
-   * strikes.
-   */
-  #endOnNextWave: (() => void)[] = []
+  /** Functions that end the active faults marked `when.untilNextTurn`. */
+  #endOnNextTurn: (() => void)[] = []
   readonly #exercise: Exercise
   readonly #simulation: Simulation
   readonly #injector: FaultInjector
@@ -66,15 +60,15 @@ export class NoteTriggeredFaults {
     const due = this.#waiting.filter(({ when }) => when.turn === next.when.turn)
     this.#waiting = this.#waiting.slice(due.length)
     this.#log.deterministicFaults.push(...due)
-    const targets = this.#peersStartingWith(machine)
-    const [previous, endings] = [this.#endOnNextWave, [] as (() => void)[]]
-    this.#endOnNextWave = endings
+    const ring = this.#ringStartingAt(machine)
+    const [previous, endings] = [this.#endOnNextTurn, [] as (() => void)[]]
+    this.#endOnNextTurn = endings
     simulation.at(simulation.nowMs + Math.min(...due.map(({ when }) => when.waitMs ?? 0)), () => {
       for (const end of previous) end()
     })
     for (const fault of due)
       simulation.at(simulation.nowMs + (fault.when.waitMs ?? 0), () => {
-        const end = this.#injector.inject(resolveTargets(fault, targets))
+        const end = this.#injector.inject(resolveTargets(fault, ring))
         if (end && fault.when.untilNextTurn) endings.push(end)
       })
   }
@@ -83,7 +77,7 @@ export class NoteTriggeredFaults {
    * The machines that run the same code as `machine`, in the order of exercise.yaml, rotated so that `machine` comes
    * first.
    */
-  #peersStartingWith(machine: string): readonly string[] {
+  #ringStartingAt(machine: string): readonly string[] {
     const { machines } = this.#exercise
     const group = Object.keys(machines).filter(id => machines[id]?.runs === machines[machine]?.runs)
     const index = group.indexOf(machine)

@@ -1,10 +1,11 @@
 import type { Data, Machine, World } from '../../../../lessons/exercises/netsplit.d.ts'
 import type { SeededRandom } from '../../../course/generated/seeded-random.ts'
-import { toShortLine } from '../../code/code-error.ts'
+import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import { formatLogValues } from '../../code/format-log-values.ts'
 import type { MachineRuntime } from '../../code/supplied/realm-host.ts'
 import type { Network } from '../network.ts'
 import type { NoteLog } from '../note-log.ts'
+import type { ExercisePacket } from '../packet.ts'
 import type { Recorder } from '../recorder.ts'
 import type { Simulation } from '../simulation.ts'
 import type { MachineDisk } from './disk.ts'
@@ -32,8 +33,8 @@ export const createMachineRuntime = (
   dateMs: () => EPOCH_MS + Math.floor(machineProcess.wallClockUs / 1000),
   uptimeMs: () => machineProcess.uptimeMs(),
   random: () => random.next(),
-  // An error from these two functions is located by a stack trace of only a few frames. Use `bind`, because an arrow
-  // function would add a frame.
+  // These two may halt the code, and `MachineProcess` then looks for the learner's line in a stack trace, which V8 cuts
+  // off after ten frames. Unlike an arrow function, `bind` uses up no frame.
   startTimer: timers.start.bind(timers),
   halt: machineProcess.halt.bind(machineProcess),
   stopTimer: id => timers.stop(id),
@@ -103,16 +104,13 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * Returns a hint about a missing `await`, or '', for the error about a malformed reply. A machine that replied at the
- * same instant as it made a call cannot have waited for that call's result.
+ * A hint about a missing `await` if the rejected message is a reply, or else ''. A machine that replied at the same
+ * instant as it made a call cannot have waited for that call's result.
  */
-const awaitHint = ({ lastReceived }: MachineMessaging, { calls }: Network): string => {
-  const unawaited = calls.find(
-    ({ request }) => request.from === lastReceived?.from && request.atMs === lastReceived.atMs,
-  )
-  return lastReceived?.call && unawaited?.request.line
-    ? ` Is an "await" missing on line ${unawaited.request.line}?`
-    : ''
+const awaitHint = (rejected: ExercisePacket | null, { calls }: Network): string => {
+  if (!rejected?.call) return ''
+  const line = calls.find(({ from, atMs }) => from === rejected.from && atMs === rejected.atMs)?.request.line
+  return line ? ` Is an "await" missing on line ${line}?` : ''
 }
 
 /**
@@ -144,7 +142,7 @@ export const createWorldApi = (
   const { id, realm } = machineProcess
   const { solutionFile, simulation, network, notes } = access
   const complain = (message: string): never =>
-    realm.monitor.halt({ file: solutionFile, line: messaging.lastReceived?.line ?? null }, toShortLine(message))
+    realm.monitor.halt({ file: solutionFile, line: messaging.lastReceived?.line ?? null }, sanitizeAndTruncate(message))
   let setup: unknown
   return {
     get setup() {
@@ -162,7 +160,7 @@ export const createWorldApi = (
         const what = `${messaging.lastReceived?.call ? 'answer to' : 'message'} "${messaging.lastReceived?.type}"`
         const wanted = types.replace('|undefined', '').replaceAll('|', ' or ')
         complain(
-          `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${awaitHint(messaging, network)}`,
+          `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${awaitHint(messaging.lastReceived, network)}`,
         )
       }
     },

@@ -1,6 +1,6 @@
 import { types } from 'node:util'
 import type { CallError } from '../../../../lessons/exercises/netsplit.d.ts'
-import { type CodeError, toShortLine } from '../../code/code-error.ts'
+import { type CodeError, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { describeThrown, type Realm } from '../../code/realm.ts'
 
 /**
@@ -58,6 +58,6 @@ const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeError =>
 export const uncaughtErrorOf = (error: unknown, realm: Realm, file: string): CodeError => {
   const report = callErrorReportOf(error)
   if (report === undefined) return thrownErrorOf(error, realm, file)
-  const text = `${toShortLine(report.text)}, and nothing handles the rejection; is an "await" or a "catch" missing?`
+  const text = `${sanitizeAndTruncate(report.text)}, and nothing handles the rejection; is an "await" or a "catch" missing?`
   return { file: report.file, line: report.line, text }
 }

@@ -10,25 +10,23 @@ export class MachineDisk {
   /**
    * The pending syncs, oldest first, with one entry for each `synced` event to come. Syncs requested during the same
    * event (recognised by its `outbox`) share an entry, because the simulator answers them together.
-   *
-   * `correlationId` names what led to the sync, such as a client request. `finishSync` restores it in the `Simulation`.
    */
-  readonly #syncs: { readonly outbox: unknown; readonly correlationId: string; readonly waiting: (() => void)[] }[] = []
+  readonly #syncs: { readonly outbox: unknown; readonly originId: string; readonly waiting: (() => void)[] }[] = []
   readonly #contents: DiskContents
-  readonly #code: MachineProcess
+  readonly #process: MachineProcess
   readonly #simulation: Simulation
   readonly #injector: FaultInjector
   readonly #recorder: Recorder | null
 
   constructor(
     contents: DiskContents,
-    code: MachineProcess,
+    machineProcess: MachineProcess,
     simulation: Simulation,
     injector: FaultInjector,
     recorder: Recorder | null,
   ) {
     this.#contents = contents
-    this.#code = code
+    this.#process = machineProcess
     this.#simulation = simulation
     this.#injector = injector
     this.#recorder = recorder
@@ -36,30 +34,31 @@ export class MachineDisk {
 
   get(key: string): Data {
     const json = this.#contents[diskPropertyOf(key)]
-    return json === undefined ? undefined : this.#code.realm.intrinsics.parse(json)
+    return json === undefined ? undefined : this.#process.realm.intrinsics.parse(json)
   }
 
   set(key: string, value: unknown): void {
-    const code = this.#code
+    const machineProcess = this.#process
     const property = diskPropertyOf(key)
     if (value === undefined) delete this.#contents[property]
-    else this.#contents[property] = code.serialize(value, 'The value for', `${key}`)
-    this.#recorder?.beforeAction(code)
-    if (code.isSolution) this.#recorder?.recordWrite(code.id, `${key}`, this.#contents[property], code.line(`${key}`))
-    this.#injector.afterAction(code.id, 'write', key)
+    else this.#contents[property] = machineProcess.serialize(value, 'The value for', `${key}`)
+    this.#recorder?.beforeAction(machineProcess)
+    if (machineProcess.isSolution)
+      this.#recorder?.recordWrite(machineProcess.id, `${key}`, this.#contents[property], machineProcess.line(`${key}`))
+    this.#injector.afterAction(machineProcess.id, 'write', key)
   }
 
   /** Resolves when the writes so far would survive a crash. */
   sync(): Promise<void> {
-    const code = this.#code
-    code.spend('syncs')
-    const line = code.line()
-    return new code.realm.intrinsics.Promise<void>(resolve => {
-      const { outbox } = code
+    const machineProcess = this.#process
+    machineProcess.spend('syncs')
+    const line = machineProcess.line()
+    return new machineProcess.realm.intrinsics.Promise<void>(resolve => {
+      const { outbox } = machineProcess
       if (this.#syncs.at(-1)?.outbox !== outbox)
-        this.#syncs.push({ outbox, correlationId: this.#simulation.correlationId, waiting: [] })
+        this.#syncs.push({ outbox, originId: this.#simulation.originId, waiting: [] })
       this.#syncs.at(-1)?.waiting.push(() => {
-        if (code.isSolution) this.#recorder?.recordSync(code.id, line)
+        if (machineProcess.isSolution) this.#recorder?.recordSync(machineProcess.id, line)
         resolve()
       })
       outbox.sync()
@@ -68,9 +67,9 @@ export class MachineDisk {
 
   /** Completes the oldest pending sync, on the simulator's `synced` event. */
   finishSync(): void {
-    const { correlationId, waiting } = this.#syncs.shift()!
-    this.#simulation.correlationId = correlationId
-    this.#injector.afterAction(this.#code.id, 'sync', '')
+    const { originId, waiting } = this.#syncs.shift()!
+    this.#simulation.originId = originId
+    this.#injector.afterAction(this.#process.id, 'sync', '')
     for (const done of waiting) done()
   }
 }

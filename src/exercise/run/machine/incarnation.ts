@@ -21,7 +21,7 @@ import { MachineTimers } from './timers.ts'
 
 /** The parts of a run that all its machines share. */
 interface RunEnvironment {
-  readonly program: CompiledExercise
+  readonly compiled: CompiledExercise
   readonly scenario: ExerciseScenario
   readonly simulation: Simulation
   readonly injector: FaultInjector
@@ -40,7 +40,7 @@ interface RunEnvironment {
 export class MachineIncarnation implements MachineEventHandler {
   readonly #environment: RunEnvironment
   readonly #peers: readonly string[]
-  readonly #code: MachineProcess
+  readonly #process: MachineProcess
   readonly #timers: MachineTimers
   readonly #disk: MachineDisk
   readonly #messaging: MachineMessaging
@@ -48,16 +48,16 @@ export class MachineIncarnation implements MachineEventHandler {
   readonly #scenarioInputHandlers: ScenarioInputHandlers = new Map()
 
   constructor(environment: RunEnvironment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
-    const { program, scenario, simulation, injector, network, quota, recorder, lineFinder } = environment
-    const code = new MachineProcess(id, program, simulation, quota, lineFinder)
+    const { compiled, scenario, simulation, injector, network, quota, recorder, lineFinder } = environment
+    const machineProcess = new MachineProcess(id, compiled, simulation, quota, lineFinder)
     this.#environment = environment
     this.#peers = peers
-    this.#code = code
-    this.#timers = new MachineTimers(code, simulation)
-    this.#disk = new MachineDisk(disk, code, simulation, injector, recorder)
-    this.#messaging = new MachineMessaging(code, this.#timers, program, simulation, network, recorder)
+    this.#process = machineProcess
+    this.#timers = new MachineTimers(machineProcess, simulation)
+    this.#disk = new MachineDisk(disk, machineProcess, simulation, injector, recorder)
+    this.#messaging = new MachineMessaging(machineProcess, this.#timers, compiled, simulation, network, recorder)
     this.#runtime = createMachineRuntime(
-      code,
+      machineProcess,
       this.#timers,
       new SeededRandom(scenario.seed, `${id} ${restarts}`),
       recorder,
@@ -67,13 +67,13 @@ export class MachineIncarnation implements MachineEventHandler {
   /** Handles an event, and runs the machine's code until every async task has finished or is blocked on an `await`. */
   handleEvent(event: NodeEvent<number, string, number>, outbox: Outbox<number, string>): void {
     const { simulation, network, invariantMonitor, recorder } = this.#environment
-    const code = this.#code
-    const { realm } = code
-    code.outbox = outbox
-    code.wallClockUs = event.now
+    const machineProcess = this.#process
+    const { realm } = machineProcess
+    machineProcess.outbox = outbox
+    machineProcess.wallClockUs = event.now
     realm.currentRuntime = this.#runtime
-    realm.monitor.startEvent(simulation.limitMultiplier, simulation.nowMs)
-    if (code.isSolution) invariantMonitor?.beforeEvent(code)
+    realm.monitor.startEvent(simulation.tenSecondPeriods, simulation.nowMs)
+    if (machineProcess.isSolution) invariantMonitor?.beforeEvent(machineProcess)
     try {
       if (event.type === 'started') this.#start()
       else if (event.type === 'message') this.#messaging.receive(network.packets[event.message]!)
@@ -81,40 +81,42 @@ export class MachineIncarnation implements MachineEventHandler {
       else if (event.type === 'configured') this.#handleScenarioInput(simulation.scenarioInputs[event.config]!)
       else if (event.type === 'synced') this.#disk.finishSync()
     } catch (error) {
-      code.fail(error)
+      machineProcess.fail(error)
     }
     realm.drain()
     if (this.#messaging.retryEarlyMessages()) realm.drain()
-    if (code.isSolution) invariantMonitor?.observe(code)
-    recorder?.afterEvent(code)
+    if (machineProcess.isSolution) invariantMonitor?.observe(machineProcess)
+    recorder?.afterEvent(machineProcess)
   }
 
   #start(): void {
-    const { program, scenario, simulation, network, notes, recorder } = this.#environment
-    const code = this.#code
-    simulation.correlationId = code.id
-    const name = code.isSolution ? 'default' : program.exercise.machines[code.id]!.runs
-    const exported = code.module.evaluate()
+    const { compiled, scenario, simulation, network, notes, recorder } = this.#environment
+    const machineProcess: MachineProcess = this.#process
+    simulation.originId = machineProcess.id
+    const name = machineProcess.isSolution ? 'default' : compiled.exercise.machines[machineProcess.id]!.runs
+    const exported = machineProcess.module.evaluate()
     const main = exported?.[name] ?? exported
-    const form = code.isSolution ? 'default function ' : `function ${name}`
-    if (typeof main !== 'function') code.halt(`There is no function to run; write "export ${form}(machine) { ... }".`)
-    const machine = createMachineApi(code, this.#peers, this.#messaging, this.#timers, this.#disk, recorder)
-    const access = { solutionFile: program.solution.file, setup: scenario.setup, simulation, network, notes }
-    const world = code.isSolution
+    const form = machineProcess.isSolution ? 'default function ' : `function ${name}`
+    if (typeof main !== 'function')
+      machineProcess.halt(`There is no function to run; write "export ${form}(machine) { ... }".`)
+    const machine = createMachineApi(machineProcess, this.#peers, this.#messaging, this.#timers, this.#disk, recorder)
+    const access = { solutionFile: compiled.solution.file, setup: scenario.setup, simulation, network, notes }
+    const world = machineProcess.isSolution
       ? undefined
-      : createWorldApi(code, this.#messaging, this.#scenarioInputHandlers, access)
+      : createWorldApi(machineProcess, this.#messaging, this.#scenarioInputHandlers, access)
     const onStarted = (): void => {
-      code.isStarting = false
+      machineProcess.isStarting = false
     }
-    code.realm.intrinsics.runAsync(() => main(machine, world), onStarted, code.fail)
+    machineProcess.realm.intrinsics.runAsync(() => main(machine, world), onStarted, machineProcess.fail)
   }
 
-  #handleScenarioInput({ correlationId, type, body = {}, done }: ScenarioInput): void {
-    const code = this.#code
-    const { runAsync, parse } = code.realm.intrinsics
+  #handleScenarioInput({ originId, type, body = {}, done }: ScenarioInput): void {
+    const machineProcess = this.#process
+    const { runAsync, parse } = machineProcess.realm.intrinsics
     const handler =
-      this.#scenarioInputHandlers.get(type) ?? code.halt(`${code.id} has no world.on('${type}', ...); add it.`)
-    this.#environment.simulation.correlationId = correlationId
-    runAsync(() => handler(parse(JSON.stringify(body))), done, code.fail)
+      this.#scenarioInputHandlers.get(type) ??
+      machineProcess.halt(`${machineProcess.id} has no world.on('${type}', ...); add it.`)
+    this.#environment.simulation.originId = originId
+    runAsync(() => handler(parse(JSON.stringify(body))), done, machineProcess.fail)
   }
 }

@@ -1,6 +1,6 @@
 import { LEARNER_PROGRAM } from '../../../course/exercises/exercise.ts'
 import type { Outbox } from '../../../kernel/protocol.ts'
-import { type CodeLocation, toShortLine } from '../../code/code-error.ts'
+import { type CodeLocation, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { findJsonProblem } from '../../code/json-problem.ts'
 import type { CompiledModule, Realm } from '../../code/realm.ts'
 import type { CallerLineFinder } from '../../replay/caller-line-finder.ts'
@@ -36,15 +36,15 @@ export class MachineProcess {
 
   constructor(
     id: string,
-    program: CompiledExercise,
+    compiled: CompiledExercise,
     simulation: Simulation,
     quota: Quota,
     lineFinder: CallerLineFinder | null,
   ) {
     this.id = id
-    this.realm = program.realm
-    this.isSolution = program.exercise.machines[id]?.runs === LEARNER_PROGRAM
-    this.module = this.isSolution ? program.solution : program.machines
+    this.realm = compiled.realm
+    this.isSolution = compiled.exercise.machines[id]?.runs === LEARNER_PROGRAM
+    this.module = this.isSolution ? compiled.solution : compiled.machines
     this.#simulation = simulation
     this.#quota = quota
     this.#lineFinder = this.isSolution ? lineFinder : null
@@ -79,7 +79,7 @@ export class MachineProcess {
   line(typeOrKey?: string): number | null {
     return this.#lineFinder === null
       ? null
-      : this.#lineFinder.find(typeOrKey, `${this.id} ${this.#simulation.correlationId}`)
+      : this.#lineFinder.find(typeOrKey, `${this.id} ${this.#simulation.originId}`)
   }
 
   /**
@@ -103,7 +103,7 @@ export class MachineProcess {
     const problem = findJsonProblem(value)
     if (problem !== null)
       this.halt(
-        `${errorPrefix} "${toShortLine(typeOrKey, 40)}" contains ${problem}${problem.endsWith('?') ? '' : '.'}`,
+        `${errorPrefix} "${sanitizeAndTruncate(typeOrKey, 40)}" contains ${problem}${problem.endsWith('?') ? '' : '.'}`,
         fallbackLine,
       )
     const json = JSON.stringify(value)

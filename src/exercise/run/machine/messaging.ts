@@ -1,7 +1,7 @@
 import type { CallError } from '../../../../lessons/exercises/netsplit.d.ts'
 import { LEARNER_PROGRAM } from '../../../course/exercises/exercise.ts'
 import { formatSuggestion, isLikelyTypo } from '../../../kernel/suggestion.ts'
-import { toShortLine } from '../../code/code-error.ts'
+import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
 import type { Network } from '../network.ts'
 import { CallExchange, ExercisePacket } from '../packet.ts'
@@ -23,32 +23,29 @@ interface Handler {
 export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
-  /**
-   * The message that arrived last. `world.expect` and `world.complain` assume that it is the malformed one, and cite
-   * the line that sent it.
-   */
+  /** When `world.expect` or `world.complain` rejects the learner's data, the error cites the line that sent this. */
   lastReceived: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
   /** Messages that arrived before the starting machine had a handler for them. */
   readonly #earlyMessages: ExercisePacket[] = []
-  readonly #code: MachineProcess
+  readonly #process: MachineProcess
   readonly #timers: MachineTimers
-  readonly #program: CompiledExercise
+  readonly #compiled: CompiledExercise
   readonly #simulation: Simulation
   readonly #network: Network
   readonly #recorder: Recorder | null
 
   constructor(
-    code: MachineProcess,
+    machineProcess: MachineProcess,
     timers: MachineTimers,
-    program: CompiledExercise,
+    compiled: CompiledExercise,
     simulation: Simulation,
     network: Network,
     recorder: Recorder | null,
   ) {
-    this.#code = code
+    this.#process = machineProcess
     this.#timers = timers
-    this.#program = program
+    this.#compiled = compiled
     this.#simulation = simulation
     this.#network = network
     this.#recorder = recorder
@@ -56,16 +53,24 @@ export class MachineMessaging {
 
   /** Transmits a one-way message or a call's request. Halts the calling code if the arguments are invalid. */
   send(kind: 'call' | 'send', to: unknown, type: unknown, body: unknown = {}): ExercisePacket {
-    const code: MachineProcess = this.#code
-    const { machines } = this.#program.exercise
+    const machineProcess: MachineProcess = this.#process
+    const { machines } = this.#compiled.exercise
     if (typeof to !== 'string' || !Object.hasOwn(machines, to)) {
-      const name = toShortLine(String(to), 40)
+      const name = sanitizeAndTruncate(String(to), 40)
       const remedy =
         name === '[object Promise]' ? 'is an "await" missing?' : formatSuggestion(name, Object.keys(machines))
-      code.halt(`There is no machine "${name}"; ${remedy}`)
+      machineProcess.halt(`There is no machine "${name}"; ${remedy}`)
     }
-    if (typeof type !== 'string') code.halt(`The type of a message is a string: machine.${kind}(to, type, body).`)
-    return this.#transmit(kind, to, type, code.serialize(body, 'The message', type), code.line(type), null)
+    if (typeof type !== 'string')
+      machineProcess.halt(`The type of a message is a string: machine.${kind}(to, type, body).`)
+    return this.#transmit(
+      kind,
+      to,
+      type,
+      machineProcess.serialize(body, 'The message', type),
+      machineProcess.line(type),
+      null,
+    )
   }
 
   /**
@@ -73,7 +78,7 @@ export class MachineMessaging {
    * reply.
    */
   call(to: unknown, type: unknown, body: unknown, timeoutMs: unknown): Promise<unknown> {
-    const { realm } = this.#code
+    const { realm } = this.#process
     const request = this.send('call', to, type, body)
     const exchange = new CallExchange(request)
     this.#network.calls.push(exchange)
@@ -99,7 +104,7 @@ export class MachineMessaging {
    * the call.
    */
   createError(code: string, details: unknown, text: string, line: number | null): CallError {
-    const { realm, module } = this.#code
+    const { realm, module } = this.#process
     return createCallError(realm, code, details, { file: module.file, line, text, atMs: this.#simulation.nowMs })
   }
 
@@ -122,7 +127,7 @@ export class MachineMessaging {
   }
 
   #handle(packet: ExercisePacket): void {
-    const { realm, isStarting } = this.#code
+    const { realm, isStarting } = this.#process
     const handler = this.handlers.get(packet.type)
     if (handler !== undefined)
       realm.intrinsics.runAsync(
@@ -141,7 +146,7 @@ export class MachineMessaging {
   }
 
   #handleFailure(packet: ExercisePacket, error: unknown): void {
-    const { id } = this.#code
+    const { id } = this.#process
     const report = callErrorReportOf(error)
     const { code = 'timeout', details } = report === undefined ? {} : (error as Partial<CallError>)
     if (report === undefined) this.#reportThrown(error)
@@ -156,7 +161,7 @@ export class MachineMessaging {
    * unawaited promise, so the report then suggests `await`.
    */
   #reportThrown(error: unknown): void {
-    const { realm, module } = this.#code
+    const { realm, module } = this.#process
     const { text, ...location } = uncaughtErrorOf(error, realm, module.file)
     const call = [...this.#pendingCalls.keys()].at(-1)
     const mayLackAwait = text.includes('TypeError') && call?.atMs === this.#simulation.nowMs && call.line !== null
@@ -164,16 +169,16 @@ export class MachineMessaging {
   }
 
   #reportUnknown({ from, type, line }: ExercisePacket): void {
-    const { id, isSolution, realm } = this.#code
-    const { solution, machines } = this.#program
-    const isFromSolution = this.#program.exercise.machines[from]?.runs === LEARNER_PROGRAM
-    const name = toShortLine(type, 40)
-    const known = [...this.handlers.keys()].map(other => toShortLine(other, 40))
+    const { id, isSolution, realm } = this.#process
+    const { solution, machines } = this.#compiled
+    const isFromSolution = this.#compiled.exercise.machines[from]?.runs === LEARNER_PROGRAM
+    const name = sanitizeAndTruncate(type, 40)
+    const known = [...this.handlers.keys()].map(other => sanitizeAndTruncate(other, 40))
     const similar = isSolution ? [...this.handlers].find(([other]) => isLikelyTypo(type, other)) : undefined
     if (similar !== undefined) {
       // The typo may be at the sender or at the handler, so the error cites both lines. If the sender is not the
       // learner's code, `line` is null and only the handler's line is cited.
-      const handler = `"${toShortLine(similar[0], 40)}"${line === null ? '' : ` (line ${similar[1].line})`}`
+      const handler = `"${sanitizeAndTruncate(similar[0], 40)}"${line === null ? '' : ` (line ${similar[1].line})`}`
       const text = `${id} has no handler for the message "${name}", only for ${handler}; make the spelling match.`
       realm.monitor.report({ file: solution.file, line: line ?? similar[1].line }, text)
     }
@@ -188,8 +193,8 @@ export class MachineMessaging {
 
   #reply(call: ExercisePacket, kind: 'answer' | 'refusal', body: unknown, line: number | null): void {
     if (call.kind !== 'call') return
-    const json = this.#code.serialize(body, 'The answer to', call.type, line)
-    this.#transmit(kind, call.from, call.type, json, this.#code.isSolution ? line : null, call)
+    const json = this.#process.serialize(body, 'The answer to', call.type, line)
+    this.#transmit(kind, call.from, call.type, json, this.#process.isSolution ? line : null, call)
   }
 
   #transmit(
@@ -200,8 +205,8 @@ export class MachineMessaging {
     line: number | null,
     call: ExercisePacket | null,
   ): ExercisePacket {
-    const { id: from, outbox } = this.#code
-    if (call === null) this.#code.spend('messages')
+    const { id: from, outbox } = this.#process
+    if (call === null) this.#process.spend('messages')
     const packet = new ExercisePacket({
       kind,
       from,
@@ -209,11 +214,11 @@ export class MachineMessaging {
       type,
       json,
       atMs: this.#simulation.nowMs,
-      correlationId: this.#simulation.correlationId,
+      originId: this.#simulation.originId,
       line,
       call,
     })
-    this.#recorder?.beforeAction(this.#code)
+    this.#recorder?.beforeAction(this.#process)
     this.#network.transmit(packet, outbox)
     return packet
   }

@@ -12,9 +12,8 @@ import type { Simulation } from '../simulation.ts'
 export type QuotaResource = 'messages' | 'logs' | 'timers' | 'syncs' | 'characters'
 
 /**
- * The limit per run for each resource, and the error message for exceeding it. If a scenario's requests or faults go on
- * for over ten simulated seconds, the run gets a multiple of the limit (`Simulation.limitMultiplier`). In the message,
- * `#` stands for the run's actual limit.
+ * Each resource's limit per ten simulated seconds (`Simulation.tenSecondPeriods`), and the error message for exceeding
+ * it. In the message, `#` stands for the limit of the whole run.
  */
 const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   messages: [30_000, 'The code floods the network with over # messages in one run; wait between attempts.'],
@@ -45,7 +44,7 @@ export class Quota {
     // that the code is not stuck. A flood then ends in a quota error, instead of being killed as a hang.
     if (resource !== 'characters' && this.used[resource] % 1000 === 0) this.#monitor.heartbeat()
     const [limit, message] = LIMITS[resource]
-    const max = limit * this.#simulation.limitMultiplier
+    const max = limit * this.#simulation.tenSecondPeriods
     return this.used[resource] > max ? message.replace('#', formatWithCommas(max)) : null
   }
 }

@@ -1,4 +1,4 @@
-import { toShortLine } from '../../code/code-error.ts'
+import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { Simulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
@@ -10,10 +10,8 @@ const MAX_PENDING_TIMERS = 5000
 
 interface Timer {
   readonly action: () => unknown
-  /**
-   * Identifies what caused the timer to be set, such as a client request. Whatever the action sends inherits this id.
-   */
-  readonly correlationId: string
+  /** `Simulation.originId` when the timer was set. Whatever the action sends inherits it. */
+  readonly originId: string
   readonly everyMs: number | null
 }
 
@@ -21,43 +19,45 @@ interface Timer {
 export class MachineTimers {
   readonly #pending = new Map<number, Timer>()
   #lastId = 0
-  readonly #code: MachineProcess
+  readonly #process: MachineProcess
   readonly #simulation: Simulation
 
-  constructor(code: MachineProcess, simulation: Simulation) {
-    this.#code = code
+  constructor(machineProcess: MachineProcess, simulation: Simulation) {
+    this.#process = machineProcess
     this.#simulation = simulation
   }
 
   /** Sets a timer and returns its id. Halts the calling code if `ms` is not a number. */
   start(ms: unknown, action: () => unknown, repeats: boolean): number {
     if (typeof ms !== 'number' || Number.isNaN(ms))
-      return this.#code.halt(`A time must be a number of milliseconds, but this one is ${toShortLine(String(ms), 40)}.`)
+      return this.#process.halt(
+        `A time must be a number of milliseconds, but this one is ${sanitizeAndTruncate(String(ms), 40)}.`,
+      )
     if (this.#pending.size >= MAX_PENDING_TIMERS)
-      this.#code.halt('The code floods the machine with over 5,000 calls and timers at once; is an "await" missing?')
+      this.#process.halt('The code floods the machine with over 5,000 calls and timers at once; is an "await" missing?')
     const id = ++this.#lastId
-    this.#pending.set(id, { action, correlationId: this.#simulation.correlationId, everyMs: repeats ? ms : null })
+    this.#pending.set(id, { action, originId: this.#simulation.originId, everyMs: repeats ? ms : null })
     this.#arm(id, ms)
     return id
   }
 
   stop(id: number): void {
-    if (this.#pending.delete(id)) this.#code.outbox.cancelTimer(`${id}`)
+    if (this.#pending.delete(id)) this.#process.outbox.cancelTimer(`${id}`)
   }
 
   fire(id: number): void {
-    const { action, correlationId, everyMs } = this.#pending.get(id)!
-    this.#simulation.correlationId = correlationId
+    const { action, originId, everyMs } = this.#pending.get(id)!
+    this.#simulation.originId = originId
     if (everyMs === null) this.#pending.delete(id)
     else this.#arm(id, everyMs)
-    this.#code.realm.intrinsics.runAsync(action, () => {}, this.#code.fail)
+    this.#process.realm.intrinsics.runAsync(action, () => {}, this.#process.fail)
   }
 
   #arm(id: number, ms: number): void {
-    this.#code.spend('timers')
+    this.#process.spend('timers')
     // Clamp the delay to roughly the range of Node's timers, 1 ms to 2^31 ms. The minimum ensures that a loop of
     // zero-length sleeps still advances the simulated clock.
     const us = Math.min(Math.max(1, ms), 2 ** 31) * 1000
-    this.#code.outbox.setTimer(`${id}`, { minUs: us, maxUs: us })
+    this.#process.outbox.setTimer(`${id}`, { minUs: us, maxUs: us })
   }
 }

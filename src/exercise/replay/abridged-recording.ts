@@ -1,13 +1,16 @@
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { msToUs } from '../../kernel/time.ts'
-import { toShortLine } from '../code/code-error.ts'
+import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 import type { ClusterState, ExerciseRecording, MessageBody, RecordedEnvelope, ReplayStep } from '../run/recording.ts'
 import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
-import { type FoldedEntries, foldEntries } from './fold.ts'
 import { entryTextOf, type RunLogEntry } from './run-log-entry.ts'
+import { type Summary, summariseEntries } from './summarise-entries.ts'
 
-/** The number of log entries to which a recording is reduced. Entries of rank 0 (see `rankOf`) are kept regardless. */
+/**
+ * The number of log entries to which a recording is reduced. The scenario's requests and faults, and the last
+ * `FINAL_ENTRIES_ALWAYS_KEPT` entries, are kept even beyond this.
+ */
 const MAX_ENTRIES = 4000
 const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 
@@ -18,18 +21,19 @@ const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 
 const MAX_SENTENCE_LENGTH = 120
+const MAX_SUMMARY_SENTENCE_LENGTH = 240
 
-const selectEntries = (entries: readonly RunLogEntry[], foldedStory: FoldedEntries): ReadonlySet<RunLogEntry> => {
+const selectEntries = (entries: readonly RunLogEntry[], summary: Summary): ReadonlySet<RunLogEntry> => {
   // An entry's priority. Rank 0 is always kept: the scenario's requests, its faults such as crashes, and the end of the
   // run. The other ranks are kept in this order while there is room:
   // 1. entries that the run's summary shows
   // 2. changes of variables
-  // 3. other entries with the role `main`, except message faults that are counted as a group
+  // 3. other entries with the role `main`, except message faults in a `faultGroup`
   // 4. the remaining message faults, and the sends of the messages that they affect
   // 5. the rest
   const rankOf = (entry: RunLogEntry, index: number): number => {
     if (entry.role === 'scenario' || index >= entries.length - FINAL_ENTRIES_ALWAYS_KEPT) return 0
-    if (foldedStory.has(entry)) return 1
+    if (summary.has(entry)) return 1
     if (entry.kind === 'change') return 2
     if (entry.role === 'main' && entry.faultGroup === undefined) return 3
     const next = entries[index + 1]
@@ -43,27 +47,27 @@ const selectEntries = (entries: readonly RunLogEntry[], foldedStory: FoldedEntri
   return kept
 }
 
-/** The message bodies for the recording. If there is no room for all, those earliest in `entries` are truncated. */
+/** The message bodies for the recording. Those for which no room is left are truncated. */
 const bodiesOf = (
-  entries: readonly RunLogEntry[],
+  entriesByPriority: readonly RunLogEntry[],
   narrator: ExerciseNarrator,
 ): ReadonlyMap<ExercisePacket | null, MessageBody> => {
   const bodies = new Map<ExercisePacket | null, MessageBody>()
   let room = BODY_LIMITS.totalChars
-  for (const { packet } of entries.toReversed()) {
+  for (const { packet } of entriesByPriority) {
     if (packet === null || bodies.has(packet)) continue
     const { length: fullLength } = packet.json
     const json = fullLength <= room ? packet.json : packet.json.slice(0, BODY_LIMITS.truncatedChars)
     if (fullLength <= room) room -= fullLength
-    bodies.set(packet, { title: toShortLine(narrator.describePacket(packet)), json, fullLength })
+    bodies.set(packet, { title: sanitizeAndTruncate(narrator.describePacket(packet)), json, fullLength })
   }
   return bodies
 }
 
-const envelopeOf = (packet: ExercisePacket, latencyMs: number | null, isBackground: boolean): RecordedEnvelope => {
+const envelopeOf = (packet: ExercisePacket, latencyMs: number | null, isHiddenInSummary: boolean): RecordedEnvelope => {
   const { from, to, atMs } = packet
   const arrivesUs = latencyMs === null ? null : msToUs(atMs) + msToUs(latencyMs)
-  return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isBackground }
+  return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isBackground: isHiddenInSummary }
 }
 
 /** The fields of a `ReplayStep` that has no details beyond its time, kind and text. */
@@ -82,37 +86,37 @@ export const REPLAY_STEP_DEFAULTS = {
  * Each kept entry that has text becomes a `ReplayStep`, and a step of kind `gap` stands for dropped entries. The
  * `envelopes` are the messages that the map draws in flight.
  */
-export const abridgeEntries = (
+export const buildAbridgedRecording = (
   entries: readonly RunLogEntry[],
   narrator: ExerciseNarrator,
 ): Pick<ExerciseRecording, 'steps' | 'envelopes' | 'clusterStates'> => {
-  const foldedStory = foldEntries(entries)
-  const kept = selectEntries(entries, foldedStory)
-  const storyEntries = entries.filter(entry => kept.has(entry) && foldedStory.has(entry))
-  const bodies = bodiesOf([...entries.filter(entry => kept.has(entry)), ...storyEntries], narrator)
-  const storyPackets = new Set(storyEntries.map(({ packet }) => packet))
+  const summary = summariseEntries(entries)
+  const kept = selectEntries(entries, summary)
+  const keptLatestFirst = entries.filter(entry => kept.has(entry)).reverse()
+  const summaryEntries = keptLatestFirst.filter(entry => summary.has(entry))
+  const bodies = bodiesOf([...summaryEntries, ...keptLatestFirst.filter(entry => !summary.has(entry))], narrator)
+  const summaryPackets = new Set(summaryEntries.map(({ packet }) => packet))
   const [steps, envelopes, clusterStates]: [ReplayStep[], RecordedEnvelope[], ClusterState[]] = [[], [], []]
   let skipped = 0
   let latestState: RunLogEntry['clusterState'] | null = null
   for (const entry of entries) {
     const { atUs, kind, line, machine, packet, latenciesMs = [], arrow, clusterState } = entry
-    if (packet !== null && (kept.has(entry) || storyPackets.has(packet))) {
-      const isBackground = !storyPackets.has(packet) && !storyPackets.has(packet.call ?? packet)
-      envelopes.push(...latenciesMs.map(ms => envelopeOf(packet, ms, isBackground)))
+    if (packet !== null && (kept.has(entry) || summaryPackets.has(packet))) {
+      const isHiddenInSummary = !summaryPackets.has(packet) && !summaryPackets.has(packet.call ?? packet)
+      envelopes.push(...latenciesMs.map(ms => envelopeOf(packet, ms, isHiddenInSummary)))
     }
     // `latestState` is null only at the first entry, which is kept to give the recording an initial state.
     if (!kept.has(entry) && latestState !== null) {
       if (entry.text !== null) skipped++
       continue
     }
-    const text = toShortLine(entryTextOf(entry), MAX_SENTENCE_LENGTH)
+    const text = sanitizeAndTruncate(entryTextOf(entry), MAX_SENTENCE_LENGTH)
     if (text !== '') {
       const gap = skipped === 1 ? '1 step is left out' : `${formatWithCommas(skipped)} steps are left out`
       if (skipped > 0) steps.push({ ...REPLAY_STEP_DEFAULTS, atUs, kind: 'gap', text: gap })
       skipped = 0
-      const foldedText = foldedStory.has(entry)
-        ? toShortLine(foldedStory.get(entry) ?? text + (entry.foldedSuffix ?? ''), 240)
-        : null
+      const sentence = summary.get(entry)?.mergedText ?? text + (entry.summarySuffix ?? '')
+      const foldedText = summary.has(entry) ? sanitizeAndTruncate(sentence, MAX_SUMMARY_SENTENCE_LENGTH) : null
       const latencyMs = arrow === 'lost' ? null : (latenciesMs[0] ?? atUs / 1000 - (packet?.atMs ?? 0))
       const envelope = packet && arrow ? envelopeOf(packet, latencyMs, false) : null
       steps.push({ atUs, kind, text, foldedText, line, machine, envelope, message: bodies.get(packet) ?? null })
