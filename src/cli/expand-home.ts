@@ -3,17 +3,15 @@ import { homedir } from 'node:os'
 import { sep } from 'node:path'
 import type { Io } from './io.ts'
 
-/**
- * Options whose values are not paths on this machine: `check --initial` is a value in a history, and `teach --launch`
- * is a command for other people's machines.
- */
-const LITERAL_OPTIONS = ['initial', 'launch']
+/** `check --initial` is a value in a history, and `teach --launch` is a command for other people's machines. */
+const NON_PATH_OPTIONS = ['initial', 'launch']
 
 /**
  * Replaces a leading `~` in parsed arguments with the home folder. cmd.exe and Windows PowerShell never expand `~`, and
- * other shells do not expand it in `--dir=~/work`. A path that exists as it was typed is left alone.
+ * other shells do not expand it in `--dir=~/work`. A path that exists as it was typed is left alone, and so are
+ * `NON_PATH_OPTIONS`.
  */
-export const expandHome = <Args extends object>(args: Args, env: Io['env']): Args => {
+export const expandHomeInArguments = <Args extends object>(args: Args, env: Io['env']): Args => {
   const expand = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(expand)
     if (typeof value !== 'string' || !/^~($|[/\\])/.test(value) || existsSync(value)) return value
@@ -21,6 +19,6 @@ export const expandHome = <Args extends object>(args: Args, env: Io['env']): Arg
     return value === '~' ? home : `${home}${sep}${value.slice(2)}`
   }
   return Object.fromEntries(
-    Object.entries(args).map(([name, value]) => [name, LITERAL_OPTIONS.includes(name) ? value : expand(value)]),
+    Object.entries(args).map(([name, value]) => [name, NON_PATH_OPTIONS.includes(name) ? value : expand(value)]),
   ) as Args
 }

@@ -15,19 +15,28 @@ export const isRunCode = (word: string): boolean =>
   word.includes(':') && !isLabFile(word) && !/^[a-z]:[\\/]/i.test(word)
 
 /**
- * Throws UsageError unless `name` is in `known`. `noun` is the kind of thing expected, such as "lab". The message
- * suggests a similar name or, if there is none, the command that lists all names (`listCommandLine`).
+ * `noun` is the kind of thing expected, such as "lab". The message suggests a similar name or, if there is none, the
+ * command that lists all names (`listCommandLine`).
  */
+export const unknownNameError = (
+  noun: string,
+  name: string,
+  known: readonly string[],
+  listCommandLine: string,
+): UsageError => {
+  const fullName = known.find(candidate => candidate.split('/')[1] === name)
+  const advice = formatSuggestion(fullName ?? name, known, `"${listCommandLine}" lists the choices`)
+  return new UsageError(`there is no ${noun} ${quoted(name)}; ${sanitizeLine(advice)}`)
+}
+
+/** Throws `unknownNameError` unless `name` is in `known`. */
 export const requireKnownName = (
   noun: string,
   name: string,
   known: readonly string[],
   listCommandLine: string,
 ): void => {
-  if (known.includes(name)) return
-  const fullName = known.find(candidate => candidate.split('/')[1] === name)
-  const advice = formatSuggestion(fullName ?? name, known, `"${listCommandLine}" lists the choices`)
-  throw new UsageError(`there is no ${noun} ${quoted(name)}; ${sanitizeLine(advice)}`)
+  if (!known.includes(name)) throw unknownNameError(noun, name, known, listCommandLine)
 }
 
 /**

@@ -11,19 +11,16 @@ const allValues = (parsed: string | string[]): string[] =>
   [parsed].flat().map(argument => (argument === STDIN_PLACEHOLDER ? '-' : argument))
 const lastValue = (parsed: string | string[]): string => allValues(parsed).at(-1) ?? ''
 
-/** The yargs spec of an optional positional argument. As in the other specs here, `describe` is its help text. */
-export const optionalPositional = (describe: string) => ({ describe, type: 'string', coerce: lastValue }) as const
-export const requiredPositional = (describe: string) =>
-  ({ ...optionalPositional(describe), demandOption: true }) as const
-/** The yargs spec of a positional argument that takes any number of values, as a list. */
-export const variadicPositional = (describe: string) => ({ describe, type: 'string', coerce: allValues }) as const
+/** A yargs spec for a string. If it is repeated, the last one counts. In all specs, `describe` is the help text. */
+const lastValueSpec = (describe: string) => ({ describe, type: 'string', coerce: lastValue }) as const
+const allValuesSpec = (describe: string) => ({ describe, type: 'string', coerce: allValues }) as const
+
+export const optionalPositional = lastValueSpec
+export const requiredPositional = (describe: string) => ({ ...lastValueSpec(describe), demandOption: true }) as const
+export const variadicPositional = allValuesSpec
 export const flagOption = (describe: string) => ({ describe, type: 'boolean' }) as const
-
-/** An option with a value. If it is repeated, the last one counts. */
-export const stringOption = (describe: string) => ({ ...optionalPositional(describe), requiresArg: true })
-
-/** An option that keeps every value if it is repeated. */
-export const listOption = (describe: string) => ({ ...variadicPositional(describe), requiresArg: true })
+export const stringOption = (describe: string) => ({ ...lastValueSpec(describe), requiresArg: true })
+export const listOption = (describe: string) => ({ ...allValuesSpec(describe), requiresArg: true })
 
 /** An option that can be repeated, and whose values are joined with spaces into one string. */
 export const joinedOption = (describe: string) => ({
@@ -60,17 +57,9 @@ export const parseSeed = (text: string | undefined): number | undefined => {
   )
 }
 
-/**
- * Parses the value of the option `--name` as an integer from 1 to `max`, or returns `defaultValue` if the option was
- * not given. Throws UsageError for anything else.
- */
-export const parsePositiveInteger = (
-  text: string | undefined,
-  name: string,
-  max: number,
-  defaultValue: number,
-): number => {
-  if (text === undefined) return defaultValue
+/** Parses the option `--name`, if it was given. Throws UsageError unless it is an integer from 1 to `max`. */
+export const parsePositiveInteger = (text: string | undefined, name: string, max: number): number | undefined => {
+  if (text === undefined) return undefined
   const number = /^\d+$/.test(text) ? Number(text) : 0
   if (number >= 1 && number <= max) return number
   throw new UsageError(`--${name} takes a whole number from 1 to ${formatWithCommas(max)}, not ${quoted(text)}`)
@@ -80,7 +69,7 @@ const MAX_RUNS = 1_000_000
 
 /** Parses `--runs`, the number of runs on which a solution is judged. */
 export const parseRunCount = (text: string | undefined): number | undefined =>
-  text === undefined ? undefined : parsePositiveInteger(text, 'runs', MAX_RUNS, 0)
+  parsePositiveInteger(text, 'runs', MAX_RUNS)
 
 /** Parses `--seconds`, a time limit. Throws UsageError unless it is a number above 0. */
 export const parseSeconds = (text: string): number => {

@@ -20,10 +20,10 @@ const EXPORT_HINT = 'use a file written by "netsplit progress export"'
 export const EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
 
 /**
- * The files in a folder that have one of `EXPORT_EXTENSIONS`, or the files that match a glob pattern. Null for any
- * other path. Throws UsageError if a pattern matches nothing.
+ * The files in a folder that have one of `EXPORT_EXTENSIONS`, or those that match a glob pattern. Null if `path` is
+ * neither, and should be used as it is. Throws UsageError if a pattern matches nothing.
  */
-export const findProgressExportFiles = (path: string): readonly string[] | null =>
+export const expandExportFolderOrPattern = (path: string): readonly string[] | null =>
   expandFileArgument(path, EXPORT_EXTENSIONS)
 
 /**
@@ -37,7 +37,7 @@ export const readProgressExports = async (
   paths: readonly string[],
   maxBytes: number,
   io: Io,
-  expand = findProgressExportFiles,
+  expand = expandExportFolderOrPattern,
 ): Promise<readonly ProgressExport[]> => {
   const files = [...new Set(paths.flatMap(path => importableFiles(path, expand(path) ?? [path])))]
   const found: ProgressExport[] = []

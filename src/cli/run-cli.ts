@@ -3,7 +3,7 @@ import { cliCommands } from './command-list.ts'
 import { homeCommand } from './commands/home.ts'
 import { printCompletions } from './completion.ts'
 import { type CliDependencies, type CommandContext, createCommandContext } from './context.ts'
-import { expandHome } from './expand-home.ts'
+import { expandHomeInArguments } from './expand-home.ts'
 import type { Io } from './io.ts'
 import { configureMainHelp } from './main-help.ts'
 import { STDIN_PLACEHOLDER } from './options.ts'
@@ -49,7 +49,7 @@ const dispatch = async (argv: readonly string[], dependencies: CliDependencies, 
       describe: argv.includes('--get-yargs-completions') ? command.describe : false,
       builder: command === homeCommand ? configureMainHelp : command.builder,
       handler: async parsed => {
-        const args = expandHome(parsed, io.env)
+        const args = expandHomeInArguments(parsed, io.env)
         context = createCommandContext(args, dependencies, io)
         await command.handler(args, context)
       },

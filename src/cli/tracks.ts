@@ -12,7 +12,7 @@ export interface LessonRow {
   readonly track: string
   readonly title: string
   readonly minutes: number
-  /** The number of goals. `quizItems`, `predictions` and `claims` are counts too. */
+  /** The number of goals. `quizItems`, `predictions`, `claims` and `puzzles` are counts too. */
   readonly goals: number
   readonly quizItems: number
   readonly predictions: number
@@ -21,7 +21,6 @@ export interface LessonRow {
   readonly status: LessonStatus
   /** The lesson's learning outcomes: what the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
-  /** 1 if the lesson has a puzzle, otherwise 0. */
   readonly puzzles: number
 }
 

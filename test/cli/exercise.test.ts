@@ -30,7 +30,7 @@ it('gives the same result for the same seed, and a command that opens it', async
   expect(opened).toMatchObject([{ id: 'pay-once', file: result.file, seed: 7, runs: 40 }])
 })
 
-it('tells the folded story with the changes of variables, and keeps every other step for scripts', async () => {
+it('tells the summary with the changes of variables, and keeps every other step for scripts', async () => {
   const file = join(temporary(), 'mine.ts')
   const inspect = 'let tries = 0; machine.inspect(() => ({ tries })); $&'
   const starter = readFileSync(`${PAY_ONCE}/starter.ts`, 'utf8')

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { expandHome } from '../../src/cli/expand-home.ts'
+import { expandHomeInArguments } from '../../src/cli/expand-home.ts'
 import { netsplit } from './session.ts'
 
 const newHome = () => {
@@ -23,7 +23,7 @@ it.each(['~\\', '~/'])('%s stands for the home folder in the files of any comman
 it('a tilde is expanded in lists, but not within a name or in an option that is no path', () => {
   const HOME = join(tmpdir(), 'me')
   const literal = { file: '~x', dir: 'a/~/b', initial: '~', launch: '~/bin/netsplit', json: true }
-  expect(expandHome({ ...literal, files: ['~', '~/a'] }, { HOME })).toEqual({
+  expect(expandHomeInArguments({ ...literal, files: ['~', '~/a'] }, { HOME })).toEqual({
     ...literal,
     files: [HOME, join(HOME, 'a')],
   })
@@ -34,5 +34,5 @@ it('a folder that is really named ~ can still be read', ({ onTestFinished }) => 
   onTestFinished(() => process.chdir(cwd))
   mkdirSync(join(env.HOME, '~', 'lessons'), { recursive: true })
   process.chdir(env.HOME)
-  expect(expandHome({ lessons: '~/lessons' }, env)).toEqual({ lessons: '~/lessons' })
+  expect(expandHomeInArguments({ lessons: '~/lessons' }, env)).toEqual({ lessons: '~/lessons' })
 })

@@ -120,7 +120,7 @@ export const report: RunReport = {
       servedBy: nodeId('n4'),
     },
   ],
-  phenomena: [
+  findings: [
     {
       name: 'stale-read',
       atUs: 1_431_500,
@@ -143,8 +143,8 @@ export const report: RunReport = {
     { answer: 'unknown', consistency: 'causal', steps: 100, why: 'the value 1 was written twice' },
   ],
   goals: [
-    { id: 'stale', say: 'Make Bob read an old value.', reached: true, atUs: 1_431_500 },
-    { id: 'refused', say: 'Make a live node leave a request unanswered.', reached: false, atUs: null },
+    { id: 'stale', description: 'Make Bob read an old value.', isReached: true, atUs: 1_431_500 },
+    { id: 'refused', description: 'Make a live node leave a request unanswered.', isReached: false, atUs: null },
   ],
-  skipped: [{ command: 'w@99999999', why: 'the run ended at 10000 ms, before its time' }],
+  skippedCommands: [{ command: 'w@99999999', why: 'the run ended at 10000 ms, before its time' }],
 }

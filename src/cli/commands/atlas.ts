@@ -1,4 +1,6 @@
+import type { AtlasSystem } from '../../course/atlas/system.ts'
 import { defineCommand } from '../command.ts'
+import { unknownNameError } from '../names.ts'
 import { flagOption, optionalPositional } from '../options.ts'
 
 export const atlasCommand = defineCommand({
@@ -8,8 +10,20 @@ export const atlasCommand = defineCommand({
   options: { json: flagOption('Print JSON') },
   examples: [['$0 atlas mongodb', 'See what happens to reads and writes under each setting']],
   complete: course => course.atlas().map(({ id }) => id),
-  handler: async ({ system = null, json = false }, { course, stdout }) => {
-    const { formatAtlas } = await import('./atlas/format-atlas.ts')
-    stdout.write(formatAtlas({ system, json }, (await course()).atlas()))
+  handler: async ({ system, json = false }, { course, stdout }) => {
+    const { formatAtlas, formatAtlasSystem } = await import('./atlas/format-atlas.ts')
+    const atlas = (await course()).atlas()
+    stdout.write(
+      system === undefined ? formatAtlas(atlas, json) : formatAtlasSystem(findSystemOrThrow(system, atlas), json),
+    )
   },
 })
+
+const findSystemOrThrow = (query: string, atlas: readonly AtlasSystem[]): AtlasSystem => {
+  const system = atlas.find(({ id, name, mentionedAs }) =>
+    [id, name, mentionedAs].some(alias => alias.toLowerCase() === query.toLowerCase()),
+  )
+  if (system !== undefined) return system
+  const ids = atlas.map(({ id }) => id)
+  throw unknownNameError('system', query, ids, 'netsplit atlas')
+}

@@ -12,7 +12,7 @@ import {
   variadicPositional,
 } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
-import { toPrintableText } from '../workshop/plain-text.ts'
+import { sanitizeWithAsciiFallback } from '../workshop/plain-text.ts'
 
 interface ReportOptions {
   readonly about: string | undefined
@@ -44,7 +44,7 @@ const printClassReport = async (
       : format === 'html'
         ? formatClassReportHtml(report)
         : formatClassReportText(report)
-  context.stdout.write(`${toPrintableText(text, format !== 'text' || context.unicode)}\n`)
+  context.stdout.write(`${sanitizeWithAsciiFallback(text, format !== 'text' || context.unicode)}\n`)
 }
 
 export const classCommand = defineCommand({

@@ -1,12 +1,13 @@
+import { assertNever } from '../../kernel/assert-never.ts'
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
+import { checkWithTimeLimit } from '../check-with-time-limit.ts'
 import { defineCommand } from '../command.ts'
 import { isRunCode, loadLabNames } from '../names.ts'
 import { flagOption, outputFormatOption, parseSeconds, requiredPositional, stringOption } from '../options.ts'
-import { runWithTimeLimit } from '../run-with-time-limit.ts'
 import { quoted, UsageError } from '../usage-error.ts'
-import type { ExploreCommandOptions, ExploreReport } from './explore/explore-lab.ts'
+import type { ExploreCommandOptions, ExploreReport, SearchReport } from './explore/explore-lab.ts'
 import { formatRunStory } from './run/format-run.ts'
 
 export const exploreCommand = defineCommand({
@@ -18,11 +19,11 @@ export const exploreCommand = defineCommand({
   },
   options: {
     find: { ...stringOption('The finding, such as stale-read'), demandOption: true },
-    do: stringOption('What clients ask for, as in "write(alice x) read(bob x)"; all keys that ask if not given'),
+    do: stringOption('Client requests, as in "write(alice x) read(bob x)" (default: those that the lab has keys for)'),
     faults: stringOption('What may break, as in cut,crash,drop; disk is a machine that comes back empty'),
     'most-faults': { ...stringOption('How many faults there may be in a run'), default: '2' },
     depth: { ...stringOption('How many steps a run may have'), default: '100' },
-    prompt: flagOption('Messages arrive before any timer goes off'),
+    prompt: flagOption('Deliver promptly: messages arrive before any timer fires'),
     count: flagOption('Also count in how many orders everything can happen if nothing is late or breaks'),
     seed: stringOption('The seed of the run'),
     set: stringOption('Switches to set, as in "policy=AP conflict=siblings"'),
@@ -49,14 +50,14 @@ export const exploreCommand = defineCommand({
     const { exploreLab } = await import('./explore/explore-lab.ts')
     // A run code has its own seed, knob settings and commands, so --seed, --set and --do are ignored for a run code.
     const run = await resolveRunArguments(options.isRunCode ? { what: args.what } : args, context)
-    const report = await runWithTimeLimit(exploreLab(run, options), seconds, context)
-    if (args.format === 'json') context.stdout.write(formatExploreJson(report, options.countOrders))
-    else
-      context.stdout.write(
-        `${options.countOrders ? formatOrderCounts(report) : ''}${formatExploreReport(report, options, context.unicode)}`,
-      )
+    const report = await checkWithTimeLimit(exploreLab(run, options), seconds, context)
+    context.stdout.write(
+      args.format === 'json'
+        ? formatExploreJson(report, options)
+        : formatOrderCounts(report, options) + formatExploreReport(report, options, context.unicode),
+    )
     if (report.found !== null) context.exitCode = 1
-    else if (!report.complete) context.exitCode = 3
+    else if (!searchFiguresOf(report).complete) context.exitCode = 3
   },
 })
 
@@ -65,27 +66,44 @@ const parseCount = (text: string, name: string): number => {
   throw new UsageError(`--${name} ${quoted(text)} is no count; give a whole number, as in --${name} 20`)
 }
 
-/** The JSON fields of `--count` (see `formatExploreJson`) when there are too many interleavings to count. */
-const UNKNOWN_ORDER_COUNTS = { orders: null, showing: null }
-
-const formatOrderCounts = ({ orderCounts, finding, wasOnlyShrunk }: ExploreReport): string => {
-  if (wasOnlyShrunk)
+const formatOrderCounts = (report: ExploreReport, { finding, countOrders }: ExploreCommandOptions): string => {
+  if (!countOrders) return ''
+  if (report.kind === 'shrunk')
     return 'This is a single run, so there are no orders to count. For --count, name a lab, and give --do only requests without times.\n\n'
-  if (orderCounts === null) return 'There are too many orders to count.\n\n'
-  const verb = orderCounts.showing === 1 ? 'shows' : 'show'
-  return `${formatCount(orderCounts.orders, 'order')}, ${orderCounts.showing} of which ${verb} ${finding}.\n\n`
+  if (typeof report.orderCounts !== 'object') return 'There are too many orders to count.\n\n'
+  const { orders, showing } = report.orderCounts
+  return `${formatCount(orders, 'order')}, ${showing} of which ${showing === 1 ? 'shows' : 'show'} ${finding}.\n\n`
+}
+
+/** The JSON format has these fields for every report, even if nothing was searched. */
+const searchFiguresOf = (report: ExploreReport) => {
+  switch (report.kind) {
+    case 'searched':
+      return { states: report.exploredStates, depth: report.depth ?? 0, complete: report.isExhaustive }
+    case 'shrunk':
+      return { states: 1, depth: 0, complete: report.hasFinished }
+    case 'impossible':
+      return { states: 0, depth: 0, complete: true }
+    default:
+      return assertNever(report)
+  }
 }
 
 /**
  * The output of `netsplit explore --format json`, on one line. `--count` adds `orders`, the number of interleavings of
- * the events, and `showing`, the number of those in which the finding occurs.
+ * the events, and `showing`, the number of those in which the finding occurs. Both are null if they are unknown.
  */
-const formatExploreJson = (
-  { exploredStates, depth, complete, found, orderCounts, whyImpossible }: ExploreReport,
-  countOrders: boolean,
-): string => {
-  const { code = null, trace = [] } = found ?? {}
-  return `${JSON.stringify({ states: exploredStates, depth, complete, found: found !== null, code, trace, ...(countOrders ? (orderCounts ?? UNKNOWN_ORDER_COUNTS) : {}), ...(whyImpossible !== null && { missing: whyImpossible }) })}\n`
+const formatExploreJson = (report: ExploreReport, { countOrders }: ExploreCommandOptions): string => {
+  const { found } = report
+  const counts = report.kind === 'shrunk' || report.orderCounts === 'too-many' ? undefined : report.orderCounts
+  return `${JSON.stringify({
+    ...searchFiguresOf(report),
+    found: found !== null,
+    code: found?.code ?? null,
+    trace: found?.trace ?? [],
+    ...(countOrders && { orders: counts?.orders ?? null, showing: counts?.showing ?? null }),
+    ...(report.kind === 'impossible' && { missing: report.reason }),
+  })}\n`
 }
 
 const describeBounds = ({ faults, maxFaults, deliversBeforeTimers }: ExploreCommandOptions): string =>
@@ -94,31 +112,34 @@ const describeBounds = ({ faults, maxFaults, deliversBeforeTimers }: ExploreComm
     faults.length === 0 ? 'no faults' : `up to ${formatCount(maxFaults, 'fault')} (${faults.join(', ')})`,
   ].join('; ')
 
-const formatNotFound = (
-  { finding, exploredStates, depth, complete, incompleteReason }: ExploreReport,
-  options: ExploreCommandOptions,
-): string => {
+const formatNotFound = (report: SearchReport, options: ExploreCommandOptions): string => {
+  const { exploredStates, isExhaustive, incompleteReason } = report
+  const { finding } = options
+  const depth = report.depth ?? 0
   const runs = depth < options.maxSteps ? 'run' : `run of up to ${formatCount(depth, 'step')}`
   const explored = `${formatWithCommas(exploredStates)} ${exploredStates === 1 ? 'state' : 'states'} explored`
   return [
-    complete
+    isExhaustive
       ? `No ${runs} shows ${finding}.`
       : `Undecided: ${finding} was not found, but ${sanitizeLine(incompleteReason ?? 'the search did not finish')}.`,
     `${explored}, to a depth of ${formatCount(depth, 'step')}.`,
     `Bounds: ${describeBounds(options)}.`,
-    ...(complete ? [] : ['A smaller search is more likely to finish: see --prompt, --most-faults and --depth.']),
+    ...(isExhaustive ? [] : ['A smaller search is more likely to finish: see --prompt, --most-faults and --depth.']),
     '',
   ].join('\n')
 }
 
 const formatExploreReport = (report: ExploreReport, options: ExploreCommandOptions, unicode: boolean): string => {
-  const { finding, depth, complete, found, whyImpossible } = report
-  if (whyImpossible !== null)
-    return `No run shows ${finding}, because ${whyImpossible}.\nSay what the clients do, as in --do "write(CLIENT KEY) read(CLIENT KEY)".\n`
+  const { finding } = options
+  if (report.kind === 'impossible')
+    return `No run shows ${finding}, because ${report.reason}.\nSay what the clients do, as in --do "write(CLIENT KEY) read(CLIENT KEY)".\n`
+  const { found } = report
   if (found === null)
-    return report.wasOnlyShrunk ? `This run does not show ${finding}.\n` : formatNotFound(report, options)
+    return report.kind === 'shrunk' ? `This run does not show ${finding}.\n` : formatNotFound(report, options)
   const steps =
-    depth === 0 ? '' : ` It takes ${formatCount(depth, 'step')}${complete ? ', and no shorter run shows it' : ''}.`
+    report.kind === 'searched' && report.depth !== null
+      ? ` It takes ${formatCount(report.depth, 'step')}${report.isExhaustive ? ', and no shorter run shows it' : ''}.`
+      : ''
   return [
     `Found ${finding}.${steps}`,
     sanitizeLine(found.evidence),

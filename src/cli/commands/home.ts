@@ -1,6 +1,6 @@
 import { defineCommand } from '../command.ts'
-import { formatRouteList } from '../format-routes.ts'
 import { formatTable } from '../format-table.ts'
+import { formatRouteList, loadRouteRows } from '../routes.ts'
 import { loadTrackRows, type TrackRow } from '../tracks.ts'
 import { formatTrackList } from './list.ts'
 
@@ -16,7 +16,7 @@ export const homeCommand = defineCommand({
     if (context.interactive) await context.showTutor({ kind: 'home' })
     else
       context.stdout.write(
-        formatOverview(await loadTrackRows(context), context.unicode, await formatRouteList(context)),
+        formatOverview(await loadTrackRows(context), context.unicode, formatRouteList(await loadRouteRows(context))),
       )
   },
 })

@@ -103,27 +103,27 @@ const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStar
   return { kind: 'route', id, ...(first && { from: { lesson, page: first.id } }) }
 }
 
+const FIRST_LESSON_NUMBER = '1'
+
 const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequest): AppStart => {
   const { index, prescribedExercises = [] } = course
   const lessons = allLessons(index).map(({ id }) => id)
-  // Start with an exercise that comes before every lesson, if there is one. Its `after` (the id of the preceding
-  // lesson) is ''.
-  const openingExercise = prescribedExercises.find(({ after }) => after === '')
-  const id = from ?? openingExercise?.id ?? '1'
-  const lesson = lessons[Number(id) - 1] ?? id
+  const openingExercise = prescribedExercises.find(({ after: precedingLessonId }) => precedingLessonId === '')
+  const idOrNumber = from ?? openingExercise?.id ?? FIRST_LESSON_NUMBER
+  const lesson = lessons[Number(idOrNumber) - 1] ?? idOrNumber
   if (lessons.includes(lesson))
     return pageIdOrNumber === undefined
       ? { kind: 'lesson', lesson }
       : startAtPage(course.lesson(lesson), pageIdOrNumber)
-  if (!index.exercises.some(exercise => exercise.id === id)) {
+  if (!index.exercises.some(exercise => exercise.id === idOrNumber)) {
     const numbers = lessons.length > 0 ? `a number from 1 to ${lessons.length}, or ` : ''
     throw new UsageError(
       `--from takes ${numbers}one of ${[...lessons, ...prescribedExercises.map(exercise => exercise.id)].join(', ')}`,
     )
   }
   if (pageIdOrNumber !== undefined)
-    throw new UsageError(`the exercise ${id} has no pages; leave out --page, or name a lesson with --from`)
-  return { kind: 'exercise', id }
+    throw new UsageError(`the exercise ${idOrNumber} has no pages; leave out --page, or name a lesson with --from`)
+  return { kind: 'exercise', id: idOrNumber }
 }
 
 const startAtPage = (lesson: Lesson, pageIdOrNumber: string): AppStart => {

@@ -5,9 +5,9 @@ import { formatCount } from '../../kernel/plural.ts'
 import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../tui/glyphs.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
-import { formatRouteList } from '../format-routes.ts'
 import { formatTable } from '../format-table.ts'
 import { flagOption } from '../options.ts'
+import { formatRouteList, loadRouteRows } from '../routes.ts'
 import { type LessonRow, loadTrackRows, type TrackRow } from '../tracks.ts'
 
 export const listCommand = defineCommand({
@@ -17,7 +17,10 @@ export const listCommand = defineCommand({
   examples: [['$0 list --json', 'List every lesson with its pages, for a script']],
   handler: async ({ json }, context) => {
     const tracks = await loadTrackRows(context)
-    if (!json) return context.stdout.write(formatTrackList(tracks, context.unicode) + (await formatRouteList(context)))
+    if (!json)
+      return context.stdout.write(
+        formatTrackList(tracks, context.unicode) + formatRouteList(await loadRouteRows(context)),
+      )
     const course = await context.course()
     const lessons = tracks
       .flatMap(track => track.lessons)

@@ -3,10 +3,6 @@ import { loadLabNames } from '../names.ts'
 import { joinedOption, outputFormatOption, requiredPositional, stringOption } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
-/**
- * The CLI command `netsplit run`. It simulates one run without opening the tutor, and prints the run in the chosen
- * format.
- */
 export const runCommand = defineCommand({
   command: 'run <lab>',
   describe: 'Run a lab or replay a run code, and print the result',
@@ -31,13 +27,13 @@ export const runCommand = defineCommand({
   handler: async ({ format, ...args }, context) => {
     const { stdout, unicode } = context
     const { resolveRunArguments } = await import('../resolve-run.ts')
-    const { buildRunReport } = await import('./run/run-report.ts')
+    const { simulateAndReport } = await import('./run/run-report.ts')
     const run = await resolveRunArguments({ ...args, what: args.lab }, context)
-    const report = buildRunReport(run)
+    const report = simulateAndReport(run)
     if (format === 'text') return stdout.write(formatRunReport(report, unicode))
     if (format === 'json') return stdout.write(formatRunJson(report))
     // `--format text` and `--format json` list the skipped commands. For every other format, print them on stderr.
-    for (const { command, why } of report.skipped) context.warn(`${command} was skipped: ${why}`)
+    for (const { command, why } of report.skippedCommands) context.warn(`${command} was skipped: ${why}`)
     if (format === 'story') return stdout.write(formatRunStory(report, unicode))
     if (format === 'history') {
       const { formatNetsplitHistory } = await import('../../check/history/read-netsplit.ts')

@@ -45,11 +45,11 @@ export const sweepCommand = defineCommand({
   complete: async course => ['staleness', ...(await loadLabNames(course))],
   handler: async (args, context) => {
     const isStaleness = args.lab === 'staleness'
-    const trials = parsePositiveInteger(args.trials, 'trials', MAX_TRIALS, isStaleness ? 1_000_000 : 1000)
+    const trials = parsePositiveInteger(args.trials, 'trials', MAX_TRIALS) ?? (isStaleness ? 1_000_000 : 1000)
     if (isStaleness) rejectOptions(args, ['set', 'do'], 'does not apply to "netsplit sweep staleness"')
     else rejectOptions(args, ['latency', 'n', 'r', 'w'], 'applies only to "netsplit sweep staleness"')
-    const n = parsePositiveInteger(args.n, 'n', MAX_REPLICAS, 3)
-    const [r, w] = [parsePositiveInteger(args.r, 'r', n, 1), parsePositiveInteger(args.w, 'w', n, 1)]
+    const n = parsePositiveInteger(args.n, 'n', MAX_REPLICAS) ?? 3
+    const [r, w] = [parsePositiveInteger(args.r, 'r', n) ?? 1, parsePositiveInteger(args.w, 'w', n) ?? 1]
     const { sweepLab, sweepStaleness } = await import('./sweep/sweeps.ts')
     const output = isStaleness
       ? await sweepStaleness(

@@ -3,7 +3,7 @@ import { defineCommand } from '../command.ts'
 import { requireLearnTarget, trackAndLessonIds } from '../names.ts'
 import { choiceOption, parsePositiveInteger, requiredPositional, stringOption, variadicPositional } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
-import { toPrintableText } from '../workshop/plain-text.ts'
+import { sanitizeWithAsciiFallback } from '../workshop/plain-text.ts'
 import type { WorkshopContext } from './teach/workshop-context.ts'
 
 export const teachCommand = defineCommand({
@@ -26,7 +26,7 @@ export const teachCommand = defineCommand({
   ],
   complete: course => [...trackAndLessonIds(course), ...course.index.routes.map(({ id }) => id)],
   handler: async ({ track, times = [], only, ...args }, context) => {
-    const minutes = parsePositiveInteger(args.minutes, 'minutes', 600, 90)
+    const minutes = parsePositiveInteger(args.minutes, 'minutes', 600) ?? 90
     const launchCommand = parseLaunchCommand(args.launch)
     const fullCourse = await context.course()
     requireLearnTarget('track or lesson', track, fullCourse)
@@ -69,14 +69,14 @@ export const teachCommand = defineCommand({
       plan,
       misconceptions: course.index.misconceptions,
       launchCommand,
-      ...workshopMaterialsOf(materialsRequest, fullCourse, name => toPrintableText(name, context.unicode)),
+      ...workshopMaterialsOf(materialsRequest, fullCourse, name => sanitizeWithAsciiFallback(name, context.unicode)),
       pastProgressFileCount: group.length,
     }
     const parts = Object.entries({ plan: renderWorkshopPlan, notes: renderInstructorNotes, handout: renderHandout })
     const text = parts
       .flatMap(([name, render]) => (only === undefined || only === name ? render(workshop).join('\n\n') : []))
       .join('\n\n\n')
-    context.stdout.write(`${toPrintableText(text, context.unicode)}\n`)
+    context.stdout.write(`${sanitizeWithAsciiFallback(text, context.unicode)}\n`)
   },
 })
 

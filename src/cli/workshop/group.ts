@@ -18,7 +18,7 @@ import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
 import {
   EXPORT_EXTENSIONS,
-  findProgressExportFiles,
+  expandExportFolderOrPattern,
   type ProgressExport,
   readProgressExports,
 } from '../progress-exports.ts'
@@ -57,11 +57,11 @@ const mayBeExport = (file: string): boolean =>
 /**
  * Lists the progress files that are in a folder or match a glob pattern. Returns null if `path` is a plain file.
  *
- * A folder without .jsonl files of its own is taken to have one subfolder per person. If it has such files, its
- * subfolders are skipped, because they may belong to another class.
+ * If a folder has .jsonl files of its own, its subfolders are skipped, because they may belong to another class.
+ * Otherwise each subfolder is taken to be one person's, and any .json files beside them are listed too.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
-  const direct = findProgressExportFiles(path)
+  const direct = expandExportFolderOrPattern(path)
   if (direct === null || !isFolder(path)) return direct
   if (unreadableFolders(path, 0).length > 0)
     throw new UsageError(`the folder ${describeInput(path)} ${UNREADABLE_FOLDER_MESSAGE}`)
@@ -100,10 +100,10 @@ const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
 }
 
 /**
- * Whether `superset` has all events of `subset`, which makes `subset` redundant. Each damaged line of `superset`
- * excuses one missing event, as long as fewer than half are missing.
+ * Whether `subset` seems to be a copy or an earlier export of `superset`. Each damaged line of `superset` may hide one
+ * missing event. Most events must still be found, or a badly damaged file would seem to contain anybody's small export.
  */
-const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean => {
+const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean => {
   const maxMissing = Math.min(superset.damagedLineCount, (subset.eventIdentities.size - 1) / 2)
   let missing = 0
   for (const identity of subset.eventIdentities)
@@ -112,16 +112,17 @@ const containsEventsOf = (superset: ProgressFile, subset: ProgressFile): boolean
 }
 
 /**
- * Drops each progress file whose events are all in another file, such as a duplicate or an earlier export. This
- * includes the export of an unused classroom computer, which holds only the events that all the computers were cloned
- * with.
+ * Drops each progress file that another seems to contain, such as a duplicate or an earlier export. This includes the
+ * export of an unused classroom computer, which holds only the events that all the computers were cloned with.
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
+  // A damaged line counts as half an event, so a file sorts after its intact copy, but before an earlier export that
+  // lacks the line. Of two equal files, the one with the shorter path is kept: ada.jsonl rather than ada (1).jsonl.
   const size = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
     eventIdentities.size + damagedLineCount / 2
   for (const candidate of all.toSorted((a, b) => size(b) - size(a) || a.file.length - b.file.length)) {
-    const [container, secondContainer] = kept.filter(larger => containsEventsOf(larger, candidate))
+    const [container, secondContainer] = kept.filter(larger => seemsToContain(larger, candidate))
     if (container === undefined) kept.push(candidate)
     else if (secondContainer === undefined)
       warn(`${describeInput(candidate.file)} is contained in ${describeInput(container.file)}; they count once`)

@@ -7,13 +7,16 @@ import { wrapText } from '../../tui/wrap-text.ts'
 
 const TEXT_WIDTH = 79
 
+export const wrapPlainText = (text: string, columns: number): readonly string[] =>
+  wrapText(text, columns, columns).map(plainText)
+
 /**
  * Wraps a paragraph for printing. The first line starts with `prefix`, and the others get a hanging indent of the same
  * width.
  */
 export const wrapParagraph = (text: string, prefix = ''): string =>
-  wrapText(protectCodeSpaces(text), TEXT_WIDTH - prefix.length, TEXT_WIDTH)
-    .map((row, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + restoreCodeSpaces(plainText(row)))
+  wrapPlainText(protectCodeSpaces(text), TEXT_WIDTH - prefix.length)
+    .map((row, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + restoreCodeSpaces(row))
     .join('\n')
 
 export const underlinedHeading = (text: string, rule = '-'): string => `${text}\n${rule.repeat(stringWidth(text))}`
@@ -23,7 +26,7 @@ export const formatWorkshopTime = (minute: number): string =>
   `${Math.floor(Math.round(minute) / 60)}:${`${Math.round(minute) % 60}`.padStart(2, '0')}`
 
 /** Removes control characters, and replaces symbols with ASCII ones unless `unicode` is set. */
-export const toPrintableText = (text: string, unicode: boolean): string =>
+export const sanitizeWithAsciiFallback = (text: string, unicode: boolean): string =>
   sanitize(text)
     .split('\n')
     .map(createTheme({ colour: false, unicode }).text)

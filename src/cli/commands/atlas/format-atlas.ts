@@ -15,13 +15,10 @@ import {
   realServerComparisonHeading,
   SIMULATION_ASSUMPTIONS_NOTE,
 } from '../../../course/atlas/system.ts'
-import { plainText } from '../../../tui/line.ts'
-import { wrapText } from '../../../tui/wrap-text.ts'
 import { formatTable } from '../../format-table.ts'
-import { requireKnownName } from '../../names.ts'
+import { wrapPlainText } from '../../workshop/plain-text.ts'
 
-const wrapIndented = (text: string): readonly string[] =>
-  wrapText(text, 76, 76).map(row => `  ${plainText(row)}`.trimEnd())
+const wrapIndented = (text: string): readonly string[] => wrapPlainText(text, 76).map(row => `  ${row}`.trimEnd())
 
 const section = (heading: string, ...texts: readonly string[]): readonly string[] => [
   heading,
@@ -102,19 +99,12 @@ const systemJson = ({ mentionedAs: _, presets, ...system }: AtlasSystem) => ({
   })),
 })
 
-/**
- * The output of `netsplit atlas`. It describes one real system in full, or lists all systems if `system` is null. The
- * experiments whose results it shows are simulated on each call. Throws UsageError for an unknown system.
- */
-export const formatAtlas = (
-  { system: query, json }: { readonly system: string | null; readonly json: boolean },
-  atlas: readonly AtlasSystem[],
-): string => {
-  const system = atlas.find(({ id, name, mentionedAs }) =>
-    [id, name, mentionedAs].some(alias => alias.toLowerCase() === query?.toLowerCase()),
-  )
-  const ids = atlas.map(({ id }) => id)
-  if (query !== null && system === undefined) requireKnownName('system', query, ids, 'netsplit atlas')
-  if (json) return `${JSON.stringify(system === undefined ? atlas.map(systemJson) : systemJson(system), null, 2)}\n`
-  return (system === undefined ? systemListLines(atlas) : systemLines(system)).join('\n')
-}
+const formatJson = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
+
+/** The output of `netsplit atlas SYSTEM`. The system's experiments are simulated on each call. */
+export const formatAtlasSystem = (system: AtlasSystem, json: boolean): string =>
+  json ? formatJson(systemJson(system)) : systemLines(system).join('\n')
+
+/** The output of `netsplit atlas`. For JSON, the experiments of all systems are simulated. */
+export const formatAtlas = (atlas: readonly AtlasSystem[], json: boolean): string =>
+  json ? formatJson(atlas.map(systemJson)) : systemListLines(atlas).join('\n')

@@ -71,21 +71,20 @@ export const gradedAnswersOf = (
   })
 }
 
-/**
- * The misconceptions that a person's wrong answers reveal, keyed by id. `answers` must be oldest first. The value is
- * true if the misconception is still held, and false if the person has since correctly answered a question that tests
- * for it.
- */
-export const misconceptionsIn = (answers: readonly GradedAnswer[]): ReadonlyMap<string, boolean> => {
-  const held = new Map<string, boolean>()
+/** A misconception is `corrected` once the person has correctly answered a later question that tests for it. */
+type MisconceptionStatus = 'held' | 'corrected'
+
+/** The misconceptions that a person's wrong answers have revealed. `answers` must be oldest first. */
+export const misconceptionStatusById = (answers: readonly GradedAnswer[]): ReadonlyMap<string, MisconceptionStatus> => {
+  const statuses = new Map<string, MisconceptionStatus>()
   for (const { item, right, choices } of answers) {
     const optionMisconceptions =
       'options' in item ? item.options.map(option => (option.right ? undefined : option.misconception)) : []
     const chosen = choices.flatMap(index => optionMisconceptions[index] ?? [])
     if (right) {
-      for (const name of [...optionMisconceptions, ...item.misconceptions])
-        if (name !== undefined && held.has(name)) held.set(name, false)
-    } else for (const name of chosen.length > 0 ? chosen : item.misconceptions) held.set(name, true)
+      for (const id of [...optionMisconceptions, ...item.misconceptions])
+        if (id !== undefined && statuses.has(id)) statuses.set(id, 'corrected')
+    } else for (const id of chosen.length > 0 ? chosen : item.misconceptions) statuses.set(id, 'held')
   }
-  return held
+  return statuses
 }

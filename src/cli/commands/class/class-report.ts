@@ -1,7 +1,4 @@
-/**
- * A participant with their graded answers. Progress files are untrusted, so a report quotes only the course's own
- * texts.
- */
+/** Builds the report on a class. Progress files are untrusted, so the report quotes only the course's own texts. */
 
 import { allLessons } from '../../../course/catalogue/course.ts'
 import { type LessonProgress, lessonProgress, type Progress } from '../../../course/learner/progress.ts'
@@ -15,7 +12,7 @@ import { selfStudyMinutes } from '../../../course/workshop/page-times.ts'
 import { median, minutesOnPages } from '../../../course/workshop/times.ts'
 import { sum } from '../../../kernel/sum.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
-import { type GradedAnswer, gradedAnswersOf, indexQuestions, misconceptionsIn } from './answers.ts'
+import { type GradedAnswer, gradedAnswersOf, indexQuestions, misconceptionStatusById } from './answers.ts'
 import type { PeopleCounter } from './headcount.ts'
 import { exerciseReports, incidentReports, puzzleReports } from './problem-reports.ts'
 
@@ -155,14 +152,14 @@ export const buildClassReport = (course: Course, people: readonly WorkshopPartic
   const questions = indexQuestions(lessons)
   const group = people.map(person => {
     const answers = gradedAnswersOf(person.events, questions)
-    return { ...person, answers, held: misconceptionsIn(answers) }
+    return { ...person, answers, statuses: misconceptionStatusById(answers) }
   })
   const misconceptions = Object.entries(course.index.misconceptions)
     .map(([id, misconception]) => ({
       id,
       ...misconception,
-      still: countPeople(group.filter(({ held }) => held.get(id) === true)),
-      cleared: countPeople(group.filter(({ held }) => held.get(id) === false)),
+      still: countPeople(group.filter(({ statuses }) => statuses.get(id) === 'held')),
+      cleared: countPeople(group.filter(({ statuses }) => statuses.get(id) === 'corrected')),
     }))
     .filter(({ still, cleared }) => still.count + cleared.count > 0)
     .sort((a, b) => b.still.count - a.still.count)

@@ -6,8 +6,9 @@ import { plainText } from '../../../tui/line.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { stringWidth } from '../../../tui/width.ts'
 import { wrapText } from '../../../tui/wrap-text.ts'
+import { formatCsv } from '../../format-csv.ts'
 import { formatTable } from '../../format-table.ts'
-import { toPrintableText } from '../../workshop/plain-text.ts'
+import { sanitizeWithAsciiFallback } from '../../workshop/plain-text.ts'
 import type { Grade } from './grades.ts'
 
 const TEXT_WIDTH = 79
@@ -73,27 +74,7 @@ export const formatGradesText = (
     const exerciseGrades = grades.filter(grade => grade.exercise === exercise.id)
     return exerciseSection(exercise, exerciseGrades, folder).join('\n')
   })
-  return `${toPrintableText(sections.join('\n\n'), unicode)}\n`
-}
-
-/**
- * Matches the letters that can be part of a number, date or time, as in 1e5, Mar-1 and 9 pm. A spreadsheet may convert
- * a cell that mixes digits with only these letters.
- */
-const LETTERS_IN_NUMBERS_AND_DATES = /(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*|[ap]m|e/gi
-
-const spreadsheetWouldConvert = (text: string): boolean =>
-  /^\s*(?:[=+\-@#]|(?:true|false)\s*$)/i.test(text.normalize('NFKC')) ||
-  (/\d/.test(text) && !/\p{L}/u.test(text.replace(LETTERS_IN_NUMBERS_AND_DATES, '')))
-
-/**
- * Formats text as a CSV cell. Text that a spreadsheet would convert to a formula, a number, a date or a boolean gets a
- * leading apostrophe, because quotes do not prevent the conversion.
- */
-const textCell = (raw: string): string => {
-  const text = sanitizeLine(raw)
-  const safe = spreadsheetWouldConvert(text) ? `'${text}` : text
-  return /[",;]|^\s|\s$/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
+  return `${sanitizeWithAsciiFallback(sections.join('\n\n'), unicode)}\n`
 }
 
 const CSV_HEADER = ['student', 'exercise', 'status', 'kept', 'rules', 'broken', 'runs', 'file', 'note']
@@ -117,9 +98,9 @@ export const formatGradesCsv = (grades: readonly Grade[], exercises: readonly Ex
       runs,
       file === null ? '' : relative(folder, file),
       remarkOn(grade, exercise, folder),
-    ].map(cell => (typeof cell === 'string' ? textCell(cell) : cell))
+    ]
   })
-  return `\ufeff${[CSV_HEADER, ...rows].map(row => `${row.join(',')}\r\n`).join('')}`
+  return `\ufeff${formatCsv([CSV_HEADER, ...rows], '\r\n')}`
 }
 
 /**

@@ -4,7 +4,7 @@ import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { labOf } from '../../../course/loading/lab-runner.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
-import type { PeopleCounter } from './headcount.ts'
+import type { Headcount, PeopleCounter } from './headcount.ts'
 
 /**
  * Reports on each puzzle that somebody has opened: who solved it, who needed tips, and the fewest moves that anybody
@@ -36,18 +36,33 @@ export const puzzleReports = (
     }
   })
 
+interface RuleReport {
+  readonly id: string
+  /** The rule's description. */
+  readonly say: string
+  /** The people who never passed, and whose last attempt failed on this rule. */
+  readonly stopped: Headcount
+  readonly everBroken: Headcount
+}
+
+export interface ExerciseReport {
+  readonly id: string
+  readonly title: string
+  readonly passed: Headcount
+  readonly notPassed: Headcount
+  /** The rules that somebody has broken. An error in the code counts as one more rule. */
+  readonly rules: readonly RuleReport[]
+}
+
 /**
- * Reports on each exercise that somebody has attempted: who passed, and which rules (the properties that a solution
- * must keep) were broken. Saved progress has only one rule for a failed attempt, even if it broke several.
- *
- * A rule's `stopped` counts the people who never passed and whose last attempt was recorded with that rule. An error in
- * the code is reported as one more broken rule.
+ * Reports on each exercise that somebody has attempted. Saved progress has only one rule for a failed attempt, even if
+ * it broke several.
  */
 export const exerciseReports = (
   exercises: readonly ExerciseSummary[],
   people: readonly WorkshopParticipant[],
   countPeople: PeopleCounter,
-) =>
+): readonly ExerciseReport[] =>
   exercises.flatMap(({ id, title, rules }) => {
     const tried = people.flatMap(({ name, events, progress }) => {
       const outcome = progress.exercises.get(id)
@@ -63,9 +78,9 @@ export const exerciseReports = (
       passed: countPeople(tried.filter(({ passed }) => passed)),
       notPassed: countPeople(tried.filter(({ passed }) => !passed)),
       rules: Object.entries({ ...rules, [CODE_ERROR_RULE]: 'The code compiles and runs without an error' })
-        .map(([rule, say]) => ({
+        .map(([rule, description]) => ({
           id: rule,
-          say,
+          say: description,
           stopped: countPeople(tried.filter(({ passed, stoppedBy }) => !passed && stoppedBy === rule)),
           everBroken: countPeople(tried.filter(({ broken }) => broken.includes(rule))),
         }))
@@ -87,7 +102,8 @@ export const incidentReports = (people: readonly WorkshopParticipant[], countPeo
     .filter(id => isIncidentNumber(id) || isIncidentDate(id))
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(id => {
-      // Only the text from `formatIncidentResult` is saved, so the counts are parsed from that text.
+      // The stored format of `incident-solved` has no fields for these figures, only the text of
+      // `formatIncidentResult`. The patterns must therefore match that text as every release has worded it.
       const countMatching = (pattern: RegExp) =>
         countPeople(results.filter(({ incidents }) => pattern.test(incidents.get(id) ?? '')))
       return {

@@ -37,10 +37,7 @@ export interface Submissions {
 /** The students in a folder, assuming that each subfolder and each top-level solution belongs to one student. */
 interface StudentsInFolder extends Pick<Submissions, 'unrecognisedFiles'> {
   readonly students: readonly StudentSolutions[]
-  /**
-   * Whether a top-level file names no student, as with pay-once.ts. The whole folder then probably belongs to one
-   * person.
-   */
+  /** Whether a top-level file names no student, as with pay-once.ts. */
   readonly hasAnonymousSolution: boolean
 }
 
@@ -78,10 +75,12 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
   }
 }
 
-/** Whether a folder holds the work of several students, as shown by two students' solutions to the same exercise. */
 const holdsSeveralStudents = ({ students, hasAnonymousSolution }: StudentsInFolder): boolean => {
+  // A top-level solution that names no student marks the whole folder, subfolders included, as one person's.
+  if (hasAnonymousSolution) return false
   const solved = mergeByName(students).flatMap(({ files }) => [...new Set(files.flatMap(({ exercises }) => exercises))])
-  return !hasAnonymousSolution && new Set(solved).size < solved.length
+  const haveTwoSolvedTheSameExercise = new Set(solved).size < solved.length
+  return haveTwoSolvedTheSameExercise
 }
 
 const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSolutions[] =>

@@ -2,14 +2,13 @@ import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import { contentFolder } from '../../../course/loading/content-folder.ts'
 import { type Course, openCompiledCourse } from '../../../course/loading/load.ts'
 import { joinWithOr } from '../../../kernel/join-words.ts'
-import { plainText } from '../../../tui/line.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { createTheme } from '../../../tui/theme.ts'
 import { stringWidth } from '../../../tui/width.ts'
-import { wrapText } from '../../../tui/wrap-text.ts'
 import type { CommandContext } from '../../context.ts'
 import { formatTable } from '../../format-table.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
+import { wrapPlainText } from '../../workshop/plain-text.ts'
 import {
   type CourseToSearch,
   explanationOf,
@@ -49,10 +48,7 @@ const formatLookupResult = (result: LookupResult, { stdout, unicode }: CommandCo
   const { term, definition, example, taught, see, source, finding, others } = result
   const theme = createTheme({ colour: false, unicode })
   const width = Math.min(stdout.columns || MAX_COLUMNS, MAX_COLUMNS)
-  const wrapParagraph = (text: string): string =>
-    wrapText(theme.text(sanitizeLine(text)), width, width)
-      .map(plainText)
-      .join('\n')
+  const wrap = (text: string): string => wrapPlainText(theme.text(sanitizeLine(text)), width).join('\n')
   const related = see.filter(relatedTerm => !others.includes(relatedTerm))
   const notes = [
     others.length > 0 && `Also matches: ${others.join('; ')}`,
@@ -60,14 +56,13 @@ const formatLookupResult = (result: LookupResult, { stdout, unicode }: CommandCo
     source && `Source: ${source}`,
   ]
   const paragraphs = [
-    `${wrapParagraph(term)}\n${'-'.repeat(Math.min(width, stringWidth(sanitizeLine(term))))}`,
-    wrapParagraph(definition),
-    finding && wrapParagraph(`The finding "${finding.name}" means: ${finding.definition}`),
-    example && wrapParagraph(`Example: ${example}`),
+    `${wrap(term)}\n${'-'.repeat(Math.min(width, stringWidth(sanitizeLine(term))))}`,
+    wrap(definition),
+    finding && wrap(`The finding "${finding.name}" means: ${finding.definition}`),
+    example && wrap(`Example: ${example}`),
     // The command stays on one line, so that it can be copied.
-    taught &&
-      `${wrapParagraph(`Learn it on the page "${taught.pageTitle}" of "${taught.lessonTitle}":`)}\n  ${taught.command}`,
-    notes.flatMap(note => (note ? wrapParagraph(note) : [])).join('\n'),
+    taught && `${wrap(`Learn it on the page "${taught.pageTitle}" of "${taught.lessonTitle}":`)}\n  ${taught.command}`,
+    notes.flatMap(note => (note ? wrap(note) : [])).join('\n'),
   ]
   return `${paragraphs.filter(Boolean).join('\n\n')}\n`
 }

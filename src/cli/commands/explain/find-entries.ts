@@ -124,7 +124,10 @@ export const suggestTerms = (query: string, glossary: readonly GlossaryEntry[]):
   return [...new Set(likely.length > 0 ? likely : entriesOf(names))].slice(0, MAX_SUGGESTIONS).map(({ term }) => term)
 }
 
-/** Every glossary name as a single hyphenated word, for tab completion. */
+/**
+ * The glossary's names as hyphenated words, for tab completion. A name such as `time to live (TTL)` is left out,
+ * because its two parts are names of their own.
+ */
 export const glossaryCompletions = (glossary: readonly GlossaryEntry[]): readonly string[] => {
   const names = glossary.flatMap(namesOf).filter(name => !name.includes('('))
   return [...new Set(names.map(name => wordsOf(name).join('-')))].sort()

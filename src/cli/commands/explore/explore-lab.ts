@@ -3,12 +3,9 @@ import { allDetectors } from '../../../check/findings/detectors.ts'
 import type { InterruptibleWork } from '../../../check/interruptible-work.ts'
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
-import {
-  countLabInterleavings,
-  type Exploration,
-  explore,
-  shortenCounterexample,
-} from '../../../lab/explore/explore.ts'
+import type { Lab } from '../../../lab/definition/lab.ts'
+import type { InterleavingCounts } from '../../../lab/explore/count-orders.ts'
+import { countLabInterleavings, explore, shortenCounterexample } from '../../../lab/explore/explore.ts'
 import { describeMissingRequests } from '../../../lab/explore/missing-requests.ts'
 import { requestsToInterleave, searchStartUs } from '../../../lab/explore/requests.ts'
 import { INJECTABLE_FAULTS, type InjectableFault } from '../../../lab/explore/transitions.ts'
@@ -40,44 +37,52 @@ export interface ExploreCommandOptions {
   readonly countOrders: boolean
 }
 
-/** The result of `netsplit explore`, which searches a lab's runs for a finding, such as a stale read. */
-export interface ExploreReport {
-  readonly lab: string
-  readonly finding: FindingName
-  /**
-   * Whether the search was skipped because the arguments, such as a run code, describe one particular run. That run was
-   * only cut down to the steps that cause `finding`.
-   */
-  readonly wasOnlyShrunk: boolean
+/** A run in which the finding occurs. `code` is its run code. */
+interface Counterexample {
+  readonly code: string
+  readonly commands: string
+  readonly evidence: string
+  /** The run's story, up to the moment when the finding occurs. */
+  readonly story: readonly StoryLine[]
+  readonly trace: Trace
+}
+
+/** The result of `netsplit explore`, which looks for a finding, such as a stale read. */
+export type ExploreReport = SearchReport | ShrinkReport | ImpossibleReport
+
+/** The result of `--count`, which is undefined without that option. */
+type OrderCounts = InterleavingCounts | 'too-many'
+
+export interface SearchReport {
+  readonly kind: 'searched'
+  readonly found: Counterexample | null
   readonly exploredStates: number
   /**
-   * The number of steps (events, such as deliveries and timeouts) in the counterexample `found`. Without a
-   * counterexample, it is the number in the longest run explored. It is 0 if `wasOnlyShrunk`.
+   * The number of steps in `found` or, without a counterexample, in the longest run explored. Null if trying seeds gave
+   * the counterexample before the search began.
    */
-  readonly depth: number
-  /**
-   * Whether the search was exhaustive within its bounds. If so, `found` is a shortest counterexample, or none exists.
-   * If `wasOnlyShrunk`, it says only whether the shrinking finished.
-   */
-  readonly complete: boolean
-  /**
-   * The result of `--count`. `orders` is the number of ways in which the events of a fault-free run can interleave, and
-   * `showing` is how many of these interleavings produce `finding`. Null if they were not counted, or there are too
-   * many.
-   */
-  readonly orderCounts: { readonly orders: number; readonly showing: number } | null
+  readonly depth: number | null
+  /** If true, `found` is a shortest counterexample within the bounds, or none exists. */
+  readonly isExhaustive: boolean
+  /** Why the search was not exhaustive, worded to follow "but". */
   readonly incompleteReason: string | null
-  /** Why the clients' requests can never produce `finding`, such as "nobody reads". If set, the search was skipped. */
-  readonly whyImpossible: string | null
-  /** The counterexample, if there is one: a run in which `finding` occurs. `code` is its run code. */
-  readonly found: {
-    readonly code: string
-    readonly commands: string
-    readonly evidence: string
-    /** The run's story, up to the moment when the finding occurs. */
-    readonly story: readonly StoryLine[]
-    readonly trace: Trace
-  } | null
+  readonly orderCounts: OrderCounts | undefined
+}
+
+/** The arguments describe one particular run, which was only cut down to the steps that cause the finding. */
+interface ShrinkReport {
+  readonly kind: 'shrunk'
+  readonly found: Counterexample | null
+  readonly hasFinished: boolean
+}
+
+/** The clients' requests can never produce the finding, so nothing was searched. */
+interface ImpossibleReport {
+  readonly kind: 'impossible'
+  readonly found: null
+  /** For example, "nobody reads". */
+  readonly reason: string
+  readonly orderCounts: OrderCounts | undefined
 }
 
 const requireOneOf = <Name extends string>(word: string, names: readonly Name[], noun: string): Name => {
@@ -108,6 +113,24 @@ const explorationInputOf = ({ lab, seed, settings, commands, endUs }: ResolvedRu
   return { lab, inputs, requests }
 }
 
+const replayCounterexample = (lab: Lab, inputs: RunInputs, finding: FindingName): Counterexample => {
+  const { seed = lab.seed, settings = {}, commands = [], untilUs = null } = inputs
+  const run = runLab(lab, inputs, {
+    findings: [finding],
+    trace: true,
+    collectsDisplayData: true,
+    incrementalChecks: false,
+  })
+  const occurrence = run.findings.find(isConfirmedAtEndOfRun)
+  return {
+    code: formatRunCode(lab, { seed, settings, commands, endUs: untilUs === lab.untilUs ? null : untilUs }),
+    commands: printScript(commands),
+    evidence: occurrence?.evidence ?? '',
+    story: run.story.filter(({ atUs }) => atUs <= (occurrence?.atUs ?? 0)),
+    trace: run.trace.filter(({ index }) => index <= (occurrence?.atIndex ?? 0)),
+  }
+}
+
 /**
  * Prepares the search of `netsplit explore`, as a generator that the caller can stop at a time limit. Throws UsageError
  * for invalid options before the search starts.
@@ -120,41 +143,12 @@ export const exploreLab = (
   const finding = requireOneOf(options.finding, findings, 'finding')
   const { lab, inputs, requests } = explorationInputOf(resolvedRun, options.isRunCode)
   const faults = options.faults.map(fault => requireOneOf<InjectableFault>(fault, INJECTABLE_FAULTS, 'kind of fault'))
-  const toReport = (exploration: Exploration): ExploreReport => {
-    const { states: exploredStates, depth, complete, found, incompleteReason } = exploration
-    const wasOnlyShrunk = requests === null
-    const result = {
-      lab: lab.id,
-      finding,
-      wasOnlyShrunk,
-      exploredStates,
-      depth,
-      complete,
-      incompleteReason,
-      orderCounts: null,
-      whyImpossible: null,
-    }
-    if (found === null) return { ...result, found: null }
-    const { seed = lab.seed, settings = {}, commands = [], untilUs = null } = found
-    const run = runLab(lab, found, {
-      findings: [finding],
-      trace: true,
-      collectsDisplayData: true,
-      incrementalChecks: false,
-    })
-    const occurrence = run.findings.find(isConfirmedAtEndOfRun)
-    return {
-      ...result,
-      found: {
-        code: formatRunCode(lab, { seed, settings, commands, endUs: untilUs === lab.untilUs ? null : untilUs }),
-        commands: printScript(commands),
-        evidence: occurrence?.evidence ?? '',
-        story: run.story.filter(({ atUs }) => atUs <= (occurrence?.atUs ?? 0)),
-        trace: run.trace.filter(({ index }) => index <= (occurrence?.atIndex ?? 0)),
-      },
-    }
-  }
-  if (requests === null) return mapInterruptibleWork(shortenCounterexample(lab, inputs, finding), toReport)
+  if (requests === null)
+    return mapInterruptibleWork(shortenCounterexample(lab, inputs, finding), ({ found, complete }) => ({
+      kind: 'shrunk',
+      found: found && replayCounterexample(lab, found, finding),
+      hasFinished: complete,
+    }))
   const search = {
     lab,
     inputs,
@@ -166,22 +160,21 @@ export const exploreLab = (
     deliversBeforeTimers: options.deliversBeforeTimers,
     limits: { depth: options.maxSteps, states: MAX_STATES },
   }
-  const orderCounts = options.countOrders ? countLabInterleavings(search) : null
-  const whyImpossible = describeMissingRequests(search)
-  const work = whyImpossible === null ? explore(search) : noSearch()
-  return mapInterruptibleWork(work, exploration => ({ ...toReport(exploration), orderCounts, whyImpossible }))
+  const orderCounts = options.countOrders ? (countLabInterleavings(search) ?? 'too-many') : undefined
+  const reason = describeMissingRequests(search)
+  if (reason !== null) return finishedWork({ kind: 'impossible', found: null, reason, orderCounts })
+  return mapInterruptibleWork(explore(search), ({ found, states, depth, complete, incompleteReason }) => ({
+    kind: 'searched',
+    found: found && replayCounterexample(lab, found, finding),
+    exploredStates: states,
+    depth: found !== null && depth === 0 ? null : depth,
+    isExhaustive: complete,
+    incompleteReason,
+    orderCounts,
+  }))
 }
 
-function* noSearch(): InterruptibleWork<Exploration> {
-  const result = {
-    states: 0,
-    depth: 0,
-    isReplaying: false,
-    complete: true,
-    found: null,
-    incompleteReason: null,
-    bytes: 0,
-  }
+function* finishedWork<Result>(result: Result): InterruptibleWork<Result> {
   yield () => result
   return result
 }

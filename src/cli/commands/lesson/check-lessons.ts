@@ -4,10 +4,8 @@ import { reservedKeys } from '../../../tui/keymap.ts'
 import { findPageProblems } from '../../../tui/lesson/page-problems.tsx'
 
 /**
- * The parts of a folder that `netsplit lesson check` checks one by one: its lessons, routes and standalone labs.
- * Nothing runs until a part's `check` is called. The checks include two rules of the UI: a lab must not bind a reserved
- * key, and a page must fit the screen. `bundled` is the course that ships with netsplit, whose glossary and
- * misconceptions the lessons may use.
+ * `partsToCheck` with the two rules of the UI: a lab must not bind a reserved key, and a page must fit the screen.
+ * `bundled` is the course that ships with netsplit, whose glossary and misconceptions the lessons may use.
  */
 export const listCheckableParts = (folder: string, bundled?: Course): readonly CoursePart[] =>
   partsToCheck(folder, { reservedKeys, findOverflowingPages: findPageProblems, ...(bundled && { bundled }) })

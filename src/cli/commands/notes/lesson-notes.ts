@@ -26,7 +26,7 @@ import {
   goalBlocks,
   inlineCode,
   labelledParagraph,
-  listBlocks,
+  listBlockUnlessEmpty,
   paragraphBlock,
   puzzleBlocks,
   questionBlocks,
@@ -77,21 +77,21 @@ const initialPictureBlocks = (context: PageContext, views?: readonly ViewName[])
   pictureBlocks({ running: context.state.running, actionPhrases: [] }, context, views)
 
 /**
- * The blocks for a prediction's options, and for the stage before the run starts. The panels that show the run are
- * normally still empty then, so only static diagrams are included. All panels are included if the page opens after some
- * of the prediction's commands, or shows the `logs` view.
+ * The blocks for a prediction's options, and for the stage as the page opens. If nothing has run by then, the panels
+ * that show the run are empty, so only static diagrams are included.
  */
 const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context: PageContext): readonly Block[] => {
   const { views } = currentPageOf(context.state)
   const { prediction } = task
-  const hasRunStateToShow =
-    views.includes('logs') ||
+  // The learner answers a page with the `logs` view from those logs, so it opens with the finished run.
+  const hasFinishedRun = views.includes('logs')
+  const hasRunSomeCommands =
     upcomingPredictionCommands(context.state.lab, prediction).length < prediction.run.commands.length
   const fixedDiagrams = views.filter(view => view.startsWith('panel=') && !showsRun([view], context.state.lab))
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
-    ...listBlocks(task.order.flatMap(option => prediction.options[option]?.say ?? [])),
-    ...initialPictureBlocks(context, hasRunStateToShow ? views : fixedDiagrams),
+    ...listBlockUnlessEmpty(task.order.flatMap(option => prediction.options[option]?.say ?? [])),
+    ...initialPictureBlocks(context, hasFinishedRun || hasRunSomeCommands ? views : fixedDiagrams),
   ]
 }
 
@@ -149,8 +149,9 @@ const moreOf = ({ more, task }: Page): readonly string[] =>
   more.length === 0 || task.kind === 'puzzle' ? [] : [renderMarkdownHeading(4, 'More'), renderMarkdown(more)]
 
 /**
- * Removes the panels and goals that are not needed on this page or on the following pages that continue its run.
- * Updating all panels and goals at every event would take a third of the simulation time.
+ * Keeps only the panels that this page or a page that continues its run shows, and keeps the goals only if this page
+ * needs them. (A later goal page starts runs of its own.) Updating all panels and goals at every event would take a
+ * third of the simulation time.
  */
 const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
@@ -190,7 +191,7 @@ export const renderLessonNotes = (lesson: Lesson, options: LessonPrintOptions): 
     renderMarkdown([
       paragraphBlock(lesson.about),
       paragraphBlock('Afterwards you can:'),
-      ...listBlocks(lesson.teaches),
+      ...listBlockUnlessEmpty(lesson.teaches),
     ]),
     ...pageParts(lesson, options),
     renderMarkdownHeading(3, 'Sources'),

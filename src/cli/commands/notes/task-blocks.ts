@@ -16,8 +16,7 @@ export const inlineCode = (text: string): Inline => ({ text, style: 'code' })
 export const labelledParagraph = (label: string, ...text: readonly (Inline | string)[]): Block =>
   paragraphBlock({ text: label, style: 'strong' }, ' ', ...text)
 
-/** A list block, or no block at all if there are no items. */
-export const listBlocks = (items: readonly string[], ordered = false): readonly Block[] =>
+export const listBlockUnlessEmpty = (items: readonly string[], ordered = false): readonly Block[] =>
   items.length === 0 ? [] : [{ kind: 'list', ordered, items: items.map(text => [{ text }]) }]
 
 /** Adds a full stop, unless the text already ends like a sentence. */
@@ -26,7 +25,7 @@ export const withFullStop = (text: string): string => (/[.!?]"?$/.test(text) ? t
 /** A goal and its steps as blocks for the printed notes, without its tips or solution. */
 export const goalBlocks = ({ description, steps }: Goal): readonly Block[] => [
   labelledParagraph('Goal:', withFullStop(description)),
-  ...listBlocks(steps.map(step => step.description)),
+  ...listBlockUnlessEmpty(steps.map(step => step.description)),
 ]
 
 /** Blocks for a puzzle's goal, the scenarios in which it must hold, and the allowed keys, without tips or solution. */
@@ -38,9 +37,11 @@ export const puzzleBlocks = ({ lab, puzzle }: PuzzleTask, keyLetters: readonly s
   return [
     ...goalBlocks(puzzle),
     ...(scenarios.length > 0
-      ? [paragraphBlock('It has to hold on each of these days:'), ...listBlocks(scenarios, true)]
+      ? [paragraphBlock('It has to hold on each of these days:'), ...listBlockUnlessEmpty(scenarios, true)]
       : []),
-    ...(keyDescriptions.length > 0 ? [paragraphBlock('You have these keys:'), ...listBlocks(keyDescriptions)] : []),
+    ...(keyDescriptions.length > 0
+      ? [paragraphBlock('You have these keys:'), ...listBlockUnlessEmpty(keyDescriptions)]
+      : []),
   ]
 }
 
@@ -64,7 +65,7 @@ const choicesOf = (item: ResolvedQuizItem): readonly Block[] => {
       ),
     ]
   const options = item.kind === 'order' ? item.steps : item.options
-  return listBlocks(optionOrderOf(item).flatMap(index => options[index]?.say ?? []))
+  return listBlockUnlessEmpty(optionOrderOf(item).flatMap(index => options[index]?.say ?? []))
 }
 
 const instructionOf = (item: ResolvedQuizItem): string => {

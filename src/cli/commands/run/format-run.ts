@@ -82,7 +82,7 @@ const section = (heading: string, lines: readonly string[], placeholder: string)
  */
 export const formatRunReport = (report: RunReport, unicode: boolean): string => {
   const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
-  const { code, lab, seed, nowUs, trace, history, phenomena: findings, verdicts, goals, skipped } = report
+  const { code, lab, seed, nowUs, trace, history, findings, verdicts, goals, skippedCommands } = report
   const head = formatTable(
     [
       ['lab', sanitizeLine(lab)],
@@ -94,13 +94,13 @@ export const formatRunReport = (report: RunReport, unicode: boolean): string => 
     '',
   )
   const findingRows = findings.map(({ name, atUs, evidence }) => [formatTime(atUs), name, sanitizeLine(evidence)])
-  const goalRows = goals.map(({ id, say, reached: isReached, atUs }) => [
+  const goalRows = goals.map(({ id, description, isReached, atUs }) => [
     isReached ? glyphs.ok : glyphs.open,
     sanitizeLine(id),
     isReached && atUs !== null ? formatTime(atUs) : 'not reached',
-    sanitizeLine(say),
+    sanitizeLine(description),
   ])
-  const skippedRows = skipped.map(({ command, why }) => [sanitizeLine(command), sanitizeLine(why)])
+  const skippedRows = skippedCommands.map(({ command, why }) => [sanitizeLine(command), sanitizeLine(why)])
   return [
     ...head,
     ...section('Operations', operationLines(history, glyphs), 'none'),
@@ -114,7 +114,9 @@ export const formatRunReport = (report: RunReport, unicode: boolean): string => 
     ),
     ...section('Findings', formatTable(findingRows, ['right', 'left', 'left']), 'none seen'),
     ...(goals.length === 0 ? [] : section('Goals', formatTable(goalRows, ['left', 'left', 'right', 'left']), '')),
-    ...(skipped.length === 0 ? [] : section('Skipped commands', formatTable(skippedRows, ['left', 'left']), '')),
+    ...(skippedCommands.length === 0
+      ? []
+      : section('Skipped commands', formatTable(skippedRows, ['left', 'left']), '')),
     '',
   ].join('\n')
 }
@@ -129,11 +131,14 @@ export const formatRunStory = ({ story }: Pick<RunReport, 'story'>, unicode: boo
   return `${formatTable(rows, ['right', 'left'], '').join('\n')}\n`
 }
 
-/**
- * The output of `netsplit run --format json`: the report without its `story`, on one line. The field `phenomena` holds
- * the findings.
- */
+/** The output of `netsplit run --format json`. Scripts read it, so its fields keep their published names. */
 export const formatRunJson = (report: RunReport): string => {
-  const { code, lab, seed, nowUs, trace, history, phenomena, verdicts, goals, skipped } = report
+  const { code, lab, seed, nowUs, trace, history, findings: phenomena, verdicts, skippedCommands: skipped } = report
+  const goals = report.goals.map(({ id, description, isReached, atUs }) => ({
+    id,
+    say: description,
+    reached: isReached,
+    atUs,
+  }))
   return `${JSON.stringify({ code, lab, seed, nowUs, trace, history, phenomena, verdicts, goals, skipped })}\n`
 }

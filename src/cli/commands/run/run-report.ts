@@ -8,15 +8,12 @@ import type { ResolvedRun } from '../../resolve-run.ts'
  */
 const CHECKER_STEP_BUDGET = 500_000
 
-/**
- * Simulates the run and returns the data of `netsplit run`. The field `phenomena` holds the findings. `--format json`
- * prints every field except `story`, and that format is stable: fields may be added, but never changed.
- */
-export const buildRunReport = ({ lab, seed, settings, commands, endUs }: ResolvedRun) => {
+/** Simulates the run and checks its history, for `netsplit run`. */
+export const simulateAndReport = ({ lab, seed, settings, commands, endUs }: ResolvedRun) => {
   const run = runLab(lab, { seed, settings, commands, untilUs: endUs }, { trace: true, collectsDisplayData: true })
   const goals = lab.goals.map(({ id, description }) => {
     const reached = run.goals[id] ?? null
-    return { id, say: description, reached: reached !== null, atUs: reached?.atUs ?? null }
+    return { id, description, isReached: reached !== null, atUs: reached?.atUs ?? null }
   })
   return {
     code: formatRunCode(lab, { seed, settings, commands, endUs }),
@@ -25,12 +22,12 @@ export const buildRunReport = ({ lab, seed, settings, commands, endUs }: Resolve
     nowUs: run.nowUs,
     trace: run.trace,
     history: run.history,
-    phenomena: run.findings,
+    findings: run.findings,
     verdicts: run.verdicts(CHECKER_STEP_BUDGET),
     goals,
     story: run.story,
-    skipped: run.commandLog.flatMap(({ text, why }) => (why === null ? [] : [{ command: text, why }])),
+    skippedCommands: run.commandLog.flatMap(({ text, why }) => (why === null ? [] : [{ command: text, why }])),
   }
 }
 
-export type RunReport = ReturnType<typeof buildRunReport>
+export type RunReport = ReturnType<typeof simulateAndReport>

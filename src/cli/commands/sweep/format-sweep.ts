@@ -11,6 +11,7 @@ import type {
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { barText } from '../../../tui/stage/charts.ts'
+import { formatCsv } from '../../format-csv.ts'
 import { formatTable } from '../../format-table.ts'
 
 /**
@@ -165,13 +166,9 @@ export const formatStalenessReport = (
   ].join('\n')
 }
 
-const formatCsv = (rows: readonly (readonly (string | number | null)[])[]): string =>
-  rows.map(row => `${row.map(cell => cell ?? '').join(',')}\n`).join('')
-
 /**
- * Formats a sweep as CSV, with a row for each finding. `runs` counts the runs that showed the finding, out of `trials`.
- * `p` is that fraction, and `lo` to `hi` is its 95 % confidence interval. `seed` is the first seed that showed the
- * finding.
+ * Formats a sweep as CSV, with a row for each finding. The columns have the names of the JSON fields, which
+ * `LabSweepReport` and `RunProportion` describe.
  */
 export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string =>
   formatCsv([

@@ -35,10 +35,10 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: RunRecipe): st
 }
 
 /**
- * The goal's typical wrong attempts that are possible on this page. Attempts that need an unavailable knob are left
- * out.
+ * A knob without a key on this page is taken to stay at the solution's value, so attempts that set it differently are
+ * left out.
  */
-const mistakesOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
+const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
   wrongAttempts.filter(({ settings }) =>
     lab.knobs.every(
       ({ key, name, initial }) =>
@@ -57,7 +57,7 @@ export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly str
   const otherCommands = ({ commands }: RunRecipe): readonly string[] =>
     commands.flatMap(scheduled => (page.keys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
   const setup = otherCommands(goal.solution)
-  return mistakesOn(lab, page, goal).map(wrong => {
+  return wrongAttemptsPossibleOn(lab, page, goal).map(wrong => {
     // A learner cannot reproduce an attempt that needs another seed, or an extra command that no key on this page
     // gives. So say only why such an attempt fails.
     if (wrong.seed !== goal.solution.seed || otherCommands(wrong).some(command => !setup.includes(command)))

@@ -89,13 +89,14 @@ export const workshopMaterialsOf = (
   }
 
   const argumentFor = (path: string): string => {
-    // A lesson uses its course's glossary and misconceptions, so participants get the whole course folder. The inner
-    // folders' names appear unchanged in the command, so if they are unsafe in a shell, only the lesson is handed out.
+    // A lesson at COURSE/TRACK/LESSON uses its course's glossary and misconceptions, so participants get all of COURSE
+    // and type `netsplit learn COURSE/TRACK/LESSON`. Only COURSE can be renamed for them, so if TRACK or LESSON is
+    // unsafe in a shell, the lesson is handed out alone.
     const courseFolder = join(path, '..', '..')
-    const inner = [basename(dirname(path)), basename(path)]
+    const trackAndLesson = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')
-    if (isInCourse && inner.every(name => toPortableName(name) === name))
-      return [handOut(courseFolder), ...inner].join('/')
+    if (isInCourse && trackAndLesson.every(name => toPortableName(name) === name))
+      return [handOut(courseFolder), ...trackAndLesson].join('/')
     const name = handOut(path)
     // If the file's name is also the id of a track, route or lesson, prefix ./ so that `netsplit learn` opens the file.
     return isId(name) ? `./${name}` : name

@@ -9,12 +9,12 @@ const TIME_SLICE_MS = 20
 const STATUS_DELAY_MS = 1000
 
 /**
- * Runs `work` until it finishes, `seconds` have passed or the user presses ctrl+c. In the last two cases, returns the
+ * Runs a check until it finishes, `seconds` have passed or the user presses ctrl+c. In the last two cases, returns the
  * partial result. The status line shows `initialStatus` from the start, and later the elapsed time.
  *
  * The time until `work` first yields does not count, because `netsplit check` spends it parsing the history.
  */
-export const runWithTimeLimit = async <Result>(
+export const checkWithTimeLimit = async <Result>(
   work: InterruptibleWork<Result>,
   seconds: number,
   io: Io,
@@ -31,10 +31,13 @@ export const runWithTimeLimit = async <Result>(
     await setImmediate()
     const startMs = io.now()
     for (let lastYieldMs = startMs; !next.done; next = work.next()) {
+      const partialResultFor = next.value
       const nowMs = io.now()
       const elapsedMs = nowMs - startMs
       if (elapsedMs >= seconds * 1000) {
-        return next.value(`${seconds} s were not enough to decide it; --seconds ${seconds * 6} gives it more time`)
+        return partialResultFor(
+          `${seconds} s were not enough to decide it; --seconds ${seconds * 6} gives it more time`,
+        )
       }
       if (nowMs - lastYieldMs >= TIME_SLICE_MS) {
         if (elapsedMs >= STATUS_DELAY_MS)
@@ -42,7 +45,7 @@ export const runWithTimeLimit = async <Result>(
         await setImmediate()
         lastYieldMs = nowMs
       }
-      if (stopped) return next.value(`it was stopped after ${(elapsedMs / 1000).toFixed(1)} s`)
+      if (stopped) return partialResultFor(`it was stopped after ${(elapsedMs / 1000).toFixed(1)} s`)
     }
     return next.value
   } finally {

@@ -6,21 +6,30 @@ import { sanitizeLine } from '../tui/sanitize.ts'
 import type { CommandContext } from './context.ts'
 import { formatTable } from './format-table.ts'
 
-/**
- * Formats the course's routes with the learner's saved progress, to print below the list of tracks. Empty if there are
- * no routes. Also warns on standard error about each route that failed to load.
- */
-export const formatRouteList = async (context: CommandContext): Promise<string> => {
+interface RouteRow {
+  readonly id: string
+  readonly title: string
+  readonly minutes: number
+  readonly status: string
+}
+
+/** Loads the course's routes with the learner's progress in each, and warns about each route that failed to load. */
+export const loadRouteRows = async (context: CommandContext): Promise<readonly RouteRow[]> => {
   const { routes, brokenRoutes = [] } = (await context.course()).index
   for (const { error } of brokenRoutes) context.warn(error.message)
-  if (routes.length === 0) return ''
   const progress = foldProgress(readProgress(configDirectory(context.env)).events, Date.now())
-  const rows = routes.map(route => [
-    route.id,
-    sanitizeLine(route.title),
-    `${route.minutes} min`,
-    routeStatus(route, progress),
-  ])
+  return routes.map(route => ({
+    id: route.id,
+    title: route.title,
+    minutes: route.minutes,
+    status: routeStatus(route, progress),
+  }))
+}
+
+/** The list to print below the tracks. Empty if there are no routes. */
+export const formatRouteList = (routes: readonly RouteRow[]): string => {
+  if (routes.length === 0) return ''
+  const rows = routes.map(({ id, title, minutes, status }) => [id, sanitizeLine(title), `${minutes} min`, status])
   const heading = 'Routes: short paths through the course (open one with "netsplit learn NAME")'
   return ['', heading, ...formatTable(rows, ['left', 'left', 'right', 'left']), ''].join('\n')
 }
