@@ -48,7 +48,10 @@ export const exploreCommand = defineCommand({
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
     const { exploreLab } = await import('./explore/explore-lab.ts')
-    // A run code has its own seed, knob settings and commands, so --seed, --set and --do are ignored for a run code.
+    // Unlike `run` and `sweep`, this command only warns, because scripts may rely on its exit code.
+    for (const name of ['seed', 'set', 'do'] as const)
+      if (options.isRunCode && args[name] !== undefined)
+        context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)
     const run = await resolveRunArguments(options.isRunCode ? { what: args.what } : args, context)
     const report = await checkWithTimeLimit(exploreLab(run, options), seconds, context)
     context.stdout.write(
