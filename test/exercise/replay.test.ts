@@ -157,6 +157,11 @@ it('a disk shows its values, what is not synced, and what a crash has wiped', as
 })
 
 describe('the summary', () => {
+  it('tells a deletion from a write', async () => {
+    const { replay } = await recorded("if (id === 'n1') { m.disk.set('a', 1); m.disk.set('a', undefined) }")
+    expect(storyOf(replay).slice(0, -1)).toEqual(['n1 sets "a" on its disk', 'n1 deletes "a" from its disk'])
+  })
+
   it('of minutes of gossip keeps its requests, faults, changes and last steps, in a bounded recording', async () => {
     const code = `let value = null; m.inspect(() => ({ value }))
       m.on('write', body => { value = body.value; return {} }); m.on('read', () => ({ value: 13 }))

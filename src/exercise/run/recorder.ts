@@ -104,12 +104,13 @@ export class Recorder {
     this.#log(`${this.#narrator.nameOf(machine)} ${verbPhrase}`, { machine, line, repeatKey })
   }
 
-  /** Logs a `disk.set`, or a deletion if `json` is undefined. The summary omits a write that changes nothing. */
+  /** Logs a `disk.set`, which deletes the key if `json` is undefined. The summary omits one that changes nothing. */
   recordWrite(machine: string, key: string, json: string | undefined, line: number | null): void {
     const disk = this.#diskOf(machine)
     const hasChanged = disk.set(key, json)
     if (hasChanged) this.#setState(machine, disk.state)
-    const text = `${this.#narrator.nameOf(machine)} sets "${key}" on its disk`
+    const verbPhrase = json === undefined ? `deletes "${key}" from its disk` : `sets "${key}" on its disk`
+    const text = `${this.#narrator.nameOf(machine)} ${verbPhrase}`
     this.#log(text, { machine, line, exactRepeatKey: json ?? '', role: hasChanged ? 'main' : 'background' })
   }
 
