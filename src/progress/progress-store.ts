@@ -85,10 +85,7 @@ export class ProgressStore {
     return this.appendStamped(newEvents.map(event => ({ id: randomId(), at: this.#now(), v: EVENT_VERSION, ...event })))
   }
 
-  /**
-   * Saves events that already have an id, a time and a format version, such as imported events. Like every save, it
-   * also reads the events of other processes, so an empty list serves as a refresh.
-   */
+  /** Saves events that already have an id, a time and a format version, such as imported events. */
   appendStamped(events: readonly StoredEvent[]): Promise<SaveStatus> {
     this.#unsaved = [...this.#unsaved, ...events]
     return this.#save(async () => {
@@ -99,8 +96,13 @@ export class ProgressStore {
     })
   }
 
+  /** Saves any unsaved events, and reads those of other processes. It goes to the disk even with nothing to save. */
+  sync(): Promise<SaveStatus> {
+    return this.appendStamped([])
+  }
+
   async flush(): Promise<SaveStatus> {
-    return this.#unsaved.length === 0 ? { saved: true } : this.appendStamped([])
+    return this.#unsaved.length === 0 ? { saved: true } : this.sync()
   }
 
   /**
@@ -108,7 +110,7 @@ export class ProgressStore {
    * backup's path. If there are no events, or they could not be saved first, nothing is reset and `copy` is null.
    */
   async reset(): Promise<{ readonly status: SaveStatus; readonly copy: string | null }> {
-    const before = await this.appendStamped([])
+    const before = await this.sync()
     const { events } = this
     if (!before.saved || events.length === 0) return { status: before, copy: null }
     const time = new Date().toISOString().replaceAll(/[-:]/g, '')

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type Conf from 'conf'
 import { hasJsonComments, parseEditedJson } from '../files/edited-json.ts'
-import { decodeTextOrThrow, readUserFile, UnreadableFile } from '../files/read-file.ts'
+import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFile } from '../files/read-file.ts'
 
 /** The settings that persist between sessions. `settings.json` has the same fields, and may be edited by hand. */
 export interface Settings {
@@ -35,9 +35,8 @@ export const readSettings = async (directory: string, report?: (notice: string) 
 }
 
 /**
- * Saves the settings, and preserves unknown fields. If the file is unreadable or has comments, nothing is saved, and
- * the result is a message that tells the user why. Otherwise the result is null, even if the write fails, as on a full
- * disk.
+ * Saves the settings, and preserves unknown fields. Returns null if they were saved, and otherwise a message that tells
+ * the user why not. A file that is unreadable or has comments is never overwritten.
  *
  * Call this only after progress was saved, which shows that the folder is writable. Without write permission, the
  * `conf` package blocks the process for a whole second while it retries.
@@ -59,7 +58,9 @@ export const saveSettings = async (directory: string, settings: Settings): Promi
     }
     return null
   } catch (error) {
-    return error instanceof UnreadableFile ? `This setting is not saved: ${path} ${error.message}.` : null
+    const problem =
+      error instanceof UnreadableFile ? error.message : `cannot be written (${systemErrorCode(error) || String(error)})`
+    return `This setting is not saved: ${path} ${problem}.`
   }
 }
 

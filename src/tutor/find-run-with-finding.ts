@@ -61,9 +61,10 @@ export async function* findRunWithFinding(
         ? await shrinkCommands(lab, run, task.finding, sweepAbort.signal)
         : (inputs.commands ?? [])
       const openEnded = { seed: run.seed, settings: inputs.settings ?? {}, commands }
-      // A finding that appears only when the run ends needs a run that does end on the screen.
       const { findings, nowUs } = runLab(lab, { ...run, commands }, { findings: [task.finding] })
-      yield found(findings[0]?.atUs === nowUs ? { ...openEnded, untilUs: nowUs } : openEnded)
+      // The run on the screen is normally open-ended, so it would never show a finding that is reported at the end.
+      const isReportedAtEnd = findings[0]?.atUs === nowUs
+      yield found(isReportedAtEnd ? { ...openEnded, untilUs: nowUs } : openEnded)
       return
     }
     yield inProgress(`${label}: ${runs.count} of ${count}`)

@@ -2,7 +2,6 @@ import { allLessons } from '../course/catalogue/course.ts'
 import { galleryDemoInputs } from '../course/catalogue/gallery.ts'
 import { findLab } from '../course/labs/labs.ts'
 import { foldProgress } from '../course/learner/progress.ts'
-import { EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import { labOf } from '../course/loading/lab-runner.ts'
 import type { Course } from '../course/loading/load.ts'
@@ -12,7 +11,7 @@ import type { Lab } from '../lab/definition/lab.ts'
 import { configDirectory } from '../progress/config-directory.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
 import { readProgress } from '../progress/read-progress.ts'
-import { readSettings, saveSettings } from '../progress/settings.ts'
+import { readSettings } from '../progress/settings.ts'
 import type { AppMessage, UpdateResult } from '../tui/app/app-message.ts'
 import { type AppModel, createAppModel, withWorkshopRole } from '../tui/app/model.ts'
 import { openIncident } from '../tui/app/open.ts'
@@ -29,6 +28,7 @@ import type { WorkshopRole } from '../tui/workshop/workshop.ts'
 import type { ExerciseEffectContext } from './exercise-effects.ts'
 import type { ExerciseOptions } from './exercise-options.ts'
 import { openTopicQuiz } from './open-topic-quiz.ts'
+import { diskPersistence, inMemoryPersistence } from './persistence.ts'
 import { loadTrackRecap, resolveQuestion } from './resolve-question.ts'
 
 /**
@@ -44,7 +44,7 @@ export type AppStart = {
   readonly role?: WorkshopRole
 } & (
   | { readonly kind: 'home' }
-  /** `page` is a position in the lesson, counted from 1 and including skipped pages. */
+  /** `page` is a position in the lesson, from 1. Pages that a route or a workshop leaves out count too. */
   | { readonly kind: 'lesson'; readonly lesson: string; readonly page?: number }
   | { readonly kind: 'route'; readonly id: string; readonly from?: RoutePage }
   | ({ readonly kind: 'exercise' } & ExerciseOptions)
@@ -173,51 +173,6 @@ const openStartScreen = (home: AppModel, start: AppStart): UpdateResult => {
     }
     case 'home':
       return openInitialScreen(home)
-  }
-}
-
-const diskPersistence = (
-  openStore: () => Promise<ProgressStore>,
-  directory: string,
-): Pick<AppPorts, 'record' | 'saveSettings'> => {
-  let lastNotice: string | null = null
-  return {
-    record: async newEvents => {
-      const store = await openStore()
-      const status = await store.append(newEvents)
-      const notice = status.saved ? null : status.message
-      // Report a failure to save only once, not after every answer.
-      const newNotice = notice !== null && notice !== lastNotice ? notice : null
-      lastNotice = notice
-      return { progress: store.progress, notice: newNotice }
-    },
-    saveSettings: async settings => {
-      // The `conf` package, which stores the settings, writes synchronously and would freeze the screen if the disk
-      // hung. An empty write to the progress journal first checks that the disk responds.
-      const store = await openStore()
-      if (!(await store.appendStamped([])).saved) return
-      const problem = await saveSettings(directory, settings)
-      // The app shows the message of a failed effect as a notice.
-      if (problem !== null) throw new Error(problem)
-    },
-  }
-}
-
-/**
- * The persistence for `--fresh` and `--projector`. It keeps progress only until the program ends, and does not save the
- * user's settings.
- */
-const inMemoryPersistence = (): Pick<AppPorts, 'record' | 'saveSettings'> => {
-  const events: StoredEvent[] = []
-  return {
-    record: async newEvents => {
-      const at = new Date().toISOString()
-      // Events with the same timestamp are sorted by id as strings, so zero-padding keeps them in order.
-      for (const event of newEvents)
-        events.push({ ...event, id: `${events.length}`.padStart(9, '0'), at, v: EVENT_VERSION })
-      return { progress: foldProgress(events, Date.now()), notice: null }
-    },
-    saveSettings: async () => {},
   }
 }
 

@@ -78,6 +78,11 @@ test.each([
   expect(readFileSync(path, 'utf8')).toBe(text)
 })
 
+test('a write that fails is reported', async () => {
+  const { path: notAFolder } = await homeWith('')
+  expect(await saveSettings(notAFolder, chosen)).toMatch(/^This setting is not saved: .* cannot be written \(E/)
+})
+
 test('an invalid value is reported, and the others are used', async () => {
   const { settings, notices } = await homeWith('{"speed": 4, "theme": {"colour": "false", "unicode": false}}')
   expect({ settings, notices }).toEqual({

@@ -1,0 +1,52 @@
+import { foldProgress } from '../course/learner/progress.ts'
+import { EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
+import type { ProgressStore } from '../progress/progress-store.ts'
+import type { SaveStatus } from '../progress/save-status.ts'
+import { saveSettings } from '../progress/settings.ts'
+import type { AppPorts } from '../tui/app/run-app.tsx'
+
+type Persistence = Pick<AppPorts, 'record' | 'saveSettings'>
+
+export const diskPersistence = (openStore: () => Promise<ProgressStore>, directory: string): Persistence => {
+  let lastFailure: string | null = null
+  /** Reports a failure of the disk only once, not after every answer. */
+  const takeNotice = (status: SaveStatus): string | null => {
+    const failure = status.saved ? null : status.message
+    const isNew = failure !== lastFailure
+    lastFailure = failure
+    return isNew ? failure : null
+  }
+  return {
+    record: async newEvents => {
+      const store = await openStore()
+      const notice = takeNotice(await store.append(newEvents))
+      return { progress: store.progress, notice }
+    },
+    saveSettings: async settings => {
+      // The `conf` package, which stores the settings, writes synchronously and would freeze the screen if the disk
+      // hung. Syncing the progress has a timeout, so it goes first to show that the disk responds.
+      const diskStatus = await (await openStore()).sync()
+      const problem = diskStatus.saved ? await saveSettings(directory, settings) : takeNotice(diskStatus)
+      // The app shows the message of a failed effect as a notice.
+      if (problem !== null) throw new Error(problem)
+    },
+  }
+}
+
+/**
+ * The persistence for `--fresh` and `--projector`. It keeps progress only until the program ends, and does not save the
+ * user's settings.
+ */
+export const inMemoryPersistence = (): Persistence => {
+  const events: StoredEvent[] = []
+  return {
+    record: async newEvents => {
+      const at = new Date().toISOString()
+      // Events with the same timestamp are sorted by id as strings, so zero-padding keeps them in order.
+      for (const event of newEvents)
+        events.push({ ...event, id: `${events.length}`.padStart(9, '0'), at, v: EVENT_VERSION })
+      return { progress: foldProgress(events, Date.now()), notice: null }
+    },
+    saveSettings: async () => {},
+  }
+}
