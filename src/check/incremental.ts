@@ -3,16 +3,16 @@ import type { TraceEvent } from '../kernel/trace.ts'
 import { invokedRequestOf } from './findings/run-notes.ts'
 import { checkLinearizable } from './linearizable.ts'
 import { type IndexedHistory, indexHistory } from './linearization/indexed-history.ts'
+import type { PartialLinearization } from './linearization/partial-linearization.ts'
 import { rankOperations } from './linearization/ranked-operation.ts'
-import { type PartialLinearization, WingGongSearch } from './linearization/wing-gong-search.ts'
+import { WingGongSearch } from './linearization/wing-gong-search.ts'
 import type { ObjectModel, ObjectState } from './model.ts'
 import type { RunContext } from './run-context.ts'
 import type { Verdict } from './verdict.ts'
 
 /**
  * A `PartialLinearization` that names operations by id instead of by bit mask. Every search numbers the operations
- * anew, so one search's masks would mean nothing to the next. `skippableIds` are the writes in progress that may count
- * as linearized already, just before another write that overwrote them unread.
+ * anew, so one search's masks would mean nothing to the next.
  */
 interface SavedLinearization {
   readonly state: ObjectState
@@ -48,6 +48,8 @@ interface ObjectCheck {
    * write may have taken effect, so a failed search then no longer proves a violation.
    */
   readonly hasDroppedOps: boolean
+  /** Whether the answer stays `unknown` for good, because the check exceeded a limit or met a transaction. */
+  readonly hasGivenUp: boolean
 }
 
 /**
@@ -56,10 +58,10 @@ interface ObjectCheck {
  */
 export interface IncrementalCheckState {
   readonly checksByKey: ReadonlyMap<string, ObjectCheck>
-  readonly steps: number
+  readonly totalSearchSteps: number
 }
 
-export const INITIAL_INCREMENTAL_CHECK_STATE: IncrementalCheckState = { checksByKey: new Map(), steps: 0 }
+export const INITIAL_INCREMENTAL_CHECK_STATE: IncrementalCheckState = { checksByKey: new Map(), totalSearchSteps: 0 }
 
 /**
  * The most steps that the linearizability search after each response may take. If the search needs more, the key's
@@ -83,7 +85,17 @@ const createObjectCheck = (model: ObjectModel): ObjectCheck => ({
   answer: 'holds',
   violatedUs: null,
   hasDroppedOps: false,
+  hasGivenUp: false,
 })
+
+const GIVEN_UP_CHECK: ObjectCheck = {
+  prefixLinearizations: [],
+  operations: [],
+  answer: 'unknown',
+  violatedUs: null,
+  hasDroppedOps: false,
+  hasGivenUp: true,
+}
 
 const restoreLinearizations = (
   saved: readonly SavedLinearization[],
@@ -152,7 +164,7 @@ const advanceCheckpoint = (
   const linearizations = search.findAll(MAX_STEPS_PER_RESPONSE)
   const { steps } = search
   if (linearizations === undefined || linearizations.length > MAX_SAVED_LINEARIZATIONS) {
-    return { object: { ...check, prefixLinearizations: [], operations: [], answer: 'unknown' }, steps }
+    return { object: GIVEN_UP_CHECK, steps }
   }
   if (linearizations.length === 0) return { object: check, steps }
   const kept = check.operations.filter(
@@ -193,16 +205,9 @@ const checkObject = (
   return { object: advanced.object, steps: steps + advanced.steps }
 }
 
-/**
- * Whether no later operation can change a key's verdict. There are two such cases:
- * - A violation was found before `nowUs`. One found at `nowUs` is not final, because an operation invoked at the same
- *   instant could still make the response legal.
- * - The check has given up and discarded its history, because it exceeded a limit or met a transaction, which it does
- *   not support.
- */
-const isFinal = ({ answer, violatedUs, operations, prefixLinearizations }: ObjectCheck, nowUs: number): boolean =>
-  (violatedUs !== null && violatedUs < nowUs) ||
-  (answer === 'unknown' && prefixLinearizations.length === 0 && operations.length === 0)
+/** Whether no later operation can change a key's verdict. */
+const isFinal = ({ hasGivenUp, violatedUs }: ObjectCheck, nowUs: number): boolean =>
+  hasGivenUp || (violatedUs !== null && violatedUs < nowUs)
 
 const withOperation = (
   state: IncrementalCheckState,
@@ -217,11 +222,14 @@ const withOperation = (
   const changed = { ...check, operations }
   const result =
     op.kind === 'txn'
-      ? { object: { ...createObjectCheck(model), prefixLinearizations: [], answer: 'unknown' as const }, steps: 0 }
+      ? { object: GIVEN_UP_CHECK, steps: 0 }
       : hasResponse(op) || check.violatedUs === nowUs
         ? checkObject(changed, model, nowUs)
         : { object: changed, steps: 0 }
-  return { checksByKey: new Map(state.checksByKey).set(op.key, result.object), steps: state.steps + result.steps }
+  return {
+    checksByKey: new Map(state.checksByKey).set(op.key, result.object),
+    totalSearchSteps: state.totalSearchSteps + result.steps,
+  }
 }
 
 /**
@@ -277,7 +285,7 @@ export const verdictWithCounterexample = (
   history: History,
   model: ObjectModel,
 ): Verdict => {
-  const { steps } = state
+  const steps = state.totalSearchSteps
   const consistency = 'linearizable'
   const answer = linearizabilitySoFar(state)
   if (answer === 'holds') return { answer, consistency, steps }

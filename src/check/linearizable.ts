@@ -3,7 +3,7 @@ import type { History, Operation } from '../kernel/operation.ts'
 import { type TimeFormat, toShortText } from './format.ts'
 import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import { createViolationEvidence, findCounterexample } from './linearization/counterexample.ts'
-import { findConflictByReplay } from './linearization/replay.ts'
+import { checkByReplay, type DirectCheckResult } from './linearization/replay.ts'
 import { findSetConflict } from './linearization/set-order.ts'
 import { SubhistoryChecker } from './linearization/subhistory-checker.ts'
 import { type ObjectModel, objectModels } from './model.ts'
@@ -24,7 +24,7 @@ export interface LinearizableOptions {
   readonly evidence?: boolean
   /**
    * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
-   * `findConflictDirectly`), because the search takes quadratic time on them. Smaller objects are left to the search,
+   * `checkDirectly`), because the search takes quadratic time on them. Smaller objects are left to the search,
    * which finds the earliest violation. By default, every object is searched.
    */
   readonly minOpsForDirectCheck?: number
@@ -61,20 +61,20 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
  * Tries to decide an object's linearizability in one pass over its operations, without a search. This works for a set,
  * and for registers that transactions tie together. The state of such an object grows with the history, and the search
  * copies the state at every step, so it would take quadratic time.
- *
- * Returns the conflicting operations, or an empty list if the object is linearizable. Undefined means that only the
- * search can tell.
  */
-const findConflictDirectly = (
+const checkDirectly = (
   subhistory: Subhistory,
   { minOpsForDirectCheck, initial }: LinearizableOptions,
-): History | undefined => {
+): DirectCheckResult => {
   const { operations, model } = subhistory
-  if (minOpsForDirectCheck === undefined || operations.length < minOpsForDirectCheck) return undefined
-  if (model.name === 'set') return findSetConflict(subhistory)
+  if (minOpsForDirectCheck === undefined || operations.length < minOpsForDirectCheck) return { answer: 'unknown' }
+  if (model.name === 'set') {
+    const [culprit, ...conflictsWith] = findSetConflict(subhistory)
+    return culprit === undefined ? { answer: 'holds' } : { answer: 'violated', culprit, conflictsWith }
+  }
   return operations.some(op => op.kind === 'txn')
-    ? findConflictByReplay(operations, objectModels.register.init(initial))
-    : undefined
+    ? checkByReplay(operations, objectModels.register.init(initial))
+    : { answer: 'unknown' }
 }
 
 /** Explains a violation that `checker` has already proved. If interrupted, the verdict is still `violated`. */
@@ -133,13 +133,13 @@ export function* checkLinearizableInterruptibly(
     },
   })
   for (const subhistory of subhistories) {
-    const conflict = findConflictDirectly(subhistory, options)
-    if (conflict === undefined) continue
+    const result = checkDirectly(subhistory, options)
+    if (result.answer === 'unknown') continue
     steps += subhistory.operations.length
-    const [culprit] = conflict
-    if (culprit !== undefined) {
-      const last = conflict.reduce((a, b) => ((b.returnedUs ?? 0) > (a.returnedUs ?? 0) ? b : a))
-      const evidence = createViolationEvidence(subhistory, culprit, conflict, last, options.timeFormat)
+    if (result.answer === 'violated') {
+      const { culprit, conflictsWith } = result
+      const last = conflictsWith.reduce((a, b) => ((b.returnedUs ?? 0) > (a.returnedUs ?? 0) ? b : a), culprit)
+      const evidence = createViolationEvidence(subhistory, culprit, conflictsWith, last, options.timeFormat)
       return { answer: 'violated', consistency, steps, evidence }
     }
     undecided.delete(subhistory)

@@ -113,7 +113,7 @@ test('what is settled is forgotten: ten thousand operations leave a state as sma
   }
   expect(linearizabilitySoFar(live)).toBe('holds')
   expect(Math.max(...sizes)).toBeLessThan(1500)
-  expect(live.steps).toBeLessThan(12_000)
+  expect(live.totalSearchSteps).toBeLessThan(12_000)
 })
 
 test('one call that stays open for long does not make every answer dearer than a bound', () => {
@@ -121,7 +121,7 @@ test('one call that stays open for long does not make every answer dearer than a
   const turns = Array.from({ length: 300 }, (_, at) => op('a', 'write', at, [at * 10 + 2, at * 10 + 7]))
   const live = follow([long, ...turns], objectModels.register)
   expect(linearizabilitySoFar(live)).toBe('holds')
-  expect(live.steps).toBeLessThan(300 * 400)
+  expect(live.totalSearchSteps).toBeLessThan(300 * 400)
 })
 
 test('an old state is the verdict of an old moment, and stays as it was', () => {

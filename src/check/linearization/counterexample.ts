@@ -1,36 +1,37 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import type { TimeFormat } from '../format.ts'
-import { type ObjectState, withoutResponse } from '../model.ts'
+import { type ObjectModel, type ObjectState, withoutResponse } from '../model.ts'
 import { shrinkResponses } from '../shrink.ts'
 import type { Subhistory } from '../subhistory.ts'
 import type { ViolationEvidence } from '../verdict.ts'
 import { explainConflict, findSimpleConflict, intendedValueOf, isOverwrite, mayHaveReadFrom } from './explain.ts'
 import { indexHistory } from './indexed-history.ts'
-import { createLookahead } from './lookahead.ts'
+import { createLookahead, hasLookahead } from './lookahead.ts'
+import { emptyLinearization } from './partial-linearization.ts'
 import { type RankedOperation, rankOperations } from './ranked-operation.ts'
 import { ReadsFromSearch } from './reads-from-search.ts'
 import type { SubhistoryChecker } from './subhistory-checker.ts'
 import { WingGongSearch } from './wing-gong-search.ts'
 
-/**
- * The budgets for shrinking a counterexample, in search steps. The first is for each attempt at a smaller history, and
- * the second for all attempts together. They are heuristic limits, which favour finding a counterexample quickly over
- * finding a minimal one.
- */
+// The limits on shrinking are heuristic. They favour finding a counterexample quickly over finding a minimal one.
 const MAX_STEPS_PER_ATTEMPT = 3_000
-const MAX_TOTAL_STEPS = 60_000
+const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
+
 const STEPS_PER_YIELD = 250
+
+/** The estimated cost of setting up a search. Building a `Lookahead` takes far longer than the search itself. */
+const setupStepsPerOperation = (model: ObjectModel): number => (hasLookahead(model) ? 5 : 1)
 
 /** Work that yields now and then, so that the caller can pause or stop it. It has no partial results. */
 type Pausable<Result> = Generator<void, Result, void>
 
 /**
- * Tests whether smaller versions of a non-linearizable history are still non-linearizable. All tests share a budget of
- * `MAX_TOTAL_STEPS` search steps. Running out can leave the counterexample larger, but never changes the verdict.
+ * Tests whether smaller versions of a non-linearizable history are still non-linearizable. All tests share one budget
+ * of search steps. Running out can leave the counterexample larger, but never changes the verdict.
  */
 class ViolationTester {
-  #stepsLeft = MAX_TOTAL_STEPS
+  #stepsLeft = MAX_STEPS_FOR_ALL_ATTEMPTS
   readonly #subhistory: Subhistory
   readonly #refutedBy: SubhistoryChecker['refutedBy']
   constructor(subhistory: Subhistory, refutedBy: SubhistoryChecker['refutedBy']) {
@@ -55,10 +56,7 @@ class ViolationTester {
       yield
       result = search.run(STEPS_PER_YIELD)
     }
-    // Setting up a search is charged to the budget too, at one step per operation. Objects that grow (sets and strings)
-    // are charged an estimated five steps per operation, because building their `Lookahead` takes far longer than the
-    // search itself.
-    this.#stepsLeft -= search.steps + operations.length * (this.#subhistory.model.cannotGrowInto === undefined ? 1 : 5)
+    this.#stepsLeft -= search.steps + operations.length * setupStepsPerOperation(this.#subhistory.model)
     yield
     return result === 'none'
   }
@@ -75,7 +73,7 @@ class ViolationTester {
     const readsFromSearch = this.#refutedBy === 'reads-from' ? ReadsFromSearch.for(rankedOps, startStates) : undefined
     if (readsFromSearch !== undefined) return readsFromSearch
     const history = indexHistory(rankedOps)
-    const starts = startStates.map(state => WingGongSearch.start(history, model, state))
+    const starts = startStates.map(state => emptyLinearization(history, state))
     return new WingGongSearch(history, starts, createLookahead(history, rankedOps, model))
   }
 }

@@ -84,3 +84,14 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
   }
   return { completed, inProgressAt, writeOnlyMaskAt, indeterminateGroups: groupIndeterminate(operations) }
 }
+
+/** Whether `group` has an `nth` operation (counting from 0) that is invoked before the response at `responseIndex`. */
+export const isInvokedBeforeResponse = (
+  history: IndexedHistory,
+  responseIndex: number,
+  group: IndeterminateGroup,
+  nth: number,
+): boolean => {
+  const rank = group.invocationRanks[nth]
+  return rank !== undefined && rank < (history.completed[responseIndex] as CompletedOperation).responseRank
+}

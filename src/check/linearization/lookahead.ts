@@ -18,8 +18,8 @@ export interface Lookahead {
    */
   readonly unreadableState: ObjectState
   /**
-   * Returns `unreadableState` if no remaining read can observe `state`, and otherwise `state` itself. In a history
-   * without blind writes, it always returns `state`.
+   * Returns `unreadableState` if no remaining read can observe `state`, and otherwise `state` itself. A history without
+   * blind writes needs no placeholder: nothing can overwrite an unreadable state, so it is left to `isDeadEnd`.
    */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
@@ -57,10 +57,15 @@ const nextReads = (history: IndexedHistory): readonly (CompletedOperation | unde
   return next
 }
 
+interface CandidateWrite {
+  readonly write: RankedOperation
+  /** The write's `CompletedOperation.bit`, or 0n if the write has no response. */
+  readonly bit: bigint
+}
+
 /**
  * For each read of a `kv` string, the blind writes (puts) that could explain its result. Such a write was invoked
- * before the read completed, and its value can grow into the value read, as "ab" can into "abc". Each comes with its
- * `CompletedOperation.bit`, or 0 if it has no response.
+ * before the read completed, and appends can turn its value into the value read, as with "ab" and "abc".
  */
 const candidateWritesByRead = (
   history: IndexedHistory,
@@ -69,10 +74,7 @@ const candidateWritesByRead = (
 ) => {
   const writes = operations.filter(operation => operation.transition.overwritesWith !== undefined)
   const bits = new Map(history.completed.map(operation => [operation.op, operation.bit]))
-  const writesByRead = new Map<
-    CompletedOperation,
-    readonly { readonly write: RankedOperation; readonly bit: bigint }[]
-  >()
+  const writesByRead = new Map<CompletedOperation, readonly CandidateWrite[]>()
   for (const read of history.completed) {
     const observedState = read.transition.observedState
     if (observedState === undefined) continue
@@ -139,9 +141,12 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
   return { readsWithout, seen }
 }
 
+/** Whether `createLookahead` applies to the model: its objects grow, as sets and appendable strings do. */
+export const hasLookahead = (model: ObjectModel): boolean => model.cannotGrowInto !== undefined
+
 /**
- * Creates the `Lookahead`, which prunes the search using later reads. It needs every later read, so the history must
- * not grow afterwards. Returns undefined unless the object grows by appends or adds.
+ * The lookahead needs every later read, so no operation may be added to the history afterwards. Returns undefined
+ * unless `hasLookahead(model)`.
  */
 export const createLookahead = (
   history: IndexedHistory,

@@ -31,8 +31,8 @@ interface Write {
    */
   boundsWithReads: TimeBounds
   casChain: CasChain
-  /** The reading half of the cas that this write belongs to, as a list of one. Empty for a plain write. */
-  readonly casReads: Read[]
+  /** The reading half, if this write is part of a cas. */
+  casRead: Read | undefined
 }
 
 /** A read, or the reading half of a cas. The search must match it with the write whose value it saw. */
@@ -76,7 +76,7 @@ const conflicts = (a: TimeBounds, b: TimeBounds): boolean =>
 
 const createWrite = (ownBounds: TimeBounds): Write => {
   const writes: Write[] = []
-  const write: Write = { ownBounds, boundsWithReads: ownBounds, casChain: { ...ownBounds, writes }, casReads: [] }
+  const write: Write = { ownBounds, boundsWithReads: ownBounds, casChain: { ...ownBounds, writes }, casRead: undefined }
   writes.push(write)
   return write
 }
@@ -192,7 +192,7 @@ export class ReadsFromSearch {
       }
       this.#reads.push(read)
       this.bytes += BYTES_PER_CANDIDATE_WRITE * candidateWrites.length
-      casWrite?.casReads.push(read)
+      if (casWrite !== undefined) casWrite.casRead = read
     }
   }
 
@@ -279,13 +279,13 @@ export class ReadsFromSearch {
   }
 
   /**
-   * Whether `read` can still have seen `write` now that `changedChains` have changed. This is a quicker `#canMatch`,
-   * which looks for conflicts only with those chains, unless the read's or the write's own chain is among them.
+   * A quicker `#canMatch`, which looks for conflicts only with `changedChains`. If the read's or the write's own chain
+   * has changed, it checks against all chains.
    */
   #canStillMatch(read: Read, write: Write, changedChains: ReadonlySet<CasChain>): boolean {
-    const changed =
+    const hasOwnChainChanged =
       changedChains.has(write.casChain) || (read.casWrite !== undefined && changedChains.has(read.casWrite.casChain))
-    return this.#canMatch(read, write, changed ? this.#effectiveChains : changedChains)
+    return this.#canMatch(read, write, hasOwnChainChanged ? this.#effectiveChains : changedChains)
   }
 
   /**
@@ -325,7 +325,7 @@ export class ReadsFromSearch {
   #match(read: Read, write: Write): CasChain {
     const { casChain } = write
     const tail = read.casWrite?.casChain
-    if (!this.#effectiveChains.has(casChain)) for (const casRead of write.casReads) this.#requireMatch(casRead)
+    if (write.casRead !== undefined && !this.#effectiveChains.has(casChain)) this.#requireMatch(write.casRead)
     if (tail === undefined) this.#setWithUndo(write, 'boundsWithReads', union(write.boundsWithReads, read))
     const writes = tail === undefined ? casChain.writes : [...casChain.writes, ...tail.writes]
     const longer: CasChain = { ...union(casChain, tail ?? read), writes }

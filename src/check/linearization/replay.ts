@@ -3,6 +3,13 @@ import type { History, Operation } from '../../kernel/operation.ts'
 import { isCasMismatch, type ObjectState, objectModels } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
+/** The result of a check without a search. `unknown` means that only a search can tell. */
+export type DirectCheckResult =
+  | { readonly answer: 'holds' }
+  | { readonly answer: 'unknown' }
+  /** The response of `culprit` is illegal, given the operations in `conflictsWith`. */
+  | { readonly answer: 'violated'; readonly culprit: Operation; readonly conflictsWith: History }
+
 /** One read or write of a single register, made by a plain operation or as part of a transaction. */
 interface RegisterAccess {
   readonly key: string
@@ -32,12 +39,9 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
  *
  * If every response is legal, that order is a linearization. An illegal response proves that the history is not
  * linearizable if no other order is possible: no operations have overlapped so far, and every write to that register so
- * far has a response.
- *
- * Returns an empty list if the history is linearizable, and undefined if only a search can tell. Otherwise it returns
- * the operation with the illegal response, followed by the last writer of that register if there is one.
+ * far has a response. The culprit then conflicts with the register's last writer, if there is one.
  */
-export const findConflictByReplay = (operations: History, start: ObjectState): History | undefined => {
+export const checkByReplay = (operations: History, start: ObjectState): DirectCheckResult => {
   const registers = new Map<string, { readonly state: ObjectState; readonly writer: Operation }>()
   const stateOf = (key: string): ObjectState => registers.get(key)?.state ?? start
   /** Applies `op` atomically, or changes nothing and returns the first access whose result the registers contradict. */
@@ -68,13 +72,14 @@ export const findConflictByReplay = (operations: History, start: ObjectState): H
     const next = relevant[at + 1]
     overlapped ||= next !== undefined && next.invokedUs <= (op.returnedUs ?? Number.POSITIVE_INFINITY)
     for (let stuck = tryApply(op); stuck !== undefined; stuck = tryApply(op)) {
-      const last = registers.get(stuck.key)?.writer
-      if (!overlapped && !indeterminateWrites.has(stuck.key)) return last === undefined ? [op] : [op, last]
+      const lastWriter = registers.get(stuck.key)?.writer
+      if (!overlapped && !indeterminateWrites.has(stuck.key))
+        return { answer: 'violated', culprit: op, conflictsWith: lastWriter === undefined ? [] : [lastWriter] }
       const writer = writerFor(stuck)
-      if (writer === undefined) return undefined
+      if (writer === undefined) return { answer: 'unknown' }
       used.add(writer)
       tryApply(writer)
     }
   }
-  return []
+  return { answer: 'holds' }
 }

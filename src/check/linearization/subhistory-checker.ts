@@ -1,7 +1,8 @@
 import type { Operation } from '../../kernel/operation.ts'
 import type { Subhistory } from '../subhistory.ts'
 import { type IndexedHistory, indexHistory } from './indexed-history.ts'
-import { createLookahead } from './lookahead.ts'
+import { createLookahead, hasLookahead } from './lookahead.ts'
+import { emptyLinearization } from './partial-linearization.ts'
 import { type RankedOperation, rankOperations } from './ranked-operation.ts'
 import { ReadsFromSearch } from './reads-from-search.ts'
 import { WingGongSearch } from './wing-gong-search.ts'
@@ -68,7 +69,7 @@ export class SubhistoryChecker {
     this.#rankedOps = rankOperations(operations, model)
     if (inProgressTotalOf(this.#rankedOps) > MAX_IN_PROGRESS_TOTAL) return
     this.#indexedHistory = indexHistory(this.#rankedOps)
-    const start = WingGongSearch.start(this.#indexedHistory, model, initial)
+    const start = emptyLinearization(this.#indexedHistory, initial)
     this.#wingGongSearch = new WingGongSearch(
       this.#indexedHistory,
       [start],
@@ -98,13 +99,10 @@ export class SubhistoryChecker {
 
   /**
    * The first operation whose response is illegal in every order. It is known only if `WingGongSearch` refuted the
-   * history.
-   *
-   * Undefined for sets and appendable strings (the models with `cannotGrowInto`). Their `Lookahead` can prune every
-   * branch before the search reaches the illegal response.
+   * history without a `Lookahead`, which can stop the search at an earlier, innocent response.
    */
   get culprit(): Operation | undefined {
-    const isExact = this.refutedBy === 'wing-gong' && this.#subhistory.model.cannotGrowInto === undefined
+    const isExact = this.refutedBy === 'wing-gong' && !hasLookahead(this.#subhistory.model)
     return isExact ? this.#indexedHistory?.completed[this.#wingGongSearch?.furthestResponseIndex ?? 0]?.op : undefined
   }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { findConflictByReplay } from '../../../src/check/linearization/replay.ts'
+import { checkByReplay } from '../../../src/check/linearization/replay.ts'
 import { findSetConflict } from '../../../src/check/linearization/set-order.ts'
 import { type ObjectModel, objectModels, withoutResponse } from '../../../src/check/model.ts'
 import { multiRegisterModel } from '../../../src/check/transaction.ts'
@@ -38,9 +38,9 @@ test('a replay agrees with brute force, and always decides a sequential history 
         const input = steps[at] ?? []
         return input.length === 0 ? one : { ...one, kind: 'txn', input, output: one.outcome === 'ok' ? input : null }
       })
-      const clash = findConflictByReplay(history, '0')
-      if (history.every(one => one.client === 'c0' && one.outcome !== 'unknown')) expect(clash).toBeDefined()
-      if (clash !== undefined) expectRight(clash, history, model, model.init())
+      const { answer } = checkByReplay(history, '0')
+      if (history.every(one => one.client === 'c0' && one.outcome !== 'unknown')) expect(answer).not.toBe('unknown')
+      if (answer !== 'unknown') expect(answer === 'holds').toBe(linearizableByDefinition(history, model, model.init()))
     }),
     { numRuns: 3000, seed: 421 },
   )
@@ -48,7 +48,7 @@ test('a replay agrees with brute force, and always decides a sequential history 
 
 test('a replay uses an unanswered write when a read needs it', () => {
   const write = op('a', 'txn', [{ f: 'w', key: 'x', value: 1 }], [0])
-  expect(findConflictByReplay([write, op('b', 'read', 0, [1, 2]), op('b', 'read', 1, [3, 4])], '0')).toEqual([])
+  expect(checkByReplay([write, op('b', 'read', 0, [1, 2]), op('b', 'read', 1, [3, 4])], '0').answer).toBe('holds')
 })
 
 test.each(Object.entries(longHistories))('20,000 sequential %s get a verdict without a search', (_, make) => {

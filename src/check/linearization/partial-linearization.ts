@@ -1,0 +1,40 @@
+import type { ObjectState } from '../model.ts'
+import type { IndexedHistory } from './indexed-history.ts'
+
+/**
+ * A linearization under construction (a configuration, in Lowe's paper). The search goes through the history's
+ * responses in order of time. At each response, it needs to know only the object's state and which of the unfinished
+ * operations have taken effect.
+ */
+export interface PartialLinearization {
+  readonly state: ObjectState
+  /** The operations that are still in progress at this point of the history, but have already been linearized. */
+  readonly linearizedMask: bigint
+  /**
+   * The writes and appends in progress whose responses the search may pass without applying them.
+   *
+   * Suppose that `write(1)` is in progress when `write(2)` is linearized. It could have happened just before, and been
+   * overwritten unread, so it becomes skippable. The search can still apply it later, if a read needs its value.
+   */
+  readonly skippableMask: bigint
+  /**
+   * For each of `IndexedHistory.indeterminateGroups`, how many of its operations have been linearized. A count is
+   * enough, because a group's operations have the same effect and the earliest are used first.
+   */
+  readonly indeterminateCounts: readonly number[]
+  /**
+   * Whether the search has just linearized a write or an append early (before its own response forced it), and no read
+   * has seen it yet. The search does not try a blind write next: `write(1)` followed at once by `write(2)` ends in the
+   * same state as the branch with only `write(2)`, in which `write(1)` is skippable.
+   */
+  readonly endsInUnreadWrite: boolean
+}
+
+/** The linearization from which a search of the whole history starts. */
+export const emptyLinearization = (history: IndexedHistory, initial: ObjectState): PartialLinearization => ({
+  state: initial,
+  linearizedMask: 0n,
+  skippableMask: 0n,
+  indeterminateCounts: history.indeterminateGroups.map(() => 0),
+  endsInUnreadWrite: false,
+})
