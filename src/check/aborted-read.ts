@@ -4,7 +4,10 @@ import { formatValue, toDisplayName, toShortText } from './format.ts'
 import { casInput, isCasMismatch, mutexStepOf } from './model.ts'
 import { type TransactionAccess, transactionAccessesOf } from './transaction.ts'
 
-/** Any operation in the form of a transaction: the values that it read (`f: 'r'`) and tried to write (`f: 'w'`). */
+/**
+ * The values that an operation read (`f: 'r'`) and tried to write (`f: 'w'`). A cas whose comparison failed does not
+ * reveal what it read, so only its attempted write is listed.
+ */
 const readsAndWritesOf = (op: Operation): readonly TransactionAccess[] => {
   const { key, kind } = op
   if (kind === 'txn') return transactionAccessesOf(op)

@@ -100,10 +100,7 @@ const explainPattern = ({ name, accesses }: BadPattern): string => {
   }
 }
 
-/**
- * Turns the accesses that violate causal consistency into a counterexample. All of their operations are listed in
- * `clash`.
- */
+/** Turns the accesses that violate causal consistency into a counterexample. */
 export const badPatternEvidence = (
   pattern: BadPattern,
   explanation: string = explainPattern(pattern),

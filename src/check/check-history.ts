@@ -28,14 +28,14 @@ export interface CheckRequest extends HistoryParsingOptions {
    */
   readonly budget?: number
   /**
-   * How many search steps to take between two yields, or how many search states to generate in the search for a
-   * sequential order. At each yield, the caller can check its deadline.
+   * How much work to do between two yields, at which the caller can check its deadline. The unit is search steps, or
+   * generated states when checking sequential consistency.
    */
   readonly yieldEvery?: number
 }
 
-const lineOf = (op: Operation, { times }: ParsedHistory): number | undefined =>
-  times === 'lines' ? op.invokedUs : undefined
+const lineOf = (op: Operation, { timeUnit }: ParsedHistory): number | undefined =>
+  timeUnit === 'lines' ? op.invokedUs : undefined
 
 const formatKinds = ({ name, kinds }: ObjectModel): string => (name === 'mutex' ? 'acquire, release' : kinds.join(', '))
 
@@ -99,7 +99,7 @@ const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckReq
 
 /**
  * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
- * `findConflictDirectly`). A shorter history gets only the search, which is quick at that size and finds the earliest
+ * `checkDirectly`). A shorter history gets only the search, which is quick at that size and finds the earliest
  * violation.
  */
 const MIN_OPS_FOR_DIRECT_CHECK = 100
@@ -111,7 +111,7 @@ interface Subcheck {
 
 /** The checks to run, in order. There is one for each causal variant or session guarantee, and otherwise just one. */
 const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRequest): readonly Subcheck[] => {
-  const { history, times } = parsed
+  const { history, timeUnit } = parsed
   const start = parsed.initial ?? request.initial
   const initial = start === undefined ? {} : { initial: start }
   const budget = request.budget === undefined ? {} : { budget: request.budget }
@@ -120,7 +120,7 @@ const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRe
     ...initial,
     ...budget,
     ...yieldEvery,
-    timeFormat: HISTORY_TIME_FORMATS[times],
+    timeFormat: HISTORY_TIME_FORMATS[timeUnit],
     minOpsForDirectCheck: MIN_OPS_FOR_DIRECT_CHECK,
   }
   switch (request.consistency ?? 'linearizable') {
@@ -157,7 +157,7 @@ const createReport = (
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
     file: request.file,
     format: parsed.format,
-    times: parsed.times,
+    times: parsed.timeUnit,
     model: model.name,
     question,
     operations: parsed.history.length,

@@ -31,12 +31,12 @@ const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 const MAX_TEXT_LENGTH = 60
 
 /**
- * Makes untrusted text safe to show, by replacing control characters, line separators and invisible formatting, such as
- * direction marks, with `·`.
+ * Makes untrusted data, such as a key or a file name, safe to show on one line. Control characters, line breaks and
+ * invisible formatting become `·`. For prose, use `sanitize` in `tui/`, which keeps newlines and removes controls.
  */
 export const toPrintable = (text: string): string => text.replace(unprintable, '\u00b7')
 
-/** Makes untrusted text safe to show, and cuts out its middle if it is too long. */
+/** Applies `replaceUnprintable`, and cuts out the middle of a long text. */
 export const toShortText = (text: string): string => {
   const safe = toPrintable(text)
   return safe.length <= MAX_TEXT_LENGTH ? safe : `${safe.slice(0, MAX_TEXT_LENGTH - 12)}\u2026${safe.slice(-11)}`

@@ -5,7 +5,7 @@ import { transactionAccessesOf } from './transaction.ts'
 
 /**
  * How many entries of a history file the parser ignored, for each reason. These counts cannot be recovered from the
- * parsed history.
+ * parsed history. The field names appear in the JSON report.
  */
 export interface IgnoredByParserCounts {
   /**
@@ -24,8 +24,8 @@ export interface IgnoredByParserCounts {
 /** How many entries of a history file the parser or the checker ignored, because they tell the check nothing. */
 export interface IgnoredCounts extends IgnoredByParserCounts {
   /**
-   * The number of operations with the outcome `fail`. A cas whose comparison failed counts only in the causal and
-   * session checks.
+   * The number of failed operations. A cas whose comparison failed is evidence of the value for the linearizability and
+   * sequential checks, so only the other checks ignore it and include it here.
    */
   readonly failed: number
   /** The number of reads and read-only transactions for which the file itself has no response. */

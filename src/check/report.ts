@@ -26,24 +26,27 @@ export interface CheckReport {
   readonly exit: 0 | 1 | 3
   readonly file: string
   readonly format: ParsedHistory['format']
-  readonly times: ParsedHistory['times']
+  /** The unit of the operations' times. */
+  readonly times: ParsedHistory['timeUnit']
   /** The kind of object, such as a register. */
   readonly model: ModelName
   /** The consistency model that the user asked for with `--consistency`. */
   readonly question: RequestedConsistency
+  /** The number of operations in the history, including those that the check ignores. */
   readonly operations: number
+  /** The number of distinct keys of those operations. */
   readonly keys: number
   /** One verdict, or one for each session guarantee with `--consistency sessions`. */
   readonly verdicts: readonly Verdict[]
   /** With `--consistency causal`: the results for the stronger variants, causal convergence and causal memory. */
   readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
-  /** How many operations the file records as ok, including any that the check ignores. */
+  /** How many of those operations the file records as ok. */
   readonly succeeded: number
   readonly leftOut: IgnoredCounts
 }
 
 /** How to format the times of a history file. A file without timestamps uses its line or record numbers as times. */
-export const HISTORY_TIME_FORMATS: { readonly [times in ParsedHistory['times']]: TimeFormat } = {
+export const HISTORY_TIME_FORMATS: { readonly [unit in ParsedHistory['timeUnit']]: TimeFormat } = {
   microseconds: secondsFormat,
   lines: lineNumberFormat,
   records: recordNumberFormat,
@@ -89,8 +92,8 @@ const isWrite = (op: Operation): boolean =>
  * There is no hint if a write had finished before the read began, because the initial value was gone by then. Nor is
  * there a hint for a value of more than one word, which could not simply be typed as an argument.
  */
-const initialValueHint = ({ ops, clash: conflict }: ViolationEvidence): readonly string[] => {
-  const read = conflict.length === 1 ? ops.find(op => op.id === conflict[0]) : undefined
+const initialValueHint = ({ ops, clash }: ViolationEvidence): readonly string[] => {
+  const read = clash.length === 1 ? ops.find(op => op.id === clash[0]) : undefined
   if (read === undefined) return []
   const finishedBeforeRead = (op: Operation) =>
     isWrite(op) && op.outcome === 'ok' && (op.returnedUs ?? Infinity) < read.invokedUs
@@ -110,8 +113,8 @@ const verdictLines = (verdict: Verdict, { times }: CheckReport): readonly string
     case 'holds':
       return [`${consistency}: yes`]
     case 'violated': {
-      const { clash: conflict, explanation } = verdict.evidence
-      const conflictLines = conflict.length === 0 ? [] : [`  conflicting operations: ${formatList(conflict)}`]
+      const { clash, explanation } = verdict.evidence
+      const conflictLines = clash.length === 0 ? [] : [`  conflicting operations: ${formatList(clash)}`]
       const hint = consistency === 'linearizable' ? initialValueHint(verdict.evidence) : []
       return [`${consistency}: no`, `  ${explanation}`, ...conflictLines, ...hint]
     }

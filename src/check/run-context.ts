@@ -16,6 +16,8 @@ export interface RunContext {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
   view(node: NodeId): NodeView
+  /** A cheaper way to get `view(node).authority`. A simulated run (`RunView`) provides it. */
+  authority?(node: NodeId): NodeView['authority']
   status(node: NodeId): NodeStatus
   /** All operations so far, in the order of invocation. */
   readonly history: History
@@ -34,7 +36,7 @@ export interface RunContext {
   readonly serverMessagesInFlight: number
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
-  /** Whether the run ended with messages or timers pending, so that a request or a repair may have been under way. */
+  /** True if the run ended with messages or timers pending, so a request or a repair may have been under way. */
   readonly isCutOff?: boolean
   /**
    * The lab's settling time. Detectors assume that the replicas finish their repairs within this long without faults.

@@ -88,7 +88,7 @@ function* findViolation(
   const { accesses, sources, causalOrder } = causality
   const accessesByClient = groupBy(accesses.keys(), at => accesses[at]!.client)
   const precedesInProgram = (a: number, b: number) =>
-    accesses[a]?.client === accesses[b]?.client && accesses[a]?.op.outcome !== 'unknown' && causalOrder.before(a, b)
+    accesses[a]?.client === accesses[b]?.client && accesses[a]?.op.outcome !== 'unknown' && causalOrder.hasPath(a, b)
   for (const [at, read] of accesses.entries()) {
     const source = sources[at]
     if (source === undefined || source === 'nowhere') continue
@@ -102,7 +102,7 @@ function* findViolation(
     )) {
       // The read violates the guarantee only if its value is certainly older than the required write: it is the initial
       // value, or its write causally precedes the required one. Any other value might be newer.
-      const isOlder = source === 'initial' || causalOrder.before(source, missedWrite)
+      const isOlder = source === 'initial' || causalOrder.hasPath(source, missedWrite)
       if (accesses[missedWrite]?.key === read.key && missedWrite !== source && isOlder) {
         return { read, missedWrite: accesses[missedWrite] as Access, requiredBy: accesses[requiredBy] as Access }
       }

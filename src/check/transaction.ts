@@ -2,10 +2,7 @@ import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import { type ObjectModel, type ObjectState, objectModels, type StateTransition } from './model.ts'
 
-/**
- * One read or write of a transaction. An increment (`add`) is a read followed by a write, or a single write with `adds`
- * set if no response reports the values.
- */
+/** One read or write of a transaction. */
 export interface TransactionAccess {
   /** Read or write. The field is named as in Jepsen, where `f` stands for function. */
   readonly f: 'r' | 'w'

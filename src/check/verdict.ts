@@ -35,11 +35,9 @@ export interface ViolationEvidence {
  */
 export interface UndecidedObject {
   readonly key: string
+  /** The number of operations on the object. */
   readonly operations: number
-  /**
-   * How many operations are in the prefix that is known to be linearizable. These are the ones that completed by
-   * `untilUs`.
-   */
+  /** The number of operations in the prefix that is known to be linearizable, which ends at `untilUs`. */
   readonly explained: number
   /**
    * The end of the longest prefix of the object's history that is known to be linearizable. Null if there is no such
@@ -58,6 +56,8 @@ export interface LinearizabilityProgress {
 /**
  * A checker's result. `unknown` means that the search was stopped or ran out of steps or memory, or that the check does
  * not apply to the history. `steps` is the work done, in the checker's own unit.
+ *
+ * `netsplit check` prints verdicts as JSON, so the field names in this file cannot change.
  */
 export type Verdict =
   | { readonly answer: 'holds'; readonly consistency: ConsistencyModel; readonly steps: number }
@@ -72,5 +72,6 @@ export type Verdict =
       readonly consistency: ConsistencyModel
       readonly steps: number
       readonly why: string
+      /** What the linearizability check had proved when it stopped. */
       readonly known?: LinearizabilityProgress
     }

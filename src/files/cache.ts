@@ -29,10 +29,12 @@ const isWritableOnlyByUser = (stats: fs.Stats): boolean =>
   process.platform === 'win32' || (stats.uid === process.getuid?.() && (stats.mode & 0o022) === 0)
 
 /**
- * Returns a cache file's data, or undefined if it is corrupt. V8 does not validate a code cache, and one flipped byte
- * crashes the process, so the file holds its data twice and the halves must match. (Comparing takes 0.05 ms; loading
- * node:crypto for a digest takes 3 ms.)
+ * V8 does not validate a code cache, and one flipped byte crashes the process. So a cache file holds its data twice,
+ * and the halves must match. (Comparing takes 0.05 ms; loading node:crypto for a digest takes 3 ms.)
  */
+const withVerificationCopy = (data: Buffer): Buffer => Buffer.concat([data, data])
+
+/** The inverse of `withVerificationCopy`; undefined if the file is corrupt. */
 const verifiedData = (file: Buffer): Buffer | undefined => {
   const half = file.length / 2
   if (half === 0 || !Number.isInteger(half)) return undefined
@@ -96,8 +98,7 @@ export const writeCache = (name: string, make: () => Buffer, maxFiles: number): 
   try {
     makeDirectory(directory, MAX_MISSING_PARENTS)
     if (!isWritableOnlyByUser(fs.lstatSync(directory))) return
-    const data = make()
-    fs.writeFileSync(temporary, Buffer.concat([data, data]), { mode: 0o600, flag: 'wx' })
+    fs.writeFileSync(temporary, withVerificationCopy(make()), { mode: 0o600, flag: 'wx' })
     fs.renameSync(temporary, file)
     evictOldest(directory, path.extname(name), maxFiles)
   } catch {

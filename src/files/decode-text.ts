@@ -27,11 +27,10 @@ export const decodeText = (bytes: Buffer): DecodedText => {
   }
 }
 
-// These patterns find changes of encoding in raw bytes, read as Latin-1. A stretch of ASCII without zero bytes is taken
-// to be UTF-8.
+/** A line such as `{"id":"a"}` in raw bytes. It is in UTF-8, because UTF-16 would have zero bytes in the key. */
 const JSON_LINE_IN_UTF8 = /(\{"\w+":[^\0\n\xfe\xff]*\n?)/
+/** The position between a line ending and a byte order mark, where one of several concatenated files begins. */
 const BEFORE_BOM = /(?=\xff\xfe|\xfe\xff|\xef\xbb\xbf)(?<=\n\0?)/
-const WORDS_IN_UTF8 = /[a-z]{3} [\t -~]{12,200}\r?\n/
 
 const splitByEncoding = (bytes: Buffer): readonly Buffer[] =>
   bytes
@@ -44,6 +43,12 @@ const fromUtf8 = (bytes: Buffer): DecodedText => ({
   text: bytes.toString('utf8'),
   isValidText: !bytes.includes(0) && isUtf8(bytes),
 })
+
+/**
+ * The end of a line of ASCII words in raw bytes, such as `util - 0 :invoke :read nil`. The lengths are a heuristic: a
+ * short run of such bytes can also occur in UTF-16 text in other scripts.
+ */
+const WORDS_IN_UTF8 = /[a-z]{3} [\t -~]{12,200}\r?\n/
 
 const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): DecodedText => {
   const order = byteOrderOf(bytes)

@@ -10,10 +10,7 @@ export interface MessageRecord {
   readonly to: NodeId
   readonly info: MessageInfo
   readonly sentUs: number
-  /**
-   * The index in the trace (`TraceEvent.index`) of the event that sent the message. The field appears under this name
-   * in the JSON output, so renaming it would change that format.
-   */
+  /** The `TraceEvent.index` of the event that sent the message. The JSON output fixes the name. */
   readonly sentAt: number
 }
 

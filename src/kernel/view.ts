@@ -29,12 +29,8 @@ export interface Fact {
 /**
  * Every role that a node can report about itself, to be shown on its card. The names follow the protocol's paper if
  * there is one. These roles can change during a run, unlike the fixed `role` that a lab file assigns to a node.
- *
- * A lab command such as `crash(leader)` selects nodes by the role that they report, so a new protocol must add its
- * roles here. The entries from `old` on are really states, reported as roles so that labs can select nodes by state
- * too.
  */
-export const ROLES = [
+const PROTOCOL_ROLES = [
   'leader',
   'follower',
   'candidate',
@@ -61,6 +57,10 @@ export const ROLES = [
   'lieutenant',
   'miner',
   'merchant',
+] as const
+
+/** States that a node reports in place of a role, so that labs can select nodes by state too. */
+const SELECTABLE_STATES = [
   // How far a node has got in rotating a root certificate:
   // - `old`: it trusts only the old root.
   // - `ready`: it trusts both roots.
@@ -77,11 +77,14 @@ export const ROLES = [
   'waiting',
 ] as const
 
-type Role = (typeof ROLES)[number]
+/** The words by which a lab command such as `crash(leader)` can select nodes. */
+export const ROLES = [...PROTOCOL_ROLES, ...SELECTABLE_STATES] as const
+
+type RoleOrState = (typeof ROLES)[number]
 
 /** A summary of a node's state, for its card, the panels and the anomaly detectors. */
 export interface NodeView {
-  readonly role: Role | 'down'
+  readonly role: RoleOrState | 'down'
   /**
    * Set while the node believes that it is a leader or lock holder. `over` is the key that it controls (`*` for all
    * keys), and `term` is the term or epoch in which it does so.
@@ -92,7 +95,7 @@ export interface NodeView {
    * have `authority.term`.
    */
   readonly term?: number
-  /** For a client, the server that it is talking to. */
+  /** For a client, or a service that calls others: the server that it is talking to. Null or absent if none. */
   readonly currentServer?: NodeId | null
   /**
    * The correction that a clock synchronisation protocol adds to the node's clock. The stage computes the remaining

@@ -12,6 +12,7 @@ import {
   liveEventsAndResets,
   MAX_JOURNAL_BYTES,
   parseJournal,
+  withWriterId,
   writerIdOf,
 } from './journal.ts'
 
@@ -35,10 +36,7 @@ export class JournalFile {
   // The file's device, inode and creation time at the last read. A change means that the file was replaced.
   #fileIdentity = ''
   #readOffset = 0
-  /**
-   * A random id that tags the events of this process (`epoch` in the file format). A reset of the progress lists the
-   * ids that it knows, and discards their events. Events with other ids, such as those from another computer, survive.
-   */
+  /** Tags the events of this process, so that a `reset` record can discard them (see `Journal`). */
   #writerId = randomId()
   // Whether the next write must append a `damage-known` record. That record marks the corrupt lines above it as
   // reported, so that the learner is not warned about them again.
@@ -75,7 +73,7 @@ export class JournalFile {
         // process may also reset just after our write, in which case this loop writes `events` again.
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
         const missing = liveEventsAndResets(this.records).filter(record => !this.#keysInFile.has(recordKeyOf(record)))
-        const records = [...missing, ...events.map(event => ({ ...event, epoch: this.#writerId }))]
+        const records = [...missing, ...events.map(event => withWriterId(event, this.#writerId))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)
       } while (this.#isWriterIdDiscarded())
@@ -86,11 +84,8 @@ export class JournalFile {
   }
 
   /**
-   * Discards all progress by appending a `reset` record. The record's `epochs` field lists the writer ids of all events
-   * that still count. Readers ignore all events with a listed id, so a process that is still running takes a new id.
-   *
-   * The list is built from the records in memory. Call `append` first, to read what other processes have written since
-   * the last read.
+   * Discards the progress that has been read so far, by appending a `reset` record with the writer ids of those events.
+   * Events of other writers survive, such as those imported later from another computer.
    */
   async reset(): Promise<void> {
     const writerIds = [...new Set(liveEvents(this.records).map(writerIdOf))]

@@ -15,23 +15,23 @@ export const MAX_JOURNAL_BYTES = 64 * 2 ** 20
 export interface Journal {
   /** The progress events, including those that a reset has discarded, and the `reset` records themselves. */
   readonly records: readonly StoredEvent[]
-  /** How many corrupt lines have yet to be reported to the learner. All corrupt lines are skipped, reported or not. */
+  /** Lines above a `damage-known` record are not counted, although they too are skipped. */
   readonly damaged: number
 }
 
 export const parseJournal = (text: string): Journal => {
   const records: StoredEvent[] = []
-  let damaged = 0
+  let unreportedCount = 0
   // Concatenating a file that lacks its last newline puts two events on one line.
   for (const row of text.replace(/\}\ufeff?(?=\{"\w)/g, '}\n').split('\n')) {
     const trimmed = row.trim()
     if (trimmed === '') continue
     const record = parseLine(trimmed)
-    if (record === null) damaged += 1
-    else if (record.kind === 'damage-known') damaged = 0
+    if (record === null) unreportedCount += 1
+    else if (record.kind === 'damage-known') unreportedCount = 0
     else records.push(record)
   }
-  return { records, damaged }
+  return { records, damaged: unreportedCount }
 }
 
 /**
@@ -60,23 +60,19 @@ export const formatJournal = (records: readonly StoredEvent[]): string =>
  */
 export const writerIdOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
 
-/** The random ids of the processes whose events no longer count, because a `reset` record lists them in `epochs`. */
+export const withWriterId = (event: StoredEvent, writerId: string): StoredEvent => ({ ...event, epoch: writerId })
+
+/** The writer ids whose events no longer count, because a `reset` record lists them (in `epochs`). */
 export const discardedWriterIds = (records: readonly StoredEvent[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
-/**
- * Drops the events that a reset of the progress has discarded. The remaining (live) events and the `reset` records
- * themselves are returned.
- */
+/** The events that no reset has discarded, and the `reset` records themselves. */
 export const liveEventsAndResets = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
   const discarded = discardedWriterIds(records)
   return records.filter(record => record.kind === 'reset' || !discarded.has(writerIdOf(record)))
 }
 
-/**
- * The progress events that still count, deduplicated by id. A `reset` record lists the processes whose events it
- * discards, wherever those are in `records`. The `unsaved` events all count.
- */
+/** The events in `records` that no reset has discarded, and all `unsaved` events, deduplicated by id. */
 export const liveEvents = (
   records: readonly StoredEvent[],
   unsaved: readonly StoredEvent[] = [],

@@ -11,7 +11,6 @@ import type { LinkSpec } from './spec.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import type { Envelope, LinkState, World } from './world.ts'
 
-/** The mutable state of a directed link, created on first use. */
 export const linkStateOf = (world: World, from: NodeId, to: NodeId): LinkState => {
   world.links[from] ??= {}
   const known = lookup(world.links[from], to)
@@ -135,12 +134,12 @@ export const sampleBernoulli = (
 const queueForLine = (
   world: World,
   link: LinkState,
-  { bandwidth, queueBytes, line }: LinkSpec,
+  { bandwidth, queueBytes, line = null }: LinkSpec,
   bytes: number,
   departsUs: number,
 ): number | undefined => {
   if (bandwidth === null) return departsUs
-  const isShared = line !== undefined && line !== null
+  const isShared = line !== null
   const freeUs = isShared ? (lookup(world.lineBusyUntilUs ?? {}, line) ?? 0) : link.busyUntilUs
   const backlogUs = Math.max(0, freeUs - departsUs)
   const backlogBytes = (backlogUs * bandwidth) / 1e6

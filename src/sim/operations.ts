@@ -1,6 +1,6 @@
 import { type NodeId, type RequestId, requestId } from '../kernel/ids.ts'
 import { copyJson } from '../kernel/json.ts'
-import type { ClientRequest, Completion, Operation } from '../kernel/operation.ts'
+import { type ClientRequest, type Completion, isOpen, type Operation } from '../kernel/operation.ts'
 import { heapRemoveAt } from './queue.ts'
 import { nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 
@@ -37,7 +37,7 @@ export const closeOperation = (step: StepContext, client: NodeId, id: RequestId,
   const { world } = step
   const at = world.history.findLastIndex(operation => operation.id === id)
   const open = world.history[at]
-  if (open === undefined || open.client !== client || open.outcome !== 'unknown' || open.gaveUpUs !== null) return
+  if (open === undefined || open.client !== client || !isOpen(open)) return
   const operation = withResult(open, copyJson(result), world.nowUs)
   world.history[at] = operation
   const deadline = world.queue.findIndex(({ event }) => event.type === 'deadline' && event.op === id)

@@ -39,7 +39,10 @@ export interface LinkSpec {
   readonly queueBytes: number | null
   /** The largest message that the link carries, in bytes; null for no limit. A larger message is lost (`too-big`). */
   readonly mtu: number | null
-  /** The name of a bottleneck whose send queue the link shares with other links. By default, nothing is shared. */
+  /**
+   * The name of a physical line, such as an office's uplink, whose bandwidth and queue this link shares with all links
+   * that name it. Null or absent for a dedicated line. Lab files use this key.
+   */
   readonly line?: string | null
 }
 
@@ -155,7 +158,8 @@ export type SimAction =
   /** Points an address at a node. With null, messages to that address are lost. */
   | { readonly act: 'address'; readonly address: string; readonly node: NodeId | null }
 
-/** An action that could not be performed, with the reason. The action is skipped and the reason is reported. */
+/** The result of an action that could not be performed. Such an action changes nothing. */
 export interface RefusedAction {
+  /** The reason, as a sentence. */
   readonly refused: string
 }

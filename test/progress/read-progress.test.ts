@@ -2,7 +2,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { formatJournal, liveEvents, parseJournal, parseProgressFile } from '../../src/progress/journal.ts'
+import { formatJournal, type Journal, liveEvents, parseJournal, parseProgressFile } from '../../src/progress/journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
 import { readProgress } from '../../src/progress/read-progress.ts'
 import { storedEvents } from '../course/stored-events.ts'
@@ -70,11 +70,14 @@ test.each(['', '\ufeff'])('events that were joined by %j and no newline are both
     { id: 'a', kind: 'x' },
     { id: 'b', kind: 'x' },
   ]
-  expect(parseJournal(lines.map(line => JSON.stringify(line)).join(joint))).toEqual({ records: lines, damaged: 0 })
+  expect(parseJournal(lines.map(line => JSON.stringify(line)).join(joint))).toEqual<Journal>({
+    records: lines,
+    damaged: 0,
+  })
 })
 
 test.each(['[\n{"id": "a",\n"kind": "x"}\n]', '{"id":"a","kind":"x", }\n'])('the edited export %j is read', text => {
-  expect(parseProgressFile(text)).toEqual({ records: [{ id: 'a', kind: 'x' }], damaged: 0 })
+  expect(parseProgressFile(text)).toEqual<Journal>({ records: [{ id: 'a', kind: 'x' }], damaged: 0 })
 })
 
 test('events of a later version are kept, with members that this one does not know', () => {

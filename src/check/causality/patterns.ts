@@ -64,9 +64,9 @@ export function* findCausalViolation({ accesses, sources, causalOrder }: Causali
     if (source === undefined || source === 'nowhere') continue
     yield
     for (const write of writes.get((accesses[read] as Access).key) ?? []) {
-      if (write === source || !causalOrder.before(write, read)) continue
+      if (write === source || !causalOrder.hasPath(write, read)) continue
       if (source === 'initial') return { name: 'WriteCOInitRead', accesses: selectAccesses(accesses, read, write) }
-      if (causalOrder.before(source, write))
+      if (causalOrder.hasPath(source, write))
         return { name: 'WriteCORead', accesses: selectAccesses(accesses, read, write, source) }
     }
   }
@@ -88,8 +88,8 @@ export function* findConvergenceViolation({ accesses, sources, preds, causalOrde
     // read and a write could mean a hundred million edges.
     const latest: number[] = []
     for (const write of (writes.get((accesses[read] as Access).key) ?? []).toReversed()) {
-      if (write === source || !causalOrder.before(write, read)) continue
-      if (!latest.some(other => causalOrder.before(write, other))) latest.push(write)
+      if (write === source || !causalOrder.hasPath(write, read)) continue
+      if (!latest.some(other => causalOrder.hasPath(write, other))) latest.push(write)
     }
     edges[source]?.push(...latest)
   }
@@ -111,7 +111,8 @@ function* findCausalMemoryViolationFor(
     access.client === client && access.op.outcome !== 'unknown' ? [at] : [],
   )
   const past = accesses.map(
-    (_, at) => clientAccesses.includes(at) || clientAccesses.some(clientAccess => causalOrder.before(at, clientAccess)),
+    (_, at) =>
+      clientAccesses.includes(at) || clientAccesses.some(clientAccess => causalOrder.hasPath(at, clientAccess)),
   )
   const hb = preds.map((before, at) => (past[at] ? before.filter(pred => past[pred]) : []))
   const writes = writesByKey(accesses)
@@ -125,9 +126,9 @@ function* findCausalMemoryViolationFor(
       const source = sources[read]
       if (source === undefined || source === 'nowhere') continue
       for (const write of writes.get((accesses[read] as Access).key) ?? []) {
-        if (write === source || !closure.before(write, read)) continue
+        if (write === source || !closure.hasPath(write, read)) continue
         if (source === 'initial') return { name: 'WriteHBInitRead', accesses: selectAccesses(accesses, read, write) }
-        if (closure.before(write, source)) continue
+        if (closure.hasPath(write, source)) continue
         hb[source] = [...(hb[source] ?? []), write]
         hasGrown = true
       }

@@ -1,11 +1,9 @@
-/** The transitive closure of a directed graph whose vertices are numbered from 0. */
+/** The transitive closure of the acyclic part of a directed graph whose vertices are numbered from 0. */
 export interface TransitiveClosure {
-  /**
-   * Whether a path leads from `a` to `b`. Ancestors are computed only for the acyclic part of the graph, so this is
-   * always false if `b` is on a cycle or downstream of one.
-   */
-  before(a: number, b: number): boolean
+  /** Undefined if the whole graph is acyclic. Only then does `hasPath` know every path. */
   readonly vertexOnCycle: number | undefined
+  /** Always false if `to` is on a cycle or downstream of one. */
+  hasPath(from: number, to: number): boolean
 }
 
 /** Sorts the vertices so that each follows its predecessors, leaving out those on or downstream of a cycle. */
@@ -50,5 +48,8 @@ export const transitiveClosureOf = (preds: readonly (readonly number[])[]): Tran
       bits[at] = (bits[at] as number) | (1 << (pred & 31))
     }
   }
-  return { before: (a, b) => (((bits[b * words + (a >> 5)] as number) >>> (a & 31)) & 1) === 1, vertexOnCycle }
+  return {
+    vertexOnCycle,
+    hasPath: (from, to) => (((bits[to * words + (from >> 5)] as number) >>> (from & 31)) & 1) === 1,
+  }
 }

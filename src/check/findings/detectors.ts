@@ -4,7 +4,7 @@ import { dirtyReadDetector } from './dirty-read.ts'
 import { disagreementDetector } from './disagreement.ts'
 import { convergedDetector, divergedDetector } from './diverged.ts'
 import { duplicateAppliedDetector } from './duplicate-applied.ts'
-import { type DetectorWithSkipHint, withSkipHint } from './event-skipping.ts'
+import { type DetectorWithSkipHint, skippingSendAndTimerEvents } from './event-skipping.ts'
 import { falseSuspicionDetector } from './false-suspicion.ts'
 import { invariantBrokenDetector } from './invariant-broken.ts'
 import { lostUpdateDetector } from './lost-update.ts'
@@ -16,27 +16,24 @@ import { staleReadDetector } from './stale-read.ts'
 import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
-/**
- * The detector for each kind of finding. Those wrapped in `withSkipHint` always skip events in which a node only sends
- * messages and sets timers. Others may bring a hint of their own.
- */
+/** Detectors that are not wrapped here may define `needsAllEventsFromUs` themselves. */
 const detectorsByName: { readonly [name in FindingName]: DetectorWithSkipHint } = {
-  'stale-read': withSkipHint(staleReadDetector),
-  'new-then-old': withSkipHint(newThenOldDetector),
+  'stale-read': skippingSendAndTimerEvents(staleReadDetector),
+  'new-then-old': skippingSendAndTimerEvents(newThenOldDetector),
   'acked-write-lost': ackedWriteLostDetector,
   'unacked-but-kept': unackedButKeptDetector,
   'dirty-read': dirtyReadDetector,
-  'lost-update': withSkipHint(lostUpdateDetector),
-  'invariant-broken': withSkipHint(invariantBrokenDetector),
+  'lost-update': skippingSendAndTimerEvents(lostUpdateDetector),
+  'invariant-broken': skippingSendAndTimerEvents(invariantBrokenDetector),
   'split-brain': splitBrainDetector,
   'two-leaders': twoLeadersDetector,
   diverged: divergedDetector,
   converged: convergedDetector,
   'refused-at-live-node': refusedAtLiveNodeDetector,
-  'duplicate-applied': withSkipHint(duplicateAppliedDetector),
-  'out-of-order': withSkipHint(outOfOrderDetector),
-  'false-suspicion': withSkipHint(falseSuspicionDetector),
-  disagreement: withSkipHint(disagreementDetector),
+  'duplicate-applied': skippingSendAndTimerEvents(duplicateAppliedDetector),
+  'out-of-order': skippingSendAndTimerEvents(outOfOrderDetector),
+  'false-suspicion': skippingSendAndTimerEvents(falseSuspicionDetector),
+  disagreement: skippingSendAndTimerEvents(disagreementDetector),
 }
 
 /**

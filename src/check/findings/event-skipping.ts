@@ -21,10 +21,10 @@ export interface DetectorWithSkipHint<State = unknown> extends Detector<State> {
 }
 
 /**
- * Marks a detector as ignoring the events in which a node only sends messages and sets timers, so that the run can skip
- * it for those. This suits a detector that reads only operations, faults and notes (`Outbox.note`).
+ * Lets the run skip, for this detector, every event in which a node only sends messages and sets timers. This suits a
+ * detector that reads only operations, faults and notes (`Outbox.note`).
  */
-export const withSkipHint = (detector: Detector): DetectorWithSkipHint => ({
+export const skippingSendAndTimerEvents = (detector: Detector): DetectorWithSkipHint => ({
   ...detector,
   needsAllEventsFromUs: () => Infinity,
 })

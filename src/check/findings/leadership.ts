@@ -58,14 +58,8 @@ const nodesTouchedBy = ({ cause, effects }: TraceEvent): readonly NodeId[] => {
   return touched
 }
 
-/**
- * What a node believes it controls as a leader or lock holder, and in which term. `context.authority` is used if it
- * exists, because it is cheaper than building a `NodeView`.
- */
-const authorityOf = (
-  node: NodeId,
-  context: RunContext & { authority?(node: NodeId): Authority | undefined },
-): Authority | undefined => (context.authority ? context.authority(node) : context.view(node).authority)
+const authorityOf = (node: NodeId, context: RunContext): Authority | undefined =>
+  context.authority ? context.authority(node) : context.view(node).authority
 
 /**
  * Updates, after one event, which servers believe they are a leader or hold a lock; both count as leadership. A crashed

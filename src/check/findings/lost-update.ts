@@ -18,8 +18,8 @@ interface ReadModifyWrite {
 
 interface LostUpdateState {
   /**
-   * The value that each client last read from each key, keyed like `alice x`. An entry is removed when any operation of
-   * that client on that key ends, other than a successful read.
+   * The value that each client last read from each key, keyed like `alice x`. A read is the basis only of the client's
+   * next operation on that key. That operation uses up the entry, whatever its outcome.
    */
   readonly lastReads: ReadonlyMap<string, string>
   readonly updates: readonly ReadModifyWrite[]
@@ -101,8 +101,9 @@ export const lostUpdateDetector: Detector<LostUpdateState> = {
         updates = [...updates, update].slice(-MAX_UPDATES)
       }
       if (lastReads.has(clientKey)) {
-        lastReads = new Map(lastReads)
-        ;(lastReads as Map<string, string>).delete(clientKey)
+        const rest = new Map(lastReads)
+        rest.delete(clientKey)
+        lastReads = rest
       }
     }
     const same = lastReads === state.lastReads && updates === state.updates && findings === state.findings

@@ -94,9 +94,10 @@ const isOlder = (
   const isInitial = (candidate: string): boolean => ['null', '""', canonicalJson(context.initial)].includes(candidate)
 
   const isOlderWrite = (write: Operation): boolean => {
-    // Suppose that x goes from 0 to 1 (`write`) and back to 0. Reading 0 and then 1 is no anomaly if the 0 was the
-    // initial value. That is ruled out only if `write` finished before the read of 0 began.
-    if (isInitial(alreadySeen.value) && !succeededBefore(write, earlierReadOf(alreadySeen, read))) return false
+    // Suppose that x starts as 0, becomes 1 (`write`) and then 0 again. A read of 0 (`alreadySeen`) followed by a read
+    // of 1 (`value`) is no anomaly if the first read saw the initial 0.
+    const mayHaveSeenInitial = isInitial(alreadySeen.value) && !succeededBefore(write, earlierReadOf(alreadySeen, read))
+    if (mayHaveSeenInitial) return false
     if (succeededBefore(write, writeOfAlreadySeen)) return true
     const edges = state.predecessorEdges.get(key) ?? []
     if (succeededBefore(writeOfAlreadySeen, write) || isBuiltOn(edges, write.id, writeOfAlreadySeen.id)) return false

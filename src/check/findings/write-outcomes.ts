@@ -36,10 +36,10 @@ export interface TrackedWrite {
 
 interface TrackedWriteState extends TrackedWrite {
   /**
-   * When the fault-free period began in which this write was last checked. Null if the write has not been checked. Only
-   * one check is scheduled in each such period.
+   * One check of a write is scheduled per fault-free period. This identifies the period of the last check by its start.
+   * Null before the first check.
    */
-  readonly faultFreeSinceUsAtLastCheck: number | null
+  readonly lastCheckedPeriodStartUs: number | null
 }
 
 /** The state of a detector that follows writes to see whether the replicas keep them or lose them. */
@@ -123,7 +123,7 @@ const earliestCheckUs = (
 ): number => {
   let due = Number.POSITIVE_INFINITY
   for (const write of writes) {
-    if (write.faultFreeSinceUsAtLastCheck !== null && write.faultFreeSinceUsAtLastCheck === survival.faultFreeSinceUs)
+    if (write.lastCheckedPeriodStartUs !== null && write.lastCheckedPeriodStartUs === survival.faultFreeSinceUs)
       continue
     due = Math.min(due, settledAtUs(survival, write.clientOpEndedUs, context) ?? Number.POSITIVE_INFINITY)
   }
@@ -153,17 +153,18 @@ const checkTrackedWrites = (
     }
     if (!canCheckWriteForLoss(state.survival, write.key, write.invokedUs)) continue
     const isFinding = survives(write) === (options.fateToReport === 'kept')
-    const earlier = tentative.length === 0 ? undefined : tentative.find(isAbout(write))
-    if (earlier !== undefined) tentative = tentative.filter(finding => finding !== earlier)
+    const reported = tentative.length === 0 ? undefined : tentative.find(isAbout(write))
+    if (reported !== undefined) tentative = tentative.filter(finding => finding !== reported)
     const { faultFreeSinceUs } = state.survival
     stillTracked.push(
-      write.faultFreeSinceUsAtLastCheck === faultFreeSinceUs
+      write.lastCheckedPeriodStartUs === faultFreeSinceUs
         ? write
-        : { ...write, faultFreeSinceUsAtLastCheck: faultFreeSinceUs },
+        : { ...write, lastCheckedPeriodStartUs: faultFreeSinceUs },
     )
-    // The messages that a run was cut off from delivering might have changed the write's fate.
-    if (!isFinding || (earlier === undefined && context.isCutOff && !isQuiescent(context))) continue
-    const base = earlier ?? createFinding(options, write, context, atIndex, isFinal)
+    if (!isFinding) continue
+    // Report nothing new if the run ended before the replicas came to rest, because the write's fate was still open.
+    if (reported === undefined && context.isCutOff && !isQuiescent(context)) continue
+    const base = reported ?? createFinding(options, write, context, atIndex, isFinal)
     const finding = base.final === isFinal ? base : { ...base, final: isFinal }
     if (!finding.final) tentative = [...tentative, finding]
     else {
@@ -193,7 +194,7 @@ const newlyTrackedWrites = (
   return ops
     .flatMap(op => options.writesToTrack(op, context))
     .filter(write => !state.tracked.some(known => known.write === write.write && known.clientOp === write.clientOp))
-    .map(write => ({ ...write, faultFreeSinceUsAtLastCheck: null }))
+    .map(write => ({ ...write, lastCheckedPeriodStartUs: null }))
 }
 
 /**

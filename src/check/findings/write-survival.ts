@@ -14,7 +14,7 @@ interface PredecessorEdge {
   readonly atUs: number
   readonly node: NodeId
   /** The position of `op` in the log of `node`; null without a log. */
-  readonly index: number | null
+  readonly logIndex: number | null
   /**
    * Whether `node` had already applied `op` earlier in its log, and applied it again because it mistook a retry for a
    * new request.
@@ -31,14 +31,13 @@ interface PredecessorEdge {
  * What detectors record in order to tell whether a write survives, that is, has not been lost. A write survives if a
  * live replica holds it, or if it was superseded by a write that survives.
  *
- * Suppose that write B replaces write A, and consider the first replica on which this happens.
- * - If B has not returned to its client yet, or never returns, this is an ordinary overwrite, and B supersedes A.
- * - If B has already returned, it was accepted by replicas that did not hold A. B does not supersede A, so A may be
- *   lost.
- *
- * In two cases B supersedes A even though B has already returned:
+ * Write B supersedes write A if some replica applies B on top of A, and one of these holds:
+ * - B has not returned to its client yet. This is an ordinary overwrite.
  * - B is an append, so the value of A is still there.
  * - A retry made B take effect a second time, so B does follow A in the replica's log.
+ *
+ * Otherwise B was acknowledged before any replica had put it on top of A, and A may be lost. For example, the two sides
+ * of a partition acknowledge A and B. When it heals, last-writer-wins replaces A with B, which loses A.
  */
 export interface WriteSurvival {
   /**
@@ -55,7 +54,6 @@ export interface WriteSurvival {
   readonly faultFreeSinceUs: number | null
 }
 
-/** The record of which writes have survived on the replicas, as it is before a run's first event. */
 export const INITIAL_WRITE_SURVIVAL: WriteSurvival = {
   predecessorsByKey: new Map(),
   evictedUpToUs: new Map(),
@@ -74,18 +72,18 @@ const MAX_PREDECESSOR_EDGES_PER_KEY = 96
  */
 export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
-  for (const { key, op, predecessor, node, index: logIndex, keepsOldValue } of appliedWritesOf(event)) {
+  for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []
-    const index = typeof logIndex === 'number' ? logIndex : null
-    const isReapplied = known.some(
-      edge => edge.op === op && edge.node === node && (edge.index ?? index ?? 0) < (index ?? 0),
-    )
+    const logIndex = typeof index === 'number' ? index : null
+    const isReapplied =
+      logIndex !== null &&
+      known.some(edge => edge.op === op && edge.node === node && edge.logIndex !== null && edge.logIndex < logIndex)
     // Record only the first replica that replaces `predecessor` with `op`. Later replicas are merely catching up.
     if (!isReapplied && known.some(edge => edge.op === op && edge.predecessor === predecessor)) continue
     const responseUs =
       context.history.findLast(candidate => candidate.id === op)?.returnedUs ?? Number.POSITIVE_INFINITY
     const replacedAfterResponse = event.atUs > responseUs && !keepsOldValue
-    const edges = [...known, { op, predecessor, atUs: event.atUs, node, index, isReapplied, replacedAfterResponse }]
+    const edges = [...known, { op, predecessor, atUs: event.atUs, node, logIndex, isReapplied, replacedAfterResponse }]
     if (edges.length > MAX_PREDECESSOR_EDGES_PER_KEY)
       evictedUpToUs = new Map(evictedUpToUs).set(key, edges.shift()?.atUs ?? 0)
     predecessorsByKey = new Map(predecessorsByKey).set(key, edges)
@@ -100,14 +98,14 @@ export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, cont
  * The earliest time at which a write can be declared lost or kept. Undefined while a fault is active.
  *
  * The replicas get `context.settlingUs` to repair themselves. That time starts when the write's client stopped waiting
- * (`endedUs`) or when the last fault ended, whichever is later. Once the run has ended with nothing left to happen, any
- * write can be judged without waiting.
+ * or when the last fault ended, whichever is later. Once the run has ended with no events pending, any write can be
+ * judged without waiting.
  */
-export const settledAtUs = (state: WriteSurvival, endedUs: number, context: RunContext): number | undefined => {
+export const settledAtUs = (state: WriteSurvival, clientOpEndedUs: number, context: RunContext): number | undefined => {
   if (state.faultFreeSinceUs === null || context.faulty) return undefined
   return context.ended && !context.isCutOff
-    ? Math.min(context.nowUs, endedUs)
-    : Math.max(state.faultFreeSinceUs, endedUs) + context.settlingUs
+    ? Math.min(context.nowUs, clientOpEndedUs)
+    : Math.max(state.faultFreeSinceUs, clientOpEndedUs) + context.settlingUs
 }
 
 /**

@@ -24,7 +24,7 @@ export interface JepsenEntry {
 export const keywordNameOf = (value: Edn): string => ednToName(value).replace(/^:/, '')
 
 /** Whether a Jepsen process is `:nemesis`, the one that injects faults. */
-export const isNemesis = (process: Edn): boolean => keywordNameOf(process) === 'nemesis'
+export const isDefaultNemesisProcess = (process: Edn): boolean => keywordNameOf(process) === 'nemesis'
 
 export const isNonNil = (value: Edn | undefined): value is Edn => value !== undefined && value.is !== 'nil'
 

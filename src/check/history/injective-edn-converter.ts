@@ -8,8 +8,8 @@ import { ednText } from './edn-json.ts'
  * this within one file are kept as EDN source text instead. All others are converted plainly, so that ordinary reports
  * stay readable.
  *
- * Use it in two passes: convert every value, call `resolveCollisions`, and convert all values again if that call
- * returns true.
+ * Use it in two passes: convert every value, call `resolveCollisions`, and convert all values again if it
+ * `hasCollisions`.
  */
 export class InjectiveEdnConverter<PlainResult extends Json> {
   readonly #convertPlainly: (value: Edn) => PlainResult
@@ -22,30 +22,34 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
   }
 
   /**
-   * Converts a value, or returns its EDN source text if another value is known to convert to the same result. A value
-   * that converts to null, or to its own source text as a number does, is always converted plainly.
+   * Converts a value, and records the result for `resolveCollisions`. After that call, a value that collides with
+   * another is converted to its EDN source text.
    */
   convert(value: Edn): PlainResult | string {
     const converted = this.#convertPlainly(value)
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
     const sourceText = typeof converted === 'number' && value.is === 'number' ? text : ednText(value)
-    if (this.#collidingResults.has(text)) return sourceText === text || converted === null ? converted : sourceText
+    if (this.#collidingResults.has(text)) {
+      // Of `1` and `"1"`, only the string needs its source text. Nil stays null, the checkers' "no value".
+      const keepsPlainResult = sourceText === text || converted === null
+      return keepsPlainResult ? converted : sourceText
+    }
     const seen = this.#sourceTextsByResult.get(text)
     if (seen === undefined) this.#sourceTextsByResult.set(text, [sourceText])
     else if (!seen.includes(sourceText)) seen.push(sourceText)
     return converted
   }
 
-  /**
-   * Makes `convert` distinguish the values for which it has so far returned the same result. Call this after converting
-   * every value once. Returns whether there are any such values.
-   */
-  resolveCollisions(): boolean {
+  /** Makes `convert` distinguish the values for which it has so far returned the same result. */
+  resolveCollisions(): void {
     for (const [text, values] of this.#sourceTextsByResult) if (values.length > 1) this.#collidingResults.add(text)
     // A colliding value is replaced with its EDN source text, which may equal the plain result of a third value. So
     // mark the source texts as colliding too.
     for (const text of this.#collidingResults)
       for (const sourceText of this.#sourceTextsByResult.get(text) ?? []) this.#collidingResults.add(sourceText)
+  }
+
+  get hasCollisions(): boolean {
     return this.#collidingResults.size > 0
   }
 }

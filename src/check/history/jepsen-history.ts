@@ -149,7 +149,7 @@ export const convertJepsenHistory = (
   file: string,
   { independent = false, initial }: HistoryParsingOptions,
 ): Omit<ParsedHistory, 'format'> => {
-  const { pairs: recorded, times, nemesis, withoutCall } = pairEntries(entries, file)
+  const { pairs: recorded, timeUnit, nemesisEntryCount, unmatchedInfoCount } = pairEntries(entries, file)
   const pairs = markTransactions(recorded.map(pair => extractIndependentKey(pair, independent, file)))
   const mutex = pairs.some(isMutex)
   const nonMutex = mutex ? pairs.find(pair => !isMutex(pair)) : undefined
@@ -167,18 +167,17 @@ export const convertJepsenHistory = (
   }
   const hasOnlyAddsAndReads = pairs.every(({ kind }) => kind === 'add' || kind === 'read')
   const context = { file, convention, hasOnlyAddsAndReads, appendedObjects, ...converters }
-  const first = convert(pairs, context)
-  const collided = Object.values(converters)
-    .map(converter => converter.resolveCollisions())
-    .includes(true)
-  const { history, ...dropped } = collided ? convert(pairs, context) : first
+  const firstPass = convert(pairs, context)
+  for (const converter of Object.values(converters)) converter.resolveCollisions()
+  const hasCollisions = Object.values(converters).some(converter => converter.hasCollisions)
+  const { history, ...dropped } = hasCollisions ? convert(pairs, context) : firstPass
+  // The values of keys with appends bypass `valueConverter`, so their initial value has to bypass it too.
+  const initialNeedsConversion = hasCollisions && initial !== undefined && appendedObjects.size === 0
   return {
     history,
-    times,
-    skipped: { ...dropped, nemesis, withoutCall },
+    timeUnit,
+    skipped: { ...dropped, nemesis: nemesisEntryCount, withoutCall: unmatchedInfoCount },
     ...(mutex ? { model: 'mutex' } : {}),
-    ...(collided && initial !== undefined && appendedObjects.size === 0
-      ? { initial: stateOf(initialValueToEdn(initial), context) }
-      : {}),
+    ...(initialNeedsConversion ? { initial: stateOf(initialValueToEdn(initial), context) } : {}),
   }
 }

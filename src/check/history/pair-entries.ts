@@ -3,7 +3,7 @@ import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { toShortText } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { ednText, ednToName } from './edn-json.ts'
-import { isNemesis, type JepsenEntry } from './entry.ts'
+import { isDefaultNemesisProcess, type JepsenEntry } from './entry.ts'
 
 /**
  * The kinds of operation as a Jepsen file records them. A mutex's `acquire` and `release` are later converted to `cas`
@@ -18,45 +18,43 @@ const types: readonly string[] = ['invoke', 'ok', 'fail', 'info']
 export interface EntryPair {
   readonly kind: RecordedKind
   readonly invocation: JepsenEntry
-  /** The line or record number of the invocation (see `PairingResult.times`), which serves as its time. */
+  /** The invocation's position in the file, which serves as its time. */
   readonly invokedAt: number
   /** The entry that ended the operation. Its type is `ok`, `fail` or `info`. */
   readonly completion?: JepsenEntry | undefined
-  /** The line or record number of the completion. */
   readonly completedAt?: number
 }
 
 interface PairingResult {
   readonly pairs: readonly EntryPair[]
-  /**
-   * What `invokedAt` and `completedAt` count, since positions in the file serve as times. They are normally line
-   * numbers (`lines`). If entries share a line, the entries themselves are numbered instead (`records`).
-   */
-  readonly times: 'lines' | 'records'
-  /** How many entries of the nemesis, Jepsen's fault injector, were skipped. */
-  readonly nemesis: number
-  /** How many `:info` entries were skipped because they match no invocation. */
-  readonly withoutCall: number
+  /** What positions count: normally `lines`, but entries (`records`) if some entries share a line. */
+  readonly timeUnit: 'lines' | 'records'
+  readonly nemesisEntryCount: number
+  readonly unmatchedInfoCount: number
 }
 
 const kindOf = ({ f }: JepsenEntry): RecordedKind | undefined => recordedKinds.find(kind => kind === f)
 
-/** Whether an entry comes from a nemesis. Tests with several nemeses give them names like `:clock-nemesis`. */
-const injectsFault = (entry: JepsenEntry): boolean =>
-  isNemesis(entry.process) || (kindOf(entry) === undefined && ednToName(entry.process).includes('nemesis'))
+/**
+ * Tests with several nemeses give them names like `:clock-nemesis`. A process with such a name still counts as a client
+ * when its `:f` is a known operation.
+ */
+const isNemesisEntry = (entry: JepsenEntry): boolean =>
+  isDefaultNemesisProcess(entry.process) ||
+  (kindOf(entry) === undefined && ednToName(entry.process).includes('nemesis'))
 
 /**
- * Pairs each process's calls with their completions, and leaves out the entries of the nemesis, which injects faults.
- * The order of the entries is their order in time. An `:info` ends a call without a response: the operation is
- * indeterminate, and the process may call again.
+ * Pairs each process's invocations with their completions, and leaves out the entries of the nemesis, which injects
+ * faults. The order of the entries is their order in time. An `:info` ends an operation without a response, and the
+ * process may invoke another. An `:info` that matches no invocation is skipped.
  * @throws BadHistory
  */
 export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingResult => {
-  const entries = all.filter(entry => !injectsFault(entry))
+  const entries = all.filter(entry => !isNemesisEntry(entry))
   const byLine = entries.every((entry, at) => entry.line > (entries[at - 1]?.line ?? 0))
   const open = new Map<string, number>()
   const pairs: EntryPair[] = []
-  let withoutCall = 0
+  let unmatchedInfoCount = 0
   for (const [order, entry] of entries.entries()) {
     const { line, type, f } = entry
     const fail = (reason: string): never => {
@@ -66,7 +64,7 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
     const at = open.get(process) ?? pairs.length
     const running = pairs[at]
     if (type === 'info' && running === undefined) {
-      withoutCall += 1
+      unmatchedInfoCount += 1
       continue
     }
     if (!types.includes(type)) fail(`unknown type "${toShortText(type)}"; use one of ${types.join(', ')}`)
@@ -96,7 +94,8 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
       }
     }
   }
-  return { pairs, times: byLine ? 'lines' : 'records', nemesis: all.length - entries.length, withoutCall }
+  const nemesisEntryCount = all.length - entries.length
+  return { pairs, timeUnit: byLine ? 'lines' : 'records', nemesisEntryCount, unmatchedInfoCount }
 }
 
 /** The operation's completion if it is an `:ok`. A `:fail` or `:info` carries no result, so its value is of no use. */

@@ -6,8 +6,8 @@ import type { ModelName } from '../model.ts'
 export interface ParsedHistory {
   readonly history: History
   readonly format: 'netsplit' | 'jepsen-log' | 'jepsen-txt' | 'jepsen-edn' | 'jepsen-json'
-  /** The unit of the operations' times. In Jepsen's formats, a time is just the number of a line or of a record. */
-  readonly times: 'microseconds' | 'lines' | 'records'
+  /** In Jepsen's formats, an operation's time is just the number of its line, or of its entry (`records`). */
+  readonly timeUnit: 'microseconds' | 'lines' | 'records'
   /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
   readonly model?: ModelName
   readonly skipped?: IgnoredByParserCounts

@@ -60,7 +60,7 @@ const readCleanedText = (text: string, file: string, options: HistoryParsingOpti
   const format = detectFormat(text)
   switch (format) {
     case 'netsplit':
-      return { ...readNetsplitHistory(text, file), format, times: 'microseconds' }
+      return { ...readNetsplitHistory(text, file), format, timeUnit: 'microseconds' }
     case 'jepsen-edn':
       return { ...convertJepsenHistory(readJepsenEdn(text, file, 'edn'), 'knossos', file, options), format }
     case 'jepsen-json':

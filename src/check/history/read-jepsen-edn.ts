@@ -2,7 +2,7 @@ import { toShortText } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { type Edn, EdnReader, type EdnSyntax, stripTags } from './edn.ts'
 import { ednToName } from './edn-json.ts'
-import { isNemesis, isNonNil, type JepsenEntry, keywordNameOf } from './entry.ts'
+import { isDefaultNemesisProcess, isNonNil, type JepsenEntry, keywordNameOf } from './entry.ts'
 
 type Fields = ReadonlyMap<string, Edn>
 
@@ -27,7 +27,7 @@ const entryOf = (fields: Fields, line: number, file: string): JepsenEntry => {
     throw new BadHistory(file, line, `the operation has no :${name}; each needs :process, :type and :f`)
   }
   const process = requireField('process')
-  if (isNemesis(process)) return { line, process, type: 'info', f: '' }
+  if (isDefaultNemesisProcess(process)) return { line, process, type: 'info', f: '' }
   const error = fields.get('error')
   return {
     line,

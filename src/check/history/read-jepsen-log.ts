@@ -2,7 +2,7 @@ import { toShortText } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { type Edn, EdnReader, parseEdnAtom } from './edn.ts'
 import { ednToName } from './edn-json.ts'
-import { isNemesis, isNonNil, type JepsenEntry } from './entry.ts'
+import { isDefaultNemesisProcess, isNonNil, type JepsenEntry } from './entry.ts'
 
 /** The logger's name before an operation. Depending on the logging pattern, a dash, a colon or a space follows it. */
 const logger = /\bjepsen\.(?:util|print)(?:\s*[-:])?\s+/
@@ -65,7 +65,7 @@ const firstValue = (text: string, line: number, file: string): Edn | undefined =
 const entryOf = (row: string, line: number, file: string): JepsenEntry => {
   const [, name = row.split(/\s/, 1)[0] ?? '', type, f = '', rest = ''] = operation.exec(row) ?? []
   const process = parseEdnAtom(name, line)
-  if (isNemesis(process)) return { line, process, type: 'info', f }
+  if (isDefaultNemesisProcess(process)) return { line, process, type: 'info', f }
   if (type === undefined || (type === 'ok' && (f === 'read' || f === 'get') && rest === '')) {
     const found = toShortText(row.replace(/\s+/g, ' '))
     throw new BadHistory(file, line, `"${found}" is not an operation like "0 :ok :read 1"; complete or remove the line`)
