@@ -72,7 +72,7 @@ const INTERMITTENT_FAULT_PERIOD_MS = 2000
 const INTERMITTENT_FAULT_DURATION_MS = 550
 
 const recurringCommands = (
-  { cartIntervalMs, paymentIntervalMs, cause, faultStartMs }: Incident,
+  { cartIntervalMs, paymentIntervalMs, cause, faultStartMs, affectedDb, dbs }: Incident,
   fromMs: number,
 ): readonly string[] => [
   ...periodicCommands(fromMs, cartIntervalMs, (ms, count) =>
@@ -83,7 +83,7 @@ const recurringCommands = (
     cause.intermittentEndScript === undefined || ms < faultStartMs
       ? ''
       : `${scheduleAt(cause.faultScript, ms)} ${scheduleAt(cause.intermittentEndScript, ms + INTERMITTENT_FAULT_DURATION_MS)}`,
-  ),
+  ).map(script => substituteDb(script, affectedDb, dbs)),
 ]
 
 /** Adds the commands to the run, and simulates the next `INCIDENT_ROUND_MS`. */
