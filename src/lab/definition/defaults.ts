@@ -1,18 +1,17 @@
-/** The defaults for fields that a lab file leaves out. `labSchema` says what each field means. */
+/** The defaults for fields that a lab file leaves out, under their YAML keys. `labSchema` describes each. */
 export const labDefaults = {
   seed: 1,
   settlingMs: 2000,
   deadlineMs: 2000,
   openAtMs: 0,
   paceMsPerS: 1000,
+  /** The values that writes make up: 1, 2, 3 or A, B, C. */
   values: 'numbers',
+  /** The value of every data key before the first write. */
   initial: null,
   invariants: [],
   verdicts: ['linearizable'],
-  titles: [],
   cards: {},
-  words: {},
-  called: {},
   story: {},
 } as const
 

@@ -36,13 +36,10 @@ const withoutUiOptions = ({ restarts, ...knob }: KnobDefinition): KnobDefinition
 
 /**
  * A hash of the parts of a lab that can alter a trace. A run code carries the hash, to detect that the lab has changed
- * since the code was made. A lesson's prose, goals and claims do not affect it, but the labels of keys and knobs do.
+ * since the code was made.
  *
- * The hash joins four digests of three characters each:
- * - nodes, roles, addresses, workloads, `values`, the end time and the deadline;
- * - the revisions of the protocols and the simulator;
- * - the network;
- * - groups, keys, knobs and the script.
+ * Only whole hashes are compared, and the labels of keys and knobs count although they alter no trace. Do not simplify
+ * either: existing run codes would then warn that their labs have changed.
  */
 export const labHash = (definition: LabDefinition, registry: ProtocolRegistry): string => {
   const { nodes, roles, addresses, workloads, values, untilMs, deadlineMs, network, groups, keys, script } = definition

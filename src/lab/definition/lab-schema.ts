@@ -276,10 +276,7 @@ export const labSchema = z.strictObject({
 
 /** A lab as written in its file, with an id and a title filled in. `resolveLab` turns it into a runnable `Lab`. */
 export type LabDefinition = DeepReadonly<Omit<z.infer<typeof labSchema>, 'title' | 'about'>> & {
-  /**
-   * The id of the lab's lesson, or else the lab file's name. Run codes include it, so it may contain only the
-   * characters `a-z0-9/-`.
-   */
+  /** Names the lab in run codes: the id of its lesson, the name of a bundled lab, or the path of a user's lab file. */
   readonly id: string
   readonly title: string
 }

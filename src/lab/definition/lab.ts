@@ -33,10 +33,7 @@ export interface LabNode {
   /** The name of the node's `LabRole`, the template that supplies its protocol and options. */
   readonly role: string
   readonly kind: 'server' | 'client'
-  /**
-   * A client's home server, if any. The client has a low-latency link to that server, and stays on its side in a
-   * partition.
-   */
+  /** The server, if any, to which a client has a low-latency link, and on whose side it stays in a partition. */
   readonly at: NodeId | null
   /** The protocol options in which this node differs from its role. */
   readonly config: ProtocolConfig
@@ -129,10 +126,10 @@ export interface LabKey {
   readonly letter: string
   readonly label: string
   /**
-   * The sentence that the story shows when the learner presses `letter`. Null to derive it from `label`, and empty for
-   * no sentence.
+   * Replaces the story's sentence about the key press, which is otherwise built from `label`. An empty text leaves the
+   * press out of the story.
    */
-  readonly storyText: string | null
+  readonly storyTextOverride: string | null
   readonly commands: readonly ScheduledCommand[]
 }
 
@@ -154,11 +151,10 @@ export interface Workload {
   readonly keys: readonly string[]
   readonly startUs: number
   readonly endUs: number
-  /** The maximum number of operations per client. */
   readonly count: number
 }
 
-/** A run that a lab file specifies, such as a goal's solution: complete `RunInputs`, plus texts for display. */
+/** A run that a lab file declares, such as a goal's solution. It can be passed as `RunInputs`. */
 export interface RunRecipe {
   /**
    * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
@@ -196,10 +192,7 @@ export interface Prediction {
   }[]
 }
 
-/**
- * One of the conditions that make up a goal, shown with its own check mark. A goal's steps have no order: all must hold
- * at the same moment.
- */
+/** One of the conditions that make up a goal, shown with its own check mark. A lab file calls it a step. */
 export interface GoalStep {
   readonly description: string
   readonly when: Condition
@@ -214,25 +207,21 @@ export interface GoalStep {
 export interface Goal {
   readonly id: string
   readonly description: string
-  /**
-   * The parts of `when`, each shown with its own check mark. They have no order, and must all hold at the same moment.
-   * Empty if the lab file gives the goal as a single condition.
-   */
+  /** The conditions that `when` joins with "and". Empty if the lab file gives the goal as a single condition. */
   readonly steps: readonly GoalStep[]
   readonly when: Condition
-  /** The goal counts as reached only while these knobs have these values. */
   readonly settings: KnobSettings
   /**
-   * The knobs that the learner must change to reach the goal. `lesson check` verifies that its trial runs miss the goal
-   * if any one of these knobs stays as it is when the page opens.
+   * The lab file's `needs`. Only `lesson check` reads it, and fails if it can reach the goal without changing one of
+   * these knobs.
    */
   readonly requiredKnobs: readonly string[]
   /**
-   * Whether `lesson check` verifies that two shortcuts fail to reach the goal: setting every offered knob to the last
-   * of its values, and pressing each offered key once.
+   * The lab file's `tradeoff: true`. `lesson check` then fails if a learner can reach the goal without thinking: by
+   * turning everything on (each offered knob to its last value), or by pressing each offered key once.
    */
   readonly mustResistBruteForce: boolean
-  /** The explanation that is shown once the goal is reached. It must be true of every run that reaches the goal. */
+  /** Must be true of every run that reaches the goal. */
   readonly reason: string | null
   /**
    * Conditions that end the attempt as a failure, each with the reason that the learner is given.
@@ -291,28 +280,27 @@ export interface PuzzleExplanation {
 /** A statement about many runs, such as "reads are sometimes stale", which is verified by simulation. */
 export interface Claim {
   readonly id: string
-  /**
-   * The setups in which the claim must hold, such as one for each value of a knob. Each is simulated with `seedCount`
-   * seeds.
-   */
+  /** The claim must hold for each of these runs, such as one for each value of a knob. */
   readonly variants: readonly RunRecipe[]
   /** How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`. */
   readonly seedCount: number
   /**
-   * If set, the claim is checked by enumerating all interleavings of the requests and their messages, instead of by
-   * trying seeds. `expectedFrequency` then says what share of the interleavings must show this finding.
+   * If set, the runs are all interleavings of the requests and their messages, and `expect` is this finding.
+   * `seedCount`, `measure` and its bounds are then ignored.
    */
   readonly findingToCount: FindingName | null
-  /** The condition that is tested at the end of each simulated run. Null if only `measure` is checked. */
+  /** The condition that is tested at the end of each run. Null if only `measure` is checked. */
   readonly expect: Condition | null
-  /** In how many runs the condition `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. */
+  /** In how many runs `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. */
   readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
   /**
-   * The measure that must lie between `atLeast` and `atMost`, where null means no bound. A sum or count is averaged
-   * over the runs. Any other statistic, such as a p99, is taken over the samples of all runs together.
+   * Null if only `expect` is checked. A sum or count is averaged over the runs. Any other statistic, such as a p99, is
+   * taken over the samples of all runs together.
    */
   readonly measure: MeasureSelector | null
+  /** The lower bound for `measure`, if any. */
   readonly atLeast: number | null
+  /** The upper bound for `measure`, if any. */
   readonly atMost: number | null
 }
 
@@ -355,16 +343,13 @@ export interface StalenessExperiment {
   readonly key: string
 }
 
-/**
- * The fields that a `Lab` copies from its definition, with defaults filled in. `settlingMs` and `deadlineMs` are left
- * out, because a `Lab` holds them in µs.
- */
-type FromDefinition = Required<
+/** `settlingMs` and `deadlineMs` are left out, because a `Lab` holds them in µs. */
+type FieldsCopiedFromDefinition = Required<
   Pick<LabDefinition, 'id' | 'title' | Exclude<keyof typeof labDefaults, 'settlingMs' | 'deadlineMs'>>
 >
 
 /** A runnable, immutable lab, with names resolved, commands and conditions parsed, and defaults filled in. */
-export interface Lab extends FromDefinition {
+export interface Lab extends FieldsCopiedFromDefinition {
   readonly definition: LabDefinition
   /** The nodes in the order of the lab file, which is also their order in sequence diagrams. */
   readonly nodes: readonly LabNode[]
@@ -382,6 +367,12 @@ export interface Lab extends FromDefinition {
   readonly map: MapPositions
   /** The labelled outlines around groups of nodes on the map. */
   readonly zones: readonly Zone[]
+  /** The names of places along the upper edge of the map. */
+  readonly titles: readonly string[]
+  /** What the screen calls a node, where that is not its id. */
+  readonly called: { readonly [node: string]: string }
+  /** What the screen shows in place of a value, role or state. */
+  readonly words: { readonly [value: string]: string }
   /** When a non-interactive run ends. */
   readonly untilUs: number
   /**
@@ -394,6 +385,7 @@ export interface Lab extends FromDefinition {
   /** The data type, such as a register or a counter, that the checkers assume for each key. */
   readonly model: ModelName
   readonly knobs: readonly Knob[]
+  /** The keyboard keys that the lab binds to commands. */
   readonly keys: readonly LabKey[]
   /** The names of the nodes, groups, lab keys, knobs and prices that commands and conditions may use. */
   readonly names: LabNames
@@ -410,9 +402,6 @@ export interface Lab extends FromDefinition {
   readonly goals: readonly Goal[]
   readonly puzzle: Puzzle | null
   readonly claims: readonly Claim[]
-  /**
-   * A hash of the parts of the lab that can alter a trace (`labHash`). A run code carries the hash, to detect that the
-   * lab has changed since the code was made.
-   */
+  /** See `labHash`. */
   hash(): string
 }

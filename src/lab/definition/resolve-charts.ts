@@ -1,7 +1,7 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { type MeasureSelector, parseMeasure } from '../language/measure-selector.ts'
-import { RATE_COUNTERS } from '../story/rate-counts.ts'
+import { COUNTED_NODES_BY_MEASURE } from '../story/rate-counts.ts'
 import type { Lab, LabChart, StalenessExperiment } from './lab.ts'
 import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
 import type { ChartDefinition, StalenessExperimentDefinition } from './numbers-schema.ts'
@@ -22,15 +22,15 @@ const resolveTable = (
 })
 
 /**
- * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of `RATE_COUNTERS`, without a
- * statistic such as `p99`.
+ * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of `COUNTED_NODES_BY_MEASURE`,
+ * without a statistic such as `p99`.
  */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureSelector => {
   const selector = parseAt(path, () => parseMeasure(measure, names))
-  if (selector.name in RATE_COUNTERS && selector.statistic === undefined) return selector
+  if (selector.name in COUNTED_NODES_BY_MEASURE && selector.statistic === undefined) return selector
   throw new LabError(
     path,
-    `"${measure}" has no rate; use one of ${Object.keys(RATE_COUNTERS).join(', ')}, without a statistic.`,
+    `"${measure}" has no rate; use one of ${Object.keys(COUNTED_NODES_BY_MEASURE).join(', ')}, without a statistic.`,
   )
 }
 

@@ -24,14 +24,14 @@ import { resolveWorkloads } from './resolve-workloads.ts'
 
 const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKey[] =>
   Object.entries(definition.keys ?? {}).map(([letter, key]) => {
-    const { do: text, label, tells: storyText = null } = typeof key === 'string' ? { do: key, label: key } : key
+    const { do: text, label, tells = null } = typeof key === 'string' ? { do: key, label: key } : key
     const path = typeof key === 'string' ? ['keys', letter] : ['keys', letter, 'do']
     const commands = parseAt(path, () => parseScript(text, names))
     if (commands.length === 0)
       throw new LabError(path, `the key ${letter} does nothing; write commands like crash(n1).`)
     if (commands.some(command => command.do.verb === 'key'))
       throw new LabError(path, 'a key cannot press another key; write out what it does.')
-    return { letter, label, storyText, commands }
+    return { letter, label, storyTextOverride: tells, commands }
   })
 
 /** The keyboard letters that the lab binds to commands or knobs. Throws LabError if a letter is bound twice. */
@@ -141,9 +141,10 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     zones: resolveZones(definition.zones ?? {}, names, ['zones']),
     ...resolveNetwork(definition, nodes, names),
     groups: names.groups,
-    // `words` maps a value to the text that the screen shows in its place. Any value may be looked up, even
-    // `constructor`, so the object has no prototype.
-    words: Object.assign(Object.create(null), withDefaults.words),
+    titles: definition.titles ?? [],
+    called: definition.called ?? {},
+    // Any value may be looked up, even `constructor`, so the object has no prototype.
+    words: Object.assign(Object.create(null), definition.words),
     addresses: resolveAddresses(definition, nodes),
     settlingUs: msToUs(withDefaults.settlingMs),
     deadlineUs: msToUs(withDefaults.deadlineMs),

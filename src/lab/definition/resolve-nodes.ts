@@ -29,8 +29,8 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
 }
 
 /**
- * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name, into node ids. Words such as
- * `leader`, whose meaning depends on a running cluster, are rejected. Throws a LabError at `path`.
+ * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name. Throws a LabError at `path`, also for
+ * a changing role such as `leader`.
  */
 export const parseNodes = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   parseAt(path, () => {
@@ -49,10 +49,11 @@ const createNode = (
   nodeDefinition: NodeDefinition,
   { kind }: LabRole,
   config: ProtocolConfig,
-): Omit<LabNode, 'at'> => ({
+): LabNode => ({
   id: nodeId(name),
   role: nodeDefinition.role,
   kind,
+  at: null,
   config,
   clock: {
     offsetUs: Math.round((nodeDefinition.clock?.offsetMs ?? 0) * 1000),
@@ -69,7 +70,7 @@ export const resolveNodes = (
   registry: ProtocolRegistry,
 ): readonly LabNode[] => {
   const seen = new Set<string>()
-  const nodes = Object.entries(definition.nodes).flatMap(([pattern, nodeDefinition]) => {
+  const entries = Object.entries(definition.nodes).flatMap(([pattern, nodeDefinition]) => {
     const path = ['nodes', pattern]
     const role = Object.hasOwn(roles, nodeDefinition.role) ? roles[nodeDefinition.role] : undefined
     if (role === undefined)
@@ -86,14 +87,15 @@ export const resolveNodes = (
       checkName(name, path)
       if (seen.has(name)) throw new LabError(path, `the node ${name} appears twice; remove one.`)
       seen.add(name)
-      return { ...createNode(name, nodeDefinition, role, config), own: nodeDefinition, path }
+      return { node: createNode(name, nodeDefinition, role, config), homeName: nodeDefinition.at, path }
     })
   })
-  if (nodes.length === 0) throw new LabError(['nodes'], 'a lab needs at least one node, like n1: {role: store}.')
-  return nodes.map(({ own: nodeDefinition, path, ...node }) => ({
-    ...node,
-    at: nodeDefinition.at === undefined ? null : requireNode(nodeDefinition.at, nodes, [...path, 'at']),
-  }))
+  if (entries.length === 0) throw new LabError(['nodes'], 'a lab needs at least one node, like n1: {role: store}.')
+  const nodes = entries.map(({ node }) => node)
+  return entries.map(
+    ({ node, homeName, path }): LabNode =>
+      homeName === undefined ? node : { ...node, at: requireNode(homeName, nodes, [...path, 'at']) },
+  )
 }
 
 /** The names of a lab's nodes and groups. A group may include groups that are defined before it. Throws LabError. */

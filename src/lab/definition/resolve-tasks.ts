@@ -30,17 +30,17 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 }
 
 /**
- * Turns a run as written in a lab file into one that can be simulated. Throws LabError.
- *
- * A claim can repeat its run with different values, and `variantValues` holds the values for one repetition. An entry
- * named after a knob sets that knob. Any other entry fills a placeholder: `{who: 'bob'}` replaces `$who` in the
- * commands with `bob`.
+ * The values for one variant of a claim's run. An entry named after a knob sets that knob. Any other entry fills a
+ * placeholder: `{who: 'bob'}` replaces `$who` in the commands with `bob`.
  */
+type VariantValues = { readonly [knobOrPlaceholder: string]: string }
+
+/** Turns a run as written in a lab file into one that can be simulated. Throws LabError. */
 export const resolveRunRecipe = (
   run: RunDefinition,
   { names, seed, untilUs }: RunDefinitionContext,
   path: DefinitionPath,
-  variantValues: KnobSettings = {},
+  variantValues: VariantValues = {},
 ): RunRecipe => {
   const isKnob = ([name]: readonly [string, string]): boolean => Object.hasOwn(names.knobs, name)
   const variant = Object.entries(variantValues)
@@ -64,8 +64,8 @@ export const resolveRunRecipe = (
  * Every way to pick one value for each name: `{a: [1, 2], b: [3, 4]}` gives a=1 b=3, a=1 b=4, a=2 b=3 and a=2 b=4, in
  * this order. An empty object gives a single, empty combination.
  */
-export const valueCombinations = (over: { readonly [name: string]: readonly string[] }): readonly KnobSettings[] =>
-  Object.entries(over).reduce<readonly KnobSettings[]>(
+export const valueCombinations = (over: { readonly [name: string]: readonly string[] }): readonly VariantValues[] =>
+  Object.entries(over).reduce<readonly VariantValues[]>(
     (result, [name, values]) => result.flatMap(combination => values.map(value => ({ ...combination, [name]: value }))),
     [{}],
   )

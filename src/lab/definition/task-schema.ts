@@ -52,7 +52,7 @@ const step = z.strictObject({
   now: text.exactOptional().describe('How far it is, with measures in braces: `{waiting of alice} s so far`.'),
 })
 
-const lost = z
+const deadEnds = z
   .array(
     z.strictObject({
       when: condition.describe('Once this condition holds, the attempt has failed.'),
@@ -76,22 +76,26 @@ export const goalSchema = z
       .max(4)
       .exactOptional()
       .describe('Instead of `when`: conditions that must hold together, each shown with a tick of its own.'),
-    knobs: knobs.exactOptional().describe('Values that knobs must have for it to count.'),
+    knobs: knobs.exactOptional().describe('The goal counts as reached only while these knobs have these values.'),
     needs: z
       .array(text)
       .min(1)
       .exactOptional()
-      .describe('The switches without which it cannot be reached: `[repair]`. `lesson check` tests each.'),
+      .describe(
+        'The names of knobs that the learner must change: `[repair]`. Only `lesson check` uses them, to test that the goal needs each.',
+      ),
     tradeoff: z
       .boolean()
       .exactOptional()
-      .describe('Neither the highest settings nor pressing each key once may reach it. `lesson check` tries both.'),
+      .describe(
+        'Makes `lesson check` test that the goal is reached neither by setting each knob to its last value nor by pressing each key once.',
+      ),
     tips: z
       .array(text)
       .length(3, 'a goal has three tips, each stronger than the one before')
       .exactOptional()
       .describe('Three tips, each stronger than the one before.'),
-    lost,
+    lost: deadEnds,
     why: text
       .max(150, 'keep it to two lines of the screen, 150 characters')
       .exactOptional()
@@ -134,7 +138,7 @@ export const puzzleSchema = z.strictObject({
     .refine(days => [2, 3, 4].includes(Object.keys(days).length), 'a puzzle has two to four days')
     .exactOptional()
     .describe('For "make it hold": the runs on which the chosen switches are tried, by name.'),
-  lost,
+  lost: deadEnds,
   tips: z
     .array(text)
     .length(3, 'a puzzle has three tips: a question, the idea, the keys')
@@ -149,7 +153,11 @@ export const puzzleSchema = z.strictObject({
       works: text.describe('Why that worked. It has to be true of every winning solution.'),
       tempting: text.describe('Why the tempting way fails.'),
       production: text.describe('What to do in production.'),
-      at: condition.exactOptional().describe('The run stops when this condition first holds (default: at its end).'),
+      at: condition
+        .exactOptional()
+        .describe(
+          'The decisive moment: the replay for the explanation stops when this condition first holds (default: at its end).',
+        ),
       day: z
         .number()
         .int()

@@ -2,12 +2,11 @@ import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { nodeOfTransition } from './transitions.ts'
 
-/**
- * `orders` is the number of distinct interleavings of a lab's events. `showing` is the number of those in which the
- * finding occurs.
- */
+/** The field names are keys in the JSON output of `netsplit explore --count`. */
 export interface InterleavingCounts {
+  /** The number of distinct interleavings. */
   readonly orders: number
+  /** How many of them end with the finding. */
   readonly showing: number
 }
 
@@ -25,15 +24,15 @@ interface PathEntry {
 const MAX_PATH_LENGTH = 500
 
 /**
- * Counts the distinct interleavings of all runs that continue until no transition is enabled. Returns null if counting
- * takes more than `maxTransitions`, or if a run does not end.
+ * Counts the distinct interleavings of all runs that continue until no transition is enabled, and how many of them end
+ * with the finding of `space`. Returns null if counting takes more than `maxTransitions`, or if a run does not end.
  *
  * Runs in which each node sees the same sequence of events count as one, because no node can tell them apart
  * (Mazurkiewicz, "Trace Theory", 1987). Of such equivalent runs, only the canonical one is followed. In the canonical
  * run, independent transitions are sorted by node index.
  */
 export const countInterleavings = (space: StateSpace, maxTransitions: number): InterleavingCounts | null => {
-  let [orders, showing, transitions] = [0, 0, 0]
+  let [total, withFinding, transitions] = [0, 0, 0]
   const path: PathEntry[] = []
   const isCanonical = (transition: number, node: number): boolean => {
     for (let index = path.length - 1; index >= 0; index--) {
@@ -48,8 +47,8 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
     const successors: [transition: number, state: Int32Array][] = []
     space.expand(state, (transition, after, length) => successors.push([transition, after.slice(0, length)]))
     if (successors.length === 0) {
-      orders++
-      if (stateShowsFinding(space, state)) showing++
+      total++
+      if (stateShowsFinding(space, state)) withFinding++
     }
     const enabled = new Set(successors.map(([transition]) => transition))
     for (const [transition, after] of successors) {
@@ -62,5 +61,5 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
     }
     return true
   }
-  return visit(space.start) ? { orders, showing } : null
+  return visit(space.start) ? { orders: total, showing: withFinding } : null
 }

@@ -42,7 +42,7 @@ import type { RunInputs } from '../run/run-state.ts'
 import { showsFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
 import { countInterleavings, type InterleavingCounts } from './count-orders.ts'
 import { GRACE_PERIOD_BY_FINDING } from './finding-monitor.ts'
-import { replayPath } from './replay-path.ts'
+import { commandsForPath } from './replay-path.ts'
 import type { RequestCommand } from './requests.ts'
 import { createSearchOrigin } from './search-origin.ts'
 import {
@@ -147,7 +147,7 @@ function* reproduce(
   for (let seed = firstSeed; seed < firstSeed + MAX_SEED_ATTEMPTS; seed++) {
     let wasReplayed = false
     for (const deliveryTiming of ['natural', 'at once'] as const) {
-      const commands = replayPath(lab, { ...inputs, seed }, atUs, path, requests, deliveryTiming)
+      const commands = commandsForPath(lab, { ...inputs, seed }, atUs, path, requests, deliveryTiming)
       yield
       if (commands === null) continue
       wasReplayed = true
@@ -242,30 +242,30 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
 }
 
 /**
- * Removes the commands that a run does not need to show the finding. Nothing is searched, but the result is an
- * `Exploration`, so that callers can report it like the result of `explore`. Here `complete` means only that the
- * shortening has finished. `found` is null if the run does not show the finding at all.
+ * Removes the commands that a run does not need to show the finding. The result is an `Exploration` of that one run, so
+ * that callers can report it like the result of `explore`. It is `complete` unless the caller stops the work, and
+ * `found` is null if the run does not show the finding at all.
  */
 export function* shortenCounterexample(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
 ): InterruptibleWork<Exploration> {
-  const result = (complete: boolean, incompleteReason: string | null, found: RunInputs | null): Exploration => ({
+  const resultOf = (found: RunInputs | null, incompleteReason: string | null = null): Exploration => ({
     states: 1,
     depth: 0,
     isReplaying: false,
-    complete,
+    complete: incompleteReason === null,
     incompleteReason,
     found,
     bytes: 0,
   })
-  if (!showsFinding(lab, inputs, finding)) return result(true, null, null)
+  if (!showsFinding(lab, inputs, finding)) return resultOf(null)
   const work = shrinkCommandsStepwise(lab, inputs, finding)
   for (;;) {
     const { done, value: commands } = work.next()
-    if (done) return result(true, null, { ...inputs, commands })
-    yield incompleteReason => result(false, incompleteReason, { ...inputs, commands })
+    if (done) return resultOf({ ...inputs, commands })
+    yield incompleteReason => resultOf({ ...inputs, commands }, incompleteReason)
   }
 }
 

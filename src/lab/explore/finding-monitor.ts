@@ -11,15 +11,20 @@ import type { SearchOrigin } from './search-origin.ts'
 /** What `FindingMonitor` remembers about one path through the state space. */
 interface MonitorState {
   readonly history: History
-  /**
-   * A counter that only clients' invocations and responses can advance. Detectors need timestamps, so an invocation or
-   * a response is stamped `2 * logicalTime` µs. Any other event is stamped `2 * logicalTime + 1` µs, so that it never
-   * ties with an invocation or a response.
-   */
+  /** A counter that only clients' invocations and responses can advance (see `#nextLogicalTime`). */
   readonly logicalTime: number
   readonly detectorState: unknown
   readonly isFound: boolean
 }
+
+/** Detectors need timestamps, so each logical time stands for two microseconds. */
+const US_PER_LOGICAL_TIME = 2
+/** The timestamp of an invocation or a response. */
+const clientEventUs = (logicalTime: number): number => US_PER_LOGICAL_TIME * logicalTime
+/** The timestamp of any other event, which must not tie with an invocation or a response. */
+const otherEventUs = (logicalTime: number): number => clientEventUs(logicalTime) + 1
+
+const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
 
 /** What detectors can see of the cluster after a transition. */
 export type ClusterSnapshot = Pick<
@@ -57,15 +62,15 @@ export interface FindingGracePeriod {
   /** The grace period restarts whenever servers exchange anything but heartbeats. */
   readonly requiresQuietNetwork?: true
   /**
-   * The detector skips this grace period whenever the evidence is conclusive. For example, replicas with conflicting
-   * writes have certainly diverged.
+   * Set if the detector may report the finding before the period is over. For example, replicas with conflicting writes
+   * have certainly diverged.
    */
   readonly canBeReportedAtOnce?: true
 }
 
 /**
- * The grace period of each finding that has one. In the model checker, detectors see only logical time, so the search
- * must do the waiting.
+ * The grace period of each finding that has one. A detector cannot measure it in logical time, so `stateShowsFinding`
+ * simulates the period before it counts the finding.
  */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
   'acked-write-lost': { durationField: 'settlingUs', requiresNoFaults: true },
@@ -110,9 +115,8 @@ export class FindingMonitor {
   /** Undefined if the finding is reported as soon as it occurs. */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * Whether every invocation and response advances logical time. If false, consecutive invocations share a time, so
-   * that more paths merge into one state. Findings need the exact order if it matters between which two invocations
-   * another event, such as an election, happened.
+   * Whether every invocation and response advances logical time. True for a finding that depends on whether an event,
+   * such as an election, came before or after an invocation. If false, more paths merge into one state.
    */
   readonly #keepsExactOrder: boolean
 
@@ -123,12 +127,10 @@ export class FindingMonitor {
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
     this.#keepsExactOrder = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
-    // The detector's state comes from the simulator, and may hold timestamps up to `nowUs`. New events are stamped at
-    // least `2 * logicalTime` µs (see `MonitorState`), so logical time must start above `nowUs / 2`.
-    //
-    // The start is also an even number, because `nextLogicalTime` reserves odd times for responses.
     const state = run.detectorStates[run.setup.detectors.indexOf(detector)]
-    const logicalTime = 2 * Math.ceil(world.nowUs / 4) + 2
+    // The detector's state may hold timestamps up to `nowUs`, so logical time starts later. It starts at an even
+    // number, because `#nextLogicalTime` reserves odd ones for responses.
+    const logicalTime = roundUpToEven(world.nowUs / US_PER_LOGICAL_TIME) + 2
     this.initialStateId = this.#intern({ history: world.history, logicalTime, detectorState: state, isFound: false })
   }
 
@@ -176,7 +178,7 @@ export class FindingMonitor {
   isFoundAtEnd(stateId: number, cluster: ClusterSnapshot): boolean {
     const { history, logicalTime, detectorState } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
-    const atUs = 2 * logicalTime + 1
+    const atUs = otherEventUs(logicalTime)
     const snapshot = { ...cluster, nowUs: atUs, history, ended: true, settlingUs: 0 }
     const state = this.#detector.observe(detectorState, { index: atUs, atUs, cause, effects: [] }, snapshot)
     return this.#detector.report(state, snapshot).some(({ final }) => final)
@@ -189,7 +191,7 @@ export class FindingMonitor {
     const logicalTime = advancesTime
       ? this.#nextLogicalTime(earlier, isInvocation && completions.length === 0)
       : earlier
-    const atUs = advancesTime ? 2 * logicalTime : 2 * logicalTime + 1
+    const atUs = advancesTime ? clientEventUs(logicalTime) : otherEventUs(logicalTime)
     let history = past
     if (isInvocation) history = withOperation(history, openOperation(cause, atUs))
     for (const { op, result } of completions)

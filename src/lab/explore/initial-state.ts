@@ -3,28 +3,29 @@ import { isOpen } from '../../kernel/operation.ts'
 import { toSimulationTimeRange } from '../../sim/timers.ts'
 import type { LocalTransitionCache } from './local-transition-cache.ts'
 import { pendingEnvelopes, type SearchOrigin } from './search-origin.ts'
-import { NEVER_US, type StateVectorCodec } from './state-vectors.ts'
+import { FIRST_CLIENT_SLOT, MONITOR_SLOT, NEVER_US, NOW_SLOT, type StateVectorCodec } from './state-vectors.ts'
 import { pendingSyncs } from './sync-timers.ts'
 
-/** What `initialStateOf` needs from a `StateSpace` to build a state vector. */
+/** What `initialStateVectorOf` needs from a `StateSpace` to build a state vector. */
 interface StateEncoding {
   readonly localTransitions: LocalTransitionCache
   readonly codec: StateVectorCodec
   /** The clients that make requests, in their order in a state vector. */
   readonly clients: readonly NodeId[]
-  /** Whether any node lacks `ignoresClock`, so that the time is part of a state. */
+  /**
+   * Whether any node's behaviour depends on its clock (see `Protocol.ignoresClock`). The time is then part of a state.
+   */
   readonly isTimed: boolean
-  /** The `initialStateId` of the `FindingMonitor`. */
-  readonly monitorStart: number
+  readonly initialMonitorStateId: number
 }
 
-/** Builds the search's initial state vector from the stopped simulator run at which the search starts. */
-export const initialStateOf = (
+/** Encodes the stopped simulator run at which the search starts. */
+export const initialStateVectorOf = (
   { spec, run, world, timerRanges }: SearchOrigin,
-  { localTransitions, codec, clients, isTimed, monitorStart }: StateEncoding,
+  { localTransitions, codec, clients, isTimed, initialMonitorStateId }: StateEncoding,
 ): Int32Array => {
   const localStates: number[] = []
-  const windows: number[] = []
+  const timerRangesUs: number[] = []
   for (const [index, { id }] of spec.nodes.entries()) {
     const node = world.nodes[id]
     if (node === undefined) continue
@@ -45,13 +46,15 @@ export const initialStateOf = (
       const { setUs, ...range } = timerRanges.get(`${id} ${name}`) ?? { minUs: 0, maxUs: 0, setUs: dueUs }
       const { minUs, maxUs } = toSimulationTimeRange(range, node.clock.ratePpm)
       const isNever = minUs > run.setup.lab.untilUs - setUs
-      for (const us of [minUs, maxUs]) windows.push(isNever ? NEVER_US : Math.max(0, us + setUs - world.nowUs))
+      for (const us of [minUs, maxUs]) timerRangesUs.push(isNever ? NEVER_US : Math.max(0, us + setUs - world.nowUs))
     }
   }
   const waiting = clients.map(client => (world.history.some(op => op.client === client && isOpen(op)) ? 1 : 0))
-  const head = [isTimed ? world.nowUs : 0, 0, 0, monitorStart, ...waiting]
+  const head = new Array<number>(FIRST_CLIENT_SLOT).fill(0)
+  head[MONITOR_SLOT] = initialMonitorStateId
+  if (isTimed) head[NOW_SLOT] = world.nowUs
   const messages = pendingEnvelopes(world).flatMap(
     ({ message, content }) => localTransitions.internMessage(message.from, message.to, content) ?? [],
   )
-  return codec.withMessages([...head, ...localStates, ...windows], messages)
+  return codec.withMessages([...head, ...waiting, ...localStates, ...timerRangesUs], messages)
 }

@@ -22,8 +22,8 @@ export interface NodeLocalState {
   /** The protocol's memory and disk. Null while the node is down, when only `durable` remains. */
   readonly state: ProtocolState<Json, Json> | null
   /**
-   * The disk contents that would survive a crash. Null for a running node whose syncs take no time, because its entire
-   * disk survives.
+   * The disk contents that would survive a crash. While a node whose syncs take no time is running, `state.disk` says
+   * that instead, and this field is unused.
    */
   readonly durable: Json
   /** The names of the node's pending timers, sorted. */

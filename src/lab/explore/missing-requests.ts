@@ -6,7 +6,7 @@ import type { ExploreOptions } from './explore.ts'
 
 type Request = Pick<Operation, 'kind'>
 
-/** The minimum number of reads and writes that a finding needs. Findings that are not listed are not checked. */
+/** The fewest reads and writes that a finding needs. No shortage is ever reported for a finding that is not listed. */
 const MIN_REQUESTS: { readonly [name in FindingName]?: { readonly reads: number; readonly writes: number } } = {
   'stale-read': { reads: 1, writes: 1 },
   'dirty-read': { reads: 1, writes: 1 },

@@ -5,7 +5,7 @@ import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import { addCommand, isCommandHandled } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceRun, advanceRunClock, currentRunPosition } from '../run/scheduler.ts'
+import { advanceRun, advanceRunClock, currentRunPosition, stepRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import type { SearchMessage } from './local-state.ts'
 import type { RequestCommand } from './requests.ts'
@@ -28,7 +28,7 @@ type DeliveryTiming = 'natural' | 'at once'
  * Returns null if the simulator cannot follow the path, as when a randomly sampled timer fires out of order. Another
  * seed may then work.
  */
-export const replayPath = (
+export const commandsForPath = (
   lab: Lab,
   baseRun: RunInputs,
   atUs: number,
@@ -74,7 +74,9 @@ class PathReplayer {
       case 'drop':
         return this.#actOnMessage(this.#findMessageId(transition.message), 'drop')
       case 'withhold':
-      case 'isolation-step':
+      case 'isolate':
+      case 'withhold-isolated':
+      case 'end-isolation':
         return true
       case 'timer':
         return this.#waitFor(transition.node, transition.timer)
@@ -135,7 +137,7 @@ class PathReplayer {
     const scheduled: ScheduledCommand = { do: command, when: { type: 'at', ...currentRunPosition(run) } }
     this.commands.push(scheduled)
     addCommand(run, scheduled)
-    while (!isCommandHandled(run, scheduled)) if (advanceRun(run, run.world.nowUs) === undefined) return false
+    while (!isCommandHandled(run, scheduled)) if (stepRun(run, run.world.nowUs) === 'nothing-due') return false
     return run.commandLog.at(-1)?.state === 'done'
   }
 
@@ -185,7 +187,7 @@ class PathReplayer {
           if (event.envelope.message.from !== event.envelope.message.to) continue
         }
       }
-      while (advanceRun(this.#run, next.us) === null);
+      advanceRun(this.#run, next.us)
       if (isTarget(next)) return 'reached'
     }
   }

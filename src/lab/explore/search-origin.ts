@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { Outbox, TimerRange } from '../../kernel/protocol.ts'
-import type { SimSpec } from '../../sim/spec.ts'
+import type { NodeSpec, SimSpec } from '../../sim/spec.ts'
 import type { Envelope, World } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
@@ -23,26 +23,25 @@ export interface SearchOrigin {
 
 /** Simulates the lab up to `atUs`, and returns the stopped run as the model checker's starting point. */
 export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): SearchOrigin => {
-  const run = startRun(lab, inputs, { incrementalChecks: false })
+  const start = startRun(lab, inputs, { incrementalChecks: false })
+  const { setup, world } = start
+  const { spec } = setup
   const timerRanges = new Map<string, TimerRange & { readonly setUs: number }>()
-  const { spec } = run.setup
-  const observed: RunState = {
-    ...run,
-    setup: { ...run.setup, spec: { ...spec, nodes: spec.nodes.map(observeTimers) } },
-  }
-  function observeTimers(node: SimSpec['nodes'][number]): SimSpec['nodes'][number] {
+  const observeTimers = (node: NodeSpec): NodeSpec => {
     const { protocol, id } = node
     const onSetTimer = (timer: string, range: TimerRange): void => {
-      timerRanges.set(`${id} ${timer}`, { ...range, setUs: run.world.nowUs })
+      timerRanges.set(`${id} ${timer}`, { ...range, setUs: world.nowUs })
     }
     return {
       ...node,
       protocol: { ...protocol, on: (state, event, out) => protocol.on(state, event, observingOutbox(out, onSetTimer)) },
     }
   }
-  while (advanceRun(observed, atUs) !== undefined);
-  advanceRunClock(observed, atUs)
-  return { run: { ...observed, setup: run.setup }, spec, world: observed.world, timerRanges }
+  const run: RunState = { ...start, setup: { ...setup, spec: { ...spec, nodes: spec.nodes.map(observeTimers) } } }
+  while (advanceRun(run, atUs) !== undefined);
+  advanceRunClock(run, atUs)
+  // The search gets the original protocols, which do not write to `timerRanges`.
+  return { run: { ...run, setup }, spec, world, timerRanges }
 }
 
 const observingOutbox = (

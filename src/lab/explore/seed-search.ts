@@ -14,8 +14,8 @@ const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
 
 /**
- * A time by which the cluster has surely recovered from the commands. It lies `2 * lab.settlingUs` after the last
- * command, which is twice the time that the checkers allow for recovery.
+ * A time by which the cluster has recovered from the commands that have a fixed time; when the others run is not known
+ * in advance. It allows twice as long for recovery as the checkers do.
  */
 const settledUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs

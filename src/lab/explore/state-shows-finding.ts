@@ -12,9 +12,8 @@ const MAX_GRACE_PERIOD_TRANSITIONS = 5000
  * Whether the state shows the finding that is searched for. Some findings, such as a lost write, count only if they
  * outlast a grace period (`GRACE_PERIOD_BY_FINDING`).
  *
- * `isDelayBounded` says that the state comes from `StateSpace.expandDelayBounded`, which may withhold messages without
- * recording it. A withheld message might repair the anomaly later. So if withholding is allowed, only a finding that
- * the detector has already reported counts.
+ * That period is not simulated if the search is delay-bounded and may withhold messages, because a withheld message
+ * might have repaired the anomaly. Only `monitor.isFound` counts then.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBounded = false): boolean => {
   const { monitor } = space

@@ -4,8 +4,9 @@ import { StateTable } from './state-table.ts'
 import {
   decodeTransition,
   KIND_DELIVER,
-  KIND_ISOLATION_STEP,
+  KIND_END_ISOLATION,
   KIND_TIMER,
+  KIND_WITHHOLD_ISOLATED,
   type SearchTransition,
   TRANSITION_KIND_COUNT,
 } from './transitions.ts'
@@ -19,16 +20,16 @@ export interface SearchLimits {
 }
 
 /**
- * The cost of a transition (in its integer form) in the delay-bounded search. Deliveries are free. Withholding, which
- * delays one message or all of a server's messages indefinitely, costs 1. The steps that then remove that server's
- * messages one by one are free.
+ * The cost of a transition (in its integer form) in the delay-bounded search. Deliveries are free. Withholding one
+ * message costs 1, and so does isolating a server, however many messages that withholds.
  *
  * The other weights are a heuristic. A request or a fault costs 1 and a timer costs 2, so that paths with few timeouts
  * come first.
  */
 const transitionCost = (transition: number): number => {
   const kind = transition % TRANSITION_KIND_COUNT
-  return kind === KIND_DELIVER || kind === KIND_ISOLATION_STEP ? 0 : kind === KIND_TIMER ? 2 : 1
+  if (kind === KIND_DELIVER || kind === KIND_WITHHOLD_ISOLATED || kind === KIND_END_ISOLATION) return 0
+  return kind === KIND_TIMER ? 2 : 1
 }
 
 /**

@@ -2,7 +2,7 @@ import { type NodeId, requestId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import { FindingMonitor, PARTITION_STAND_IN_TRANSITIONS } from './finding-monitor.ts'
-import { initialStateOf } from './initial-state.ts'
+import { initialStateVectorOf } from './initial-state.ts'
 import { LocalTransitionCache } from './local-transition-cache.ts'
 import { type PartitionChoice, partitionChoicesOf } from './partition-choices.ts'
 import type { SearchOrigin } from './search-origin.ts'
@@ -24,13 +24,15 @@ import {
   KIND_DELIVER,
   KIND_DROP,
   KIND_EMPTY_RESTART,
+  KIND_END_ISOLATION,
   KIND_HEAL,
-  KIND_ISOLATION_STEP,
+  KIND_ISOLATE,
   KIND_REQUEST,
   KIND_RESTART,
   KIND_TIMER,
   KIND_WITHHOLD,
-  MAX_SEARCH_NODES,
+  KIND_WITHHOLD_ISOLATED,
+  MAX_MACHINES,
   type StateSpaceOptions,
   TRANSITION_KIND_COUNT,
   type TransitionTables,
@@ -125,12 +127,12 @@ export class StateSpace {
       timeLeftUs: run.setup.lab.untilUs - world.nowUs,
     })
     this.inspector = new StateInspector(this.localTransitions, this.#codec, run.setup.lab)
-    this.start = initialStateOf(origin, {
+    this.start = initialStateVectorOf(origin, {
       localTransitions: this.localTransitions,
       codec: this.#codec,
       clients: clientIds,
       isTimed,
-      monitorStart: this.monitor.initialStateId,
+      initialMonitorStateId: this.monitor.initialStateId,
     })
   }
 
@@ -172,10 +174,10 @@ export class StateSpace {
   expandDelayBounded(state: Int32Array, visit: SuccessorVisitor): void {
     const { localTransitions } = this
     const firstMessage = this.#codec.firstMessageSlot(state)
-    const isolatedNode = (state[BLOCKED_LINKS_SLOT] as number) - this.#partitions.length - 1
+    const isolatedNode = this.#isolatedNodeOf(state)
     if (firstMessage === state.length) {
-      if (isolatedNode >= 0) {
-        this.#visitSuccessor(state, KIND_ISOLATION_STEP, visit, { blockedLinksId: 0 })
+      if (isolatedNode !== undefined) {
+        this.#visitSuccessor(state, KIND_END_ISOLATION, visit, { blockedLinksId: 0 })
         return
       }
       this.#expandTimers(state, firstMessage, visit)
@@ -184,8 +186,8 @@ export class StateSpace {
       return
     }
     const { from, to } = localTransitions.messages.at(state[firstMessage] as number)
-    if (isolatedNode >= 0 && (from === isolatedNode || to === isolatedNode)) {
-      this.#visitSuccessor(state, KIND_ISOLATION_STEP, visit, { removedMessageSlot: firstMessage })
+    if (from === isolatedNode || to === isolatedNode) {
+      this.#visitSuccessor(state, KIND_WITHHOLD_ISOLATED, visit, { removedMessageSlot: firstMessage })
       return
     }
     for (let index = firstMessage; index < state.length; index++)
@@ -194,14 +196,22 @@ export class StateSpace {
         localTransitions.messages.at(state[index] as number).to === to
       )
         this.#expandMessage(state, firstMessage, index, visit)
-    // Withhold either the first message in `state` alone, or all of its sender's messages by isolating that server. The
-    // other messages can be withheld in later states.
+    // Only the first message is considered, because the others can be withheld in later states.
     if (this.mayWithholdMessages) {
       this.#visitSuccessor(state, KIND_WITHHOLD, visit, { removedMessageSlot: firstMessage })
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
-        this.#visitSuccessor(state, KIND_WITHHOLD, visit, { blockedLinksId: this.#partitions.length + 1 + from })
+        this.#visitSuccessor(state, KIND_ISOLATE, visit, { blockedLinksId: this.#blockedLinksIdIsolating(from) })
     }
-    if (isolatedNode < 0) this.#expandFaults(state, visit, to)
+    if (isolatedNode === undefined) this.#expandFaults(state, visit, to)
+  }
+
+  #blockedLinksIdIsolating(node: number): number {
+    return 1 + this.#partitions.length + node
+  }
+
+  #isolatedNodeOf(state: Int32Array): number | undefined {
+    const node = (state[BLOCKED_LINKS_SLOT] as number) - this.#blockedLinksIdIsolating(0)
+    return node >= 0 ? node : undefined
   }
 
   #expandMessage(state: Int32Array, firstMessage: number, index: number, visit: SuccessorVisitor): void {
@@ -258,7 +268,7 @@ export class StateSpace {
 
   #fire(state: Int32Array, { node, name, earliestInUs }: EnabledTimer, visit: SuccessorVisitor): void {
     const timerId = this.#timerIdOf(name)
-    const transition = KIND_TIMER + TRANSITION_KIND_COUNT * (timerId * MAX_SEARCH_NODES + node)
+    const transition = KIND_TIMER + TRANSITION_KIND_COUNT * (timerId * MAX_MACHINES + node)
     this.#applyInput(state, node, this.#timerInputIds[timerId] as number, transition, visit, {
       elapsedUs: earliestInUs,
     })
@@ -274,8 +284,8 @@ export class StateSpace {
     return timerId
   }
 
-  /** Visits partitions, heals, crashes and restarts. If `onlyNode` is set, no other node crashes or restarts. */
-  #expandFaults(state: Int32Array, visit: SuccessorVisitor, onlyNode = -1): void {
+  /** Visits partitions, heals, crashes and restarts. If `onlyNodeIndex` is set, no other node crashes or restarts. */
+  #expandFaults(state: Int32Array, visit: SuccessorVisitor, onlyNodeIndex?: number): void {
     const { faults: allowed, maxFaults } = this.#bounds
     const mayAddFault = (state[FAULT_COUNT_SLOT] as number) < maxFaults
     const isCut = state[BLOCKED_LINKS_SLOT] !== 0
@@ -292,7 +302,7 @@ export class StateSpace {
     if (!allowed.includes('crash') && !allowed.includes('disk')) return
     for (const server of this.#servers) {
       const node = this.#ids.indexOf(server)
-      if (onlyNode >= 0 && node !== onlyNode) continue
+      if (onlyNodeIndex !== undefined && node !== onlyNodeIndex) continue
       if (!this.#codec.isDown(state, node)) {
         if (mayAddFault)
           this.#applyInput(state, node, this.#crashInputId, KIND_CRASH + TRANSITION_KIND_COUNT * node, visit, {
@@ -348,7 +358,7 @@ export class StateSpace {
       change,
       blocked === undefined ? null : message => this.#isBlocked(blocked, message),
     )
-    const { next } = this.#codec
+    const next = this.#codec.successorBuffer
     if (localTransition !== undefined) {
       if (localTransition.completions.length > 0) {
         const index = this.#clients.findIndex(entry => entry.node === node)
@@ -377,9 +387,9 @@ export class StateSpace {
   }
 
   /**
-   * Whether the delay-bounded search may withhold messages. It may not if the finding always has a grace period.
-   * `replayPath` releases withheld messages at the end, and they might repair the anomaly during that period, so that
-   * the replay shows nothing.
+   * Whether the delay-bounded search may withhold messages. False if the detector reports the finding only after a
+   * grace period: `commandsForPath` releases withheld messages at the end, and they might repair the anomaly during
+   * that period.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor

@@ -27,6 +27,9 @@ export const FIRST_CLIENT_SLOT = 4
  */
 export const NEVER_US = 0x3fffffff
 
+/** Room in `successorBuffer` for the timers and messages that a transition adds. */
+const SPARE_BUFFER_SLOTS = 1024
+
 const remainingUs = (us: number, elapsedUs: number): number =>
   us === NEVER_US ? NEVER_US : Math.max(0, us - elapsedUs)
 
@@ -57,8 +60,8 @@ export interface StateDelta {
  * - the ids of the messages in flight.
  */
 export class StateVectorCodec {
-  /** The encoded successor state. Each call of `writeSuccessor` overwrites it. */
-  next = new Int32Array(1024)
+  /** Holds the latest state that `writeSuccessor` or `withMessages` has built. */
+  successorBuffer = new Int32Array(SPARE_BUFFER_SLOTS)
   readonly #localTransitions: LocalTransitionCache
   readonly #isTimed: boolean
   readonly #isFifo: readonly boolean[]
@@ -72,7 +75,7 @@ export class StateVectorCodec {
   constructor(options: {
     readonly localTransitions: LocalTransitionCache
     readonly clientCount: number
-    /** Whether any node lacks `ignoresClock`, which makes the time part of the state. */
+    /** Whether any node's behaviour depends on its clock, which makes the time part of the state. */
     readonly isTimed: boolean
     /** Whether each link delivers in order, at the index `from * nodeCount + to`. */
     readonly isFifo: readonly boolean[]
@@ -134,26 +137,24 @@ export class StateVectorCodec {
     return sortKey < 0 && slot > firstMessageSlot && this.#sortKey(state[slot - 1] as number) === sortKey
   }
 
-  /**
-   * Builds a state vector by appending the `messages` in flight to `head`. `head` holds all the slots that come before
-   * the messages.
-   */
+  /** Builds a state vector from the slots in `head`, followed by the `messages` in the order of `#sortKey`. */
   withMessages(head: readonly number[], messages: readonly number[]): Int32Array {
-    this.next = new Int32Array(head.length + messages.length + 1024)
-    this.next.set(head)
+    this.successorBuffer = new Int32Array(head.length + messages.length + SPARE_BUFFER_SLOTS)
+    this.successorBuffer.set(head)
     let end = head.length
     for (const message of messages) end = this.#insert(message, head.length, end)
-    return this.next.slice(0, end)
+    return this.successorBuffer.slice(0, end)
   }
 
   /**
-   * Writes the successor state to `next` and returns its length. Newly sent messages for which `isLost` is true are
-   * left out.
+   * Writes the successor state to `successorBuffer` and returns its length. Newly sent messages for which `isLost` is
+   * true are left out.
    */
   writeSuccessor(state: Int32Array, change: StateDelta, isLost: ((message: number) => boolean) | null): number {
     const { node = -1, localTransition, elapsedUs = 0, removedMessageSlot = -1 } = change
-    if (state.length * 2 + 256 > this.next.length) this.next = new Int32Array(state.length * 4 + 256)
-    const { next, firstTimerSlot } = this
+    if (state.length * 2 + 256 > this.successorBuffer.length)
+      this.successorBuffer = new Int32Array(state.length * 4 + 256)
+    const { successorBuffer: next, firstTimerSlot } = this
     for (let slot = 0; slot < firstTimerSlot; slot++) next[slot] = state[slot] as number
     if (this.#isTimed) next[NOW_SLOT] = (state[NOW_SLOT] as number) + elapsedUs
     if (change.blockedLinksId !== undefined) next[BLOCKED_LINKS_SLOT] = change.blockedLinksId
@@ -189,7 +190,7 @@ export class StateVectorCodec {
     elapsedUs: number,
     start: number,
   ): number {
-    const { next } = this
+    const next = this.successorBuffer
     let to = start
     for (const timer of timers) {
       if (typeof timer === 'number') {
@@ -205,7 +206,7 @@ export class StateVectorCodec {
   }
 
   #insert(message: number, firstMessage: number, end: number): number {
-    const { next } = this
+    const next = this.successorBuffer
     const sortKey = this.#sortKey(message)
     let slot = end
     while (slot > firstMessage && this.#sortKey(next[slot - 1] as number) > sortKey) slot--

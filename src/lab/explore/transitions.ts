@@ -41,15 +41,14 @@ export type SearchTransition =
   | { readonly type: 'cut'; readonly cut: PartitionChoice }
   | { readonly type: 'heal' }
   /**
-   * The transitions by which the delay-bounded search delays messages indefinitely, by removing them from the state.
-   * Both act on the state's first message in flight.
-   * - `withhold` removes that message or isolates its sender. The search tries both.
-   * - `isolation-step` removes that message because its sender or receiver is isolated. If no message is in flight, it
-   *   ends the isolation.
-   *
-   * Neither records the message, because a replay holds back whatever the path does not deliver.
+   * The delay-bounded search models an endless delay by removing messages from the state. These transitions do not
+   * record the message, because a replay holds back whatever the path does not deliver.
+   * - `withhold` removes the first message in flight.
+   * - `isolate` cuts off the server that sent the first message in flight.
+   * - `withhold-isolated` removes the first message in flight, because its sender or receiver is isolated.
+   * - `end-isolation` follows once no message is in flight.
    */
-  | { readonly type: 'withhold' | 'isolation-step' }
+  | { readonly type: 'withhold' | 'isolate' | 'withhold-isolated' | 'end-isolation' }
 
 const KINDS = [
   'deliver',
@@ -62,7 +61,9 @@ const KINDS = [
   'cut',
   'heal',
   'withhold',
-  'isolation-step',
+  'isolate',
+  'withhold-isolated',
+  'end-isolation',
 ] as const
 
 /**
@@ -82,13 +83,12 @@ export const [
   KIND_CUT,
   KIND_HEAL,
   KIND_WITHHOLD,
-  KIND_ISOLATION_STEP,
-] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
-/**
- * The most nodes that a search can tell apart, because it encodes a timer and its node as `timerId * MAX_SEARCH_NODES +
- * node`.
- */
-export const MAX_SEARCH_NODES = 256
+  KIND_ISOLATE,
+  KIND_WITHHOLD_ISOLATED,
+  KIND_END_ISOLATION,
+] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
+/** The most servers and clients that a search can encode: a timer's operand is `timerId * MAX_MACHINES + node`. */
+export const MAX_MACHINES = 256
 
 /**
  * The lookup tables for decoding a transition. An encoded transition refers to its node, message, timer, client or
@@ -108,7 +108,7 @@ export const nodeOfTransition = (transition: number, { messages, clients }: Tran
   const kind = transition % TRANSITION_KIND_COUNT
   if (kind === KIND_DELIVER || kind === KIND_DROP) return messages.at(operand).to
   if (kind === KIND_REQUEST) return clients[operand]?.node ?? -1
-  return kind >= KIND_CUT ? -1 : operand % MAX_SEARCH_NODES
+  return kind >= KIND_CUT ? -1 : operand % MAX_MACHINES
 }
 
 /** Unpacks a transition from its integer form (see `TRANSITION_KIND_COUNT`). */
@@ -121,14 +121,16 @@ export const decodeTransition = (transition: number, tables: TransitionTables): 
     case 'drop':
       return { type, message: tables.messages.at(operand) }
     case 'timer':
-      return { type, node, timer: tables.timerNames[Math.floor(operand / MAX_SEARCH_NODES)] as string }
+      return { type, node, timer: tables.timerNames[Math.floor(operand / MAX_MACHINES)] as string }
     case 'request':
       return { type, client: node }
     case 'cut':
       return { type, cut: tables.partitions[operand] as PartitionChoice }
     case 'heal':
     case 'withhold':
-    case 'isolation-step':
+    case 'isolate':
+    case 'withhold-isolated':
+    case 'end-isolation':
       return { type }
     default:
       return { type, node }

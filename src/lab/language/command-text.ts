@@ -27,7 +27,7 @@ export const scanCommand = (scanner: Scanner): Command => {
   return command
 }
 
-const printArgs = (...parts: readonly (string | number | undefined)[]): string =>
+const formatArgs = (...parts: readonly (string | number | undefined)[]): string =>
   `(${parts.filter(part => part !== undefined && part !== '').join(' ')})`
 
 /** Prints a command in the form that `scanCommand` parses. */
@@ -37,44 +37,44 @@ export const printCommand = (command: Command): string => {
     case 'key':
       return command.key
     case 'cut':
-      return `cut${printArgs(printLinkSides(command))}`
+      return `cut${formatArgs(printLinkSides(command))}`
     case 'heal':
-      return command.sides.length === 0 ? 'heal' : `heal${printArgs(printLinkSides(command))}`
+      return command.sides.length === 0 ? 'heal' : `heal${formatArgs(printLinkSides(command))}`
     case 'link':
-      return `link${printArgs(printLinkSides(command), printLinkChange(command.set))}`
+      return `link${formatArgs(printLinkSides(command), printLinkChange(command.set))}`
     case 'crash':
     case 'resume':
     case 'honest':
-      return `${command.verb}${printArgs(nodes)}`
+      return `${command.verb}${formatArgs(nodes)}`
     case 'restart':
-      return `restart${printArgs(nodes, command.disk === 'lost' ? 'disk-lost' : undefined)}`
+      return `restart${formatArgs(nodes, command.disk === 'lost' ? 'disk-lost' : undefined)}`
     case 'pause':
-      return `pause${printArgs(nodes, command.forMs)}`
+      return `pause${formatArgs(nodes, command.forMs)}`
     case 'slow':
-      return `slow${printArgs(nodes, command.costMs)}`
+      return `slow${formatArgs(nodes, command.costMs)}`
     case 'omit':
-      return `omit${printArgs(nodes, command.direction, command.probability)}`
+      return `omit${formatArgs(nodes, command.direction, command.probability)}`
     case 'clock': {
       const change = Object.entries(withoutUndefined({ stepMs: command.stepMs, ratePpm: command.ratePpm }))
-      return `clock${printArgs(nodes, ...change.map(([name, value]) => `${name}=${value}`))}`
+      return `clock${formatArgs(nodes, ...change.map(([name, value]) => `${name}=${value}`))}`
     }
     case 'corrupt':
-      return `corrupt${printArgs(nodes, command.path.join('/'), printValue(command.value))}`
+      return `corrupt${formatArgs(nodes, command.path.join('/'), printValue(command.value))}`
     case 'flip':
-      return `flip${printArgs(nodes, command.path.join('/'), command.bit)}`
+      return `flip${formatArgs(nodes, command.path.join('/'), command.bit)}`
     case 'lie':
-      return `lie${printArgs(nodes, command.strategy)}`
+      return `lie${formatArgs(nodes, command.strategy)}`
     case 'set':
       return `set(${command.knob}=${command.value})`
     case 'request': {
       const { kind, key, value } = command
       const operands = [kind === 'txn' ? undefined : key, value === undefined ? undefined : printValue(value)]
-      return `${kind}${printArgs(printNodeSet(command.clients), ...operands)}`
+      return `${kind}${formatArgs(printNodeSet(command.clients), ...operands)}`
     }
     case 'message':
-      return `${command.do}${printArgs(printMessageSelector(command.selector))}`
+      return `${command.do}${formatArgs(printMessageSelector(command.selector))}`
     case 'address':
-      return `address${printArgs(command.address, command.node ?? 'none')}`
+      return `address${formatArgs(command.address, command.node ?? 'none')}`
     default:
       return assertNever(command)
   }

@@ -78,27 +78,27 @@ export const parseCondition = (text: string, names: LabNames | null = null): Con
   return condition
 }
 
-const printOption = (word: string, value: string | number | NodeSet | undefined): string =>
+const formatOption = (word: string, value: string | number | NodeSet | undefined): string =>
   value === undefined ? '' : ` ${word} ${typeof value === 'object' ? printNodeSet(value) : value}`
 
-const printSee = (c: Extract<Condition, { type: 'see' }>): string =>
-  `see ${c.finding}${printOption('by', c.by)}${printOption('at', c.at)}${printOption('key', c.key)}${printOption('min', c.min)}` +
-  `${printOption('before', c.beforeMs)}${printOption('after', c.afterMs)}`
+const formatSee = (c: Extract<Condition, { type: 'see' }>): string =>
+  `see ${c.finding}${formatOption('by', c.by)}${formatOption('at', c.at)}${formatOption('key', c.key)}${formatOption('min', c.min)}` +
+  `${formatOption('before', c.beforeMs)}${formatOption('after', c.afterMs)}`
 
-const printOperation = (c: Extract<Condition, { type: 'operation' }>): string =>
+const formatOperation = (c: Extract<Condition, { type: 'operation' }>): string =>
   `${printOperationSelector(c.selector)} ${c.is}${c.value === undefined ? '' : ` =${printValue(c.value)}`}` +
-  `${printOption('key', c.key)}${printOption('from', c.servedBy)}${printOption('after', c.after)}${printOption('min', c.min)}`
+  `${formatOption('key', c.key)}${formatOption('from', c.servedBy)}${formatOption('after', c.after)}${formatOption('min', c.min)}`
 
-const printOperand = (condition: Condition): string =>
+const formatOperand = (condition: Condition): string =>
   condition.type === 'all' || condition.type === 'any' ? `(${printCondition(condition)})` : printCondition(condition)
 
 /** Prints a condition in the form that `scanCondition` parses. */
 export const printCondition = (c: Condition): string => {
   switch (c.type) {
     case 'see':
-      return printSee(c)
+      return formatSee(c)
     case 'operation':
-      return printOperation(c)
+      return formatOperation(c)
     case 'is':
       return `${printNodeSet(c.nodes)} is ${c.is}`
     case 'has':
@@ -122,11 +122,11 @@ export const printCondition = (c: Condition): string => {
     case 'ended':
       return 'ended'
     case 'all':
-      return c.of.map(printOperand).join(' and ')
+      return c.of.map(formatOperand).join(' and ')
     case 'any':
-      return c.of.map(printOperand).join(' or ')
+      return c.of.map(formatOperand).join(' or ')
     case 'not':
-      return `not ${printOperand(c.of)}`
+      return `not ${formatOperand(c.of)}`
     default:
       return assertNever(c)
   }

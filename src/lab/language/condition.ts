@@ -57,7 +57,7 @@ export type Condition =
   | { readonly type: 'has'; readonly nodes: NodeSet; readonly key: string; readonly value: Json }
   /** Every node of the set currently shows `value` on its card, under the label `fact`, such as `commitIndex`. */
   | { readonly type: 'shows'; readonly nodes: NodeSet; readonly fact: string; readonly value: string }
-  /** No link from a node in `nodes` to a node in `to` is cut. This also holds if a set selects no node. */
+  /** No link from a node in `nodes` to a node in `to` is cut. False while no node has a role that either set names. */
   | { readonly type: 'reaches'; readonly nodes: NodeSet; readonly to: NodeSet }
   /** The latest event sent, delivered or lost a matching message. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }

@@ -66,7 +66,7 @@ export const parseLinks = (text: string, names: NodeNames): readonly string[] =>
 export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' => {
   if (scanner.eatWord('default')) return 'default'
   const overrides: { [name: string]: Json } = {}
-  while (!scanner.ended && scanner.text[scanner.at] !== ')') {
+  while (!scanner.skipSpaceAndCheckEnd() && scanner.text[scanner.at] !== ')') {
     const name = scanner.expectOneOf('property of a link', Object.keys(linkProperties) as readonly (keyof LinkSpec)[])
     scanner.expect('=', name)
     const start = scanner.at

@@ -45,7 +45,7 @@ export const MEASURES = {
   messages: defineMeasure('messages of n1', 'sum', 'messages sent'),
   lost: defineMeasure('lost', 'sum', 'messages that did not arrive'),
   bytes: defineMeasure('bytes of n1,n2', 'sum', 'bytes sent'),
-  elections: defineMeasure('elections', 'sum', 'messages sent for elections'),
+  elections: defineMeasure('elections', 'sum', 'messages sent for elections, not the number of elections'),
   term: defineMeasure('term', 'max', 'the term or epoch that servers are in'),
   staleness: defineMeasure(
     'staleness of bob max',
@@ -57,7 +57,7 @@ export const MEASURES = {
   downtime: defineMeasure(
     'downtime of alice',
     'mean',
-    'time per year without answers, in ms, if links are down as often as they lose messages',
+    "expected ms per year without answers; not measured, but calculated by taking each link's loss rate as the share of time that it is down",
   ),
   cost: defineMeasure('cost of traffic', 'sum', 'what the run costs, in US dollars: all `prices` of the lab, or one'),
 } as const

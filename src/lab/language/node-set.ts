@@ -19,6 +19,7 @@ import type { Scanner } from './scanner.ts'
 export type NodeSet = readonly string[]
 
 const SET_KEYWORDS: readonly string[] = ['servers', 'clients', 'all', 'others']
+const ROLE_ENTRIES: readonly string[] = [...ROLES, ...ROLES.map(role => `${role}s`)]
 
 /** Expands `n1..n3` into node names. Null unless the text is an ascending range of at most 1000 names. */
 export const expandNodeRange = (text: string): readonly string[] | null => {
@@ -37,7 +38,7 @@ export const checkNodeSetEntries = (scanner: Scanner, entries: readonly string[]
   if (scanner.names === null) return
   const { servers, clients, groups } = scanner.names
   const declared = [...servers, ...clients, ...Object.keys(groups)]
-  const known = new Set<string>([...declared, ...SET_KEYWORDS, ...ROLES, ...ROLES.map(role => `${role}s`)])
+  const known = new Set<string>([...declared, ...SET_KEYWORDS, ...ROLE_ENTRIES])
   const unknown = entries.find(entry => !known.has(entry))
   if (unknown !== undefined)
     scanner.fail(`there is no node "${unknown}"; ${formatSuggestion(unknown, declared)}`, start)
@@ -104,8 +105,8 @@ const resolveStaticEntry = (
 }
 
 /**
- * Whether the set is sure to select the same nodes throughout a run. That is so if the set is undefined, or contains
- * neither a role nor `others`.
+ * Whether the set is sure to select the same nodes throughout a run: it contains neither `others` nor a changing role
+ * such as `leader`. An undefined set stands for no filter, and is fixed.
  */
 export const isFixedNodeSet = (set: NodeSet | undefined, names: NodeNames): boolean =>
   set === undefined || set.every(entry => resolveStaticEntry(entry, names) !== null)
@@ -145,9 +146,13 @@ export const resolveNodeSet = (
   return { nodes: [...nodes] }
 }
 
-/** The nodes that the set selects now, possibly with duplicates. An entry such as `leader` may select no node. */
+/** The nodes that the set selects now. Unlike `resolveNodeSet`, it ignores empty entries and keeps duplicates. */
 export const matchingNodes = (set: NodeSet, context: NodeSetContext): readonly NodeId[] =>
   set.flatMap(entry => resolveEntry(entry, context, []))
+
+/** Whether the set names a role that no node has now, such as `leader` during an election. */
+export const namesVacantRole = (set: NodeSet, context: NodeSetContext): boolean =>
+  set.some(entry => ROLE_ENTRIES.includes(entry) && resolveEntry(entry, context, []).length === 0)
 
 /** Whether the set selects this node now. */
 export const isInNodeSet = (node: NodeId, set: NodeSet, context: NodeSetContext): boolean =>

@@ -58,14 +58,13 @@ export class Scanner {
     this.at += this.#match(SPACE)?.length ?? 0
   }
 
-  /** Skips any white space, and returns whether the cursor is then at the end of the text. */
-  get ended(): boolean {
+  skipSpaceAndCheckEnd(): boolean {
     this.skipSpace()
     return this.at >= this.text.length
   }
 
   expectEnd(message: string): void {
-    if (!this.ended) this.fail(message)
+    if (!this.skipSpaceAndCheckEnd()) this.fail(message)
   }
 
   fail(message: string, at: number = this.at): never {

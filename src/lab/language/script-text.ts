@@ -5,8 +5,7 @@ import { scanKnobSettings } from './knob-text.ts'
 import type { LabNames } from './lab-names.ts'
 import { Scanner } from './scanner.ts'
 
-/** Scans a time in ms and returns it in microseconds, rounded to an integer. */
-const scanMs = (scanner: Scanner, what: string): number => {
+const scanMsAsUs = (scanner: Scanner, what: string): number => {
   const start = scanner.at
   const us = Math.round(scanner.number(what) * 1000)
   if (us < 0 || !Number.isSafeInteger(us)) scanner.fail('a time must be a number of ms, 0 or more.', start)
@@ -24,7 +23,7 @@ const scanAfterCondition = (scanner: Scanner, from: RunPosition): CommandTiming 
   scanner.expect('(', '"when"')
   const condition = scanCondition(scanner)
   scanner.expect(')', 'the condition')
-  const delayUs = scanner.eat('+') ? scanMs(scanner, 'the delay in ms') : 0
+  const delayUs = scanner.eat('+') ? scanMsAsUs(scanner, 'the delay in ms') : 0
   return { type: 'when', condition, from, delayUs }
 }
 
@@ -43,7 +42,7 @@ const scanTiming = (scanner: Scanner): CommandTiming => {
     scanner.eat('i')
     return { type: 'index', index: scanCount(scanner, 'the index of an event') }
   }
-  const atUs = scanMs(scanner, 'after "@" a time in ms, when(...) or i and the index of an event')
+  const atUs = scanMsAsUs(scanner, 'after "@" a time in ms, when(...) or i and the index of an event')
   const position: RunPosition = scanner.eat('+')
     ? { atUs, after: scanCount(scanner, 'the number of events') }
     : { atUs }
@@ -56,7 +55,7 @@ const scanScript = (scanner: Scanner): readonly ScheduledCommand[] => {
   const commands: ScheduledCommand[] = []
   for (;;) {
     while (scanner.eat(','));
-    if (scanner.ended) return commands
+    if (scanner.skipSpaceAndCheckEnd()) return commands
     const command = scanCommand(scanner)
     commands.push({ do: command, when: scanner.eat('@') ? scanTiming(scanner) : { type: 'soon' } })
     const next = scanner.text[scanner.at]
@@ -87,22 +86,22 @@ export const parseKnobsAndScript = (
   return { settings: scanKnobSettings(scanner), commands: scanScript(scanner) }
 }
 
-const printMs = (us: number): string => String(us / 1000)
+const formatUsAsMs = (us: number): string => String(us / 1000)
 
-const printPosition = ({ atUs, after }: RunPosition): string =>
-  `${printMs(atUs)}${after === undefined ? '' : `+${after}`}`
+const formatPosition = ({ atUs, after }: RunPosition): string =>
+  `${formatUsAsMs(atUs)}${after === undefined ? '' : `+${after}`}`
 
-const printTiming = (when: CommandTiming): string => {
+const formatTiming = (when: CommandTiming): string => {
   switch (when.type) {
     case 'soon':
       return ''
     case 'at':
-      return `@${printPosition(when)}`
+      return `@${formatPosition(when)}`
     case 'index':
       return `@i${when.index}`
     case 'when': {
-      const from = when.from.atUs === 0 && when.from.after === 0 ? '' : `${printPosition(when.from)}&`
-      const delay = when.delayUs === 0 ? '' : `+${printMs(when.delayUs)}`
+      const from = when.from.atUs === 0 && when.from.after === 0 ? '' : `${formatPosition(when.from)}&`
+      const delay = when.delayUs === 0 ? '' : `+${formatUsAsMs(when.delayUs)}`
       return `@${from}when(${printCondition(when.condition)})${delay}`
     }
   }
@@ -110,7 +109,7 @@ const printTiming = (when: CommandTiming): string => {
 
 /** Formats a command and its timing as a script writes them, such as `crash(leader)@1000`. */
 export const printScheduledCommand = (command: ScheduledCommand): string =>
-  `${printCommand(command.do)}${printTiming(command.when)}`
+  `${printCommand(command.do)}${formatTiming(command.when)}`
 
 /** Formats commands as a script, which `parseScript` turns back into the same commands. */
 export const printScript = (commands: readonly ScheduledCommand[]): string =>

@@ -1,3 +1,4 @@
+import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { type DefinitionPath, parseAt } from '../definition/lab-error.ts'
 import type { GaugeAmountDefinition, GaugeOperandDefinition } from '../definition/panels/gauges-schema.ts'
@@ -7,6 +8,7 @@ import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasure } from '../language/measure-selector.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
+import { fillWildcard } from './wildcard.ts'
 
 /**
  * Computes one of a gauge's numbers, such as its amount or its limit. Returns null while there is nothing to measure.
@@ -19,30 +21,19 @@ export type AmountEvaluator = (run: RunView, totals: readonly number[]) => numbe
  */
 export type EventIncrement = (event: TraceEvent, run: RunView) => number
 
-/**
- * What `compileGaugeAmount` needs to compile a gauge's expressions, such as `calls of n1`. Compiling also appends to
- * `increments`.
- */
 export interface GaugeCompileContext {
   readonly names: LabNames
-  /**
-   * The node name that replaces `*` in an expression such as `calls of *`. If the gauge is not repeated for several
-   * nodes, pass `*` to replace nothing.
-   */
-  readonly wildcardValue: string
-  /**
-   * `compileGaugeAmount` appends a function here for each expression that sums over events, such as `{ bytes: CONDITION
-   * }`. The panel must add up the results of `increments[i]` for all events, and pass that sum to the `AmountEvaluator`
-   * as `totals[i]`.
-   */
-  readonly increments: EventIncrement[]
+  /** The node that replaces `*` in an expression such as `calls of *`, if the gauge is repeated for several nodes. */
+  readonly wildcardNode: NodeId | undefined
+  /** Makes the panel add up `increment` over all events. Returns the sum's index in an `AmountEvaluator`'s `totals`. */
+  addRunningTotal(increment: EventIncrement): number
 }
 
 const parseGaugeCondition = (
   text: string,
-  { names, wildcardValue }: GaugeCompileContext,
+  { names, wildcardNode }: GaugeCompileContext,
   path: DefinitionPath,
-): Condition => parseAt(path, () => parseCondition(text.replaceAll('*', wildcardValue), names))
+): Condition => parseAt(path, () => parseCondition(fillWildcard(text, wildcardNode), names))
 
 const deliveredBytes = ({ cause }: TraceEvent): number => (cause.type === 'deliver' ? cause.message.info.bytes : 0)
 
@@ -66,10 +57,10 @@ const compileOperand = (
 ): AmountEvaluator => {
   if (typeof operand === 'number') return () => operand
   if (typeof operand === 'string') {
-    const selector = parseAt(path, () => parseMeasure(operand.replaceAll('*', context.wildcardValue), context.names))
+    const selector = parseAt(path, () => parseMeasure(fillWildcard(operand, context.wildcardNode), context.names))
     return run => run.measure(selector)
   }
-  const index = context.increments.push(compileIncrement(operand, context, path)) - 1
+  const index = context.addRunningTotal(compileIncrement(operand, context, path))
   return (_, totals) => totals[index] ?? 0
 }
 
@@ -77,7 +68,7 @@ const compileOperand = (
  * Compiles the lab file's expression for one of a gauge's numbers into a function of the run. The expression is one of:
  * - a constant, or a measure such as `calls of n1`.
  * - a running total. `{ events: CONDITION }` counts the events at which the condition holds, and `{ bytes: CONDITION }`
- *   adds up the bytes that they deliver. Compiling either appends a function to `context.increments`.
+ *   adds up the bytes that they deliver.
  * - a map `{ of, per, minus, when }`, meaning `max(0, of / per - minus)`. It has no value while `per` is 0 or the
  *   condition `when` is false.
  * - a list of alternatives. The first that has a value is used.

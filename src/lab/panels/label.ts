@@ -13,10 +13,7 @@ export interface Label {
   readonly tint?: LabelColour | undefined
 }
 
-/**
- * Translates a lab file's `tint` into a `LabelColour`. Only two names differ: `old` becomes `dim`, and `lit` becomes
- * `highlight`.
- */
+/** A lab file writes `old` for `dim`, and `lit` for `highlight`. */
 export const colourOfTint = (
   tint: Exclude<LabelColour, 'dim' | 'highlight'> | 'old' | 'lit' | undefined,
 ): LabelColour | undefined => (tint === 'old' ? 'dim' : tint === 'lit' ? 'highlight' : tint)

@@ -1,3 +1,4 @@
+import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -13,6 +14,7 @@ import type { PanelPageContext } from './data-source.ts'
 import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
 import { colourOfTint, type Label } from './label.ts'
 import { formatKeyCopy, formatStoredValue } from './value-text.ts'
+import { fillWildcard } from './wildcard.ts'
 
 /** A label whose text is computed from the run. The result is undefined while there is nothing to show. */
 export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => Label | undefined
@@ -73,15 +75,15 @@ const compileAlternative = (
   alternative: Alternative,
   lab: Context,
   path: DefinitionPath,
-  wildcardValue: string,
+  wildcardNode: NodeId | undefined,
 ): LiveLabel => {
   const { text, when, tint }: Exclude<Alternative, string> =
     typeof alternative === 'string' ? { text: alternative } : alternative
   const condition =
     when === undefined
       ? null
-      : parseAt([...path, 'when'], () => parseCondition(when.replaceAll('*', wildcardValue), lab.names))
-  const parts = splitPlaceholders(text.replaceAll('*', wildcardValue)).map((part, index) =>
+      : parseAt([...path, 'when'], () => parseCondition(fillWildcard(when, wildcardNode), lab.names))
+  const parts = splitPlaceholders(fillWildcard(text, wildcardNode)).map((part, index) =>
     index % 2 === 0 ? () => part : compilePlaceholder(part.trim(), lab, path),
   )
   return (run, { colourOf }) => {
@@ -108,18 +110,18 @@ const isList = (definition: LiveLabelDefinition): definition is readonly Alterna
  * - `{knob reads}`: the setting of the knob `reads`.
  * - `{latency of bob max|ms}`: a metric from `MEASURES`, with an optional unit.
  *
- * A lab file can repeat a template for several nodes, with `*` for the node. `wildcardValue` replaces that `*`.
+ * A lab file can repeat a template for several nodes, with `*` for the node. `wildcardNode` replaces that `*`.
  */
 export const compileLiveLabel = (
   definition: LiveLabelDefinition | undefined,
   lab: Context,
   path: DefinitionPath,
-  wildcardValue = '*',
+  wildcardNode?: NodeId,
 ): LiveLabel => {
   if (definition === undefined) return () => undefined
-  if (!isList(definition)) return compileAlternative(definition, lab, path, wildcardValue)
+  if (!isList(definition)) return compileAlternative(definition, lab, path, wildcardNode)
   const alternatives = definition.map((alternative, index) =>
-    compileAlternative(alternative, lab, [...path, index], wildcardValue),
+    compileAlternative(alternative, lab, [...path, index], wildcardNode),
   )
   return (run, pageContext) =>
     alternatives.reduce<Label | undefined>((label, alternative) => label ?? alternative(run, pageContext), undefined)

@@ -11,7 +11,7 @@ import { createVotesDataSource } from './sources/logs-votes.ts'
 import { createQuorumDataSource } from './sources/quorum.ts'
 import { createRequestsDataSource } from './sources/requests.ts'
 import { createStatesDataSource } from './sources/states.ts'
-import { createStaticTextDataSource } from './sources/static-text.ts'
+import { createStillDataSource } from './sources/still.ts'
 import { createTableDataSource } from './sources/table.ts'
 import { createTimelineDataSource } from './sources/timeline.ts'
 import { createTreeDataSource } from './sources/tree.ts'
@@ -38,7 +38,7 @@ const DATA_SOURCE_FACTORIES: {
   election: createElectionDataSource,
   votes: createVotesDataSource,
   quorum: createQuorumDataSource,
-  still: createStaticTextDataSource,
+  still: createStillDataSource,
 }
 
 /** The panel that each protocol gets if the lab declares no panels. `chain` is the blockchain protocol. */

@@ -8,11 +8,18 @@ import { lookup } from '../../kernel/lookup.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import type { KnobSettings } from '../definition/lab.ts'
+import type { Goal, KnobSettings } from '../definition/lab.ts'
 import type { Condition, ConditionOf, OperationStatus } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
 import { matchesMessage } from '../language/message-selector.ts'
-import { isInNodeSet, matchingNodes, type NodeSet, type NodeSetContext, resolveNodeSet } from '../language/node-set.ts'
+import {
+  isInNodeSet,
+  matchingNodes,
+  type NodeSet,
+  type NodeSetContext,
+  namesVacantRole,
+  resolveNodeSet,
+} from '../language/node-set.ts'
 import type { OperationKindLookup } from '../language/operation-selector.ts'
 
 /** What a condition can read of a run, just after an event. */
@@ -131,6 +138,10 @@ const hasValue = (view: NodeView, key: string, value: Json): boolean => {
   )
 }
 
+const reaches = (c: ConditionOf<'reaches'>, context: ConditionContext): boolean =>
+  !namesVacantRole([...c.nodes, ...c.to], context) &&
+  matchingNodes(c.nodes, context).every(from => matchingNodes(c.to, context).every(to => !context.isCut(from, to)))
+
 const messagesOf = (
   event: TraceEvent | null,
   happened: ConditionOf<'message'>['happened'],
@@ -170,9 +181,7 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
         view.facts.some(fact => fact.label === c.fact && fact.value === c.value),
       )
     case 'reaches':
-      return matchingNodes(c.nodes, context).every(from =>
-        matchingNodes(c.to, context).every(to => !context.isCut(from, to)),
-      )
+      return reaches(c, context)
     case 'message': {
       const lookUpKind = createOperationKindLookup(context.history)
       return messagesOf(context.event, c.happened).some(message =>
@@ -201,6 +210,10 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
       return assertNever(c)
   }
 }
+
+export const goalHoldsNow = (goal: Goal, context: ConditionContext): boolean =>
+  Object.entries(goal.settings).every(([knob, value]) => context.settings[knob] === value) &&
+  conditionHolds(goal.when, context)
 
 /** The kinds of finding, such as `stale-read`, that a condition mentions. */
 export const findingsMentionedIn = (c: Condition): readonly FindingName[] => {

@@ -1,40 +1,30 @@
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 
-/** Counts keyed by node name, unless the field that holds them says otherwise. */
-export type CountsByName = { [node: string]: number }
+export type CountsByNode = { [node: string]: number }
 
 /**
- * Running totals of what has happened at each node, so that a run need not keep its trace. A measure such as `calls`
- * reads the field of the same name.
+ * Running totals of what has happened at each node, so that a run need not keep its trace. A message that is lost at
+ * the moment of sending, as on a cut link, counts only in `lostMessages`.
  */
 export interface RunCounters {
-  /**
-   * Messages sent, by sender. No count of sent messages or bytes includes a message that is lost at the moment of
-   * sending, as on a cut link.
-   */
-  readonly messages: CountsByName
-  /** Bytes sent, by sender. */
-  readonly bytes: CountsByName
-  /** Messages sent as part of an election, such as requests for votes, by sender. */
-  readonly elections: CountsByName
-  /** Messages that did not arrive, by sender. */
-  readonly lost: CountsByName
-  /** Request messages delivered, by receiver. */
-  readonly calls: CountsByName
-  /** Writes applied, by server. A protocol reports each with `out.note('applied')`. */
-  readonly applied: CountsByName
-  /**
-   * The number of request messages that the client has sent for each pending operation, by operation id. Those lost at
-   * the moment of sending are not counted.
-   */
-  readonly pendingAttempts: CountsByName
-  /** A histogram of attempts: the key `alice 3` counts Alice's completed operations that took three attempts. */
-  readonly attempts: CountsByName
-  /** Messages sent, keyed by what they are for, such as `heartbeat` or `replicate`. */
-  readonly messagesByPurpose: CountsByName
+  readonly messages: CountsByNode
+  readonly bytes: CountsByNode
+  /** By sender. An example is a request for votes. */
+  readonly elections: CountsByNode
+  /** By sender. */
+  readonly lost: CountsByNode
+  readonly calls: CountsByNode
+  /** A protocol reports each write with `out.note('applied')`. */
+  readonly applied: CountsByNode
+  /** How many request messages the client has sent for each pending operation. */
+  readonly pendingAttempts: { [op: string]: number }
+  /** The key `alice 3` counts Alice's completed operations that took three attempts. */
+  readonly attempts: { [clientAndAttempts: string]: number }
+  /** Messages sent, by what they are for, such as `heartbeat` or `replicate`. */
+  readonly messagesByPurpose: { [purpose: string]: number }
   /** Bytes sent, by sender and receiver. */
-  readonly linkBytes: { [from: string]: CountsByName }
+  readonly linkBytes: { [from: string]: CountsByNode }
 }
 
 export const createRunCounters = (): RunCounters => ({
@@ -50,8 +40,8 @@ export const createRunCounters = (): RunCounters => ({
   linkBytes: {},
 })
 
-const add = (counts: CountsByName, name: string, by = 1): void => {
-  counts[name] = (counts[name] ?? 0) + by
+const add = (counts: { [key: string]: number }, key: string, by = 1): void => {
+  counts[key] = (counts[key] ?? 0) + by
 }
 
 const countMessage = (counters: RunCounters, { from, to, info: { bytes, purpose, op } }: MessageRecord): void => {

@@ -82,8 +82,12 @@ export const updateLinearizabilityCheck = (
   return updateIncrementalCheck(check, event, { history }, modelOfLab(lab))
 }
 
-/** The incremental checker's verdict. Null if it is off or undecided: the caller must then use `checkRunHistory`. */
-export const incrementalVerdictOf = (check: LinearizabilityCheckState, history: History, lab: Lab): Verdict | null => {
+/** Null if the checker is off, has given up or is undecided. The caller must then use `checkRunHistory`. */
+export const incrementalLinearizabilityVerdict = (
+  check: LinearizabilityCheckState,
+  history: History,
+  lab: Lab,
+): Verdict | null => {
   if (check === null) return null
   const verdict = verdictWithCounterexample(check, history, modelOfLab(lab))
   return verdict.answer === 'unknown' ? null : verdict

@@ -6,7 +6,7 @@ import type { Price } from '../definition/lab.ts'
 import { costSoFarUsd } from '../definition/price.ts'
 import { MEASURES, type MeasureSelector, type Statistic } from '../language/measure-selector.ts'
 import { matchingNodes, type NodeSetContext } from '../language/node-set.ts'
-import type { CountsByName, RunCounters } from './counters.ts'
+import type { CountsByNode, RunCounters } from './counters.ts'
 
 /** What is needed to compute a measure (a metric from `MEASURES`), besides the history and the `RunCounters`. */
 export interface MeasureContext extends NodeSetContext {
@@ -94,7 +94,7 @@ const attemptsOf = (counters: RunCounters, isIncluded: NodeFilter): readonly num
   return [...completed, ...pending.map(([, attempts]) => attempts)]
 }
 
-const countsOf = (counts: CountsByName, isIncluded: NodeFilter): readonly number[] =>
+const countsOf = (counts: CountsByNode, isIncluded: NodeFilter): readonly number[] =>
   Object.entries(counts).flatMap(([node, count]) => (isIncluded(node) ? [count] : []))
 
 const factsOf = (label: string | undefined, context: MeasureContext, isIncluded: NodeFilter): readonly number[] =>
@@ -117,6 +117,18 @@ export const HISTORY_ONLY_MEASURES: readonly MeasureSelector['name'][] = [
   'staleness',
   'stale-reads',
 ]
+
+const waitingTimesInSeconds = (history: History, nowUs: number): readonly number[] =>
+  history.filter(isOpen).map(op => (nowUs - op.invokedUs) / 1e6)
+
+const COUNTER_BY_MEASURE = {
+  messages: (counters: RunCounters) => counters.messages,
+  bytes: (counters: RunCounters) => counters.bytes,
+  elections: (counters: RunCounters) => counters.elections,
+  lost: (counters: RunCounters) => counters.lost,
+  calls: (counters: RunCounters) => counters.calls,
+  applied: (counters: RunCounters) => counters.applied,
+}
 
 const onePerOperation = (history: History): readonly number[] => history.map(() => 1)
 
@@ -152,9 +164,7 @@ export const measuredValues = (
     case 'stale-reads':
       return stalenessOfReadsMs(history, op => isIncluded(op.client)).flatMap(ms => (ms > 0 ? [1] : []))
     case 'waiting':
-      return selectedHistory()
-        .filter(isOpen)
-        .map(op => (context.nowUs - op.invokedUs) / 1e6)
+      return waitingTimesInSeconds(selectedHistory(), context.nowUs)
     case 'attempts':
       return attemptsOf(counters, isIncluded)
     case 'fact':
@@ -168,7 +178,7 @@ export const measuredValues = (
     case 'term':
       return context.servers.filter(isIncluded).flatMap(node => context.view(node).term ?? [])
     default:
-      return countsOf(counters[selector.name], isIncluded)
+      return countsOf(COUNTER_BY_MEASURE[selector.name](counters), isIncluded)
   }
 }
 

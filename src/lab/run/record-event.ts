@@ -3,7 +3,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
 import { storyAfterEvent } from '../story/narrate-run.ts'
-import { conditionHolds } from './condition-holds.ts'
+import { goalHoldsNow } from './condition-holds.ts'
 import { updateRunCounters } from './counters.ts'
 import { updateLinearizabilityCheck } from './history-check.ts'
 import { markDueCommands } from './run-commands.ts'
@@ -19,49 +19,38 @@ const nodesTouchedBy = ({ cause }: TraceEvent, run: RunState): readonly NodeId[]
 const changesHistory = ({ cause, effects }: TraceEvent): boolean =>
   cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
 
-/**
- * Adds the newly reached goals to `run.goals`. A goal is reached when its condition holds while the knobs have the
- * settings that the goal requires. Does nothing if `setup.incrementalChecks` is off.
- */
 const recordReachedGoals = (run: RunState, view: RunView): void => {
-  const { lab, incrementalChecks } = run.setup
-  if (!incrementalChecks) return
-  for (const { id, settings, when } of lab.goals) {
-    if (run.goals[id] !== undefined) continue
-    const settingsMatch = Object.entries(settings).every(([knob, value]) => run.settings[knob] === value)
-    if (!settingsMatch || !conditionHolds(when, view)) continue
-    run.goals = { ...run.goals, [id]: { atUs: run.world.nowUs, atIndex: run.world.nextIndex - 1 } }
+  if (!run.setup.incrementalChecks) return
+  for (const goal of run.setup.lab.goals) {
+    if (run.goals[goal.id] !== undefined || !goalHoldsNow(goal, view)) continue
+    run.goals = { ...run.goals, [goal.id]: { atUs: run.world.nowUs, atIndex: run.world.nextIndex - 1 } }
   }
 }
 
-/**
- * Passes an event to the detectors. `canSkip` is true for the many events that only send messages and set timers. To
- * save time, a detector gets such events only from the time that it asks for (`needsAllEventsFromUs`).
- */
+/** Passes an event to the detectors. `canSkip` is true for the many events that only send messages and set timers. */
 const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: boolean): void => {
-  const { setup, detectorStates, detectorWakeTimesUs } = run
-  for (let i = 0; i < detectorWakeTimesUs.length; i++) {
-    if (canSkip && event.atUs < (detectorWakeTimesUs[i] as number)) continue
+  const { setup, detectorStates, detectorSkipsUntilUs } = run
+  for (let i = 0; i < detectorSkipsUntilUs.length; i++) {
+    if (canSkip && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
     const detector = setup.detectors[i] as DetectorWithSkipHint
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // Do not let a detector start skipping events at time 0. A node that is down counts as a fault only after time 0,
-    // so the detector must see the first later event to notice such a fault.
-    if (event.atUs > 0) detectorWakeTimesUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
+    // Nodes are down until they start, so being down counts as a fault only after time 0. A detector must see the
+    // first later event to notice such a fault, and so may not start skipping yet.
+    if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
   }
 }
 
-/**
- * Tells the detectors that the run has ended, because some findings need only time to pass. They get a timer event
- * without effects, which is not part of the trace and shares the last event's index.
- */
+/** Ends the run, and checks detectors and goals once more, because time alone can produce a finding or reach a goal. */
 export const recordEndOfRun = (run: RunState): void => {
   run.ended = true
   run.measureCache = new WeakMap()
   const view = new RunView(run)
   if (run.event !== null) {
+    // Detectors act only on events, so they get a dummy that is not part of the trace. They learn of the end from
+    // `view.ended`, not from this timer's node or name.
     const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
     const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
-    // The array is replaced, because a session shares it with earlier ones when only the time changes.
+    // Do not mutate the array: `seekRecording` skips `copyRun` if no event is due, so an older `Session` may hold it.
     run.detectorStates = run.setup.detectors.map((detector, i) => detector.observe(run.detectorStates[i], event, view))
   }
   recordReachedGoals(run, view)

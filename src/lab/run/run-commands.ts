@@ -24,7 +24,7 @@ const createLogEntry = (id: string, command: ScheduledCommand, isScheduledByKeyP
 const createWaitingCommand = ({ id, command }: CommandLogEntry): WaitingCommand => ({
   id,
   command,
-  isAwaitingCondition: false,
+  isConditionArmed: false,
   dueUs: null,
 })
 
@@ -83,7 +83,7 @@ const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming =
 }
 
 /**
- * Handles a waiting command whose time has come. The command is only queued in `run.commandSteps`, because `advanceRun`
+ * Handles a waiting command whose time has come. The command is only queued in `run.commandSteps`, because `stepRun`
  * applies commands one action at a time.
  *
  * A command such as `@500&when(…)` becomes due twice. The first time, at 500 ms, the run only starts to check its
@@ -97,8 +97,8 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
   const replace = (replacements: readonly WaitingCommand[]): void => {
     run.waitingCommands = run.waitingCommands.flatMap(candidate => (candidate === waiting ? replacements : candidate))
   }
-  if (command.when.type === 'when' && !waiting.isAwaitingCondition) {
-    replace([{ ...waiting, isAwaitingCondition: true }])
+  if (command.when.type === 'when' && !waiting.isConditionArmed) {
+    replace([{ ...waiting, isConditionArmed: true }])
     // The condition may already hold, so check it now. Clear `run.event` meanwhile, so that `sent` and `delivered`
     // cannot match an event from before the command began to wait.
     const { event } = run
@@ -144,10 +144,10 @@ export const markDueCommands = (run: RunState): void => {
   // event for each.
   const hasStarted = nextIndex >= run.setup.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
-    const { command, isAwaitingCondition, dueUs } = waiting
+    const { command, isConditionArmed, dueUs } = waiting
     const { when } = command
     if (dueUs !== null) return waiting
-    if (when.type === 'when' && isAwaitingCondition && conditionHolds(when.condition, view))
+    if (when.type === 'when' && isConditionArmed && conditionHolds(when.condition, view))
       return { ...waiting, dueUs: nowUs + when.delayUs }
     return when.type === 'soon' && hasStarted && canStartNow(command.do, view) ? { ...waiting, dueUs: nowUs } : waiting
   })
@@ -195,24 +195,26 @@ export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | n
 }
 
 /**
- * Whether the caller that issued `command` can stop advancing the run. That is so once the command has been executed or
- * skipped. It is also so once the command is waiting for its `when(…)` condition, which may hold much later or never.
- *
- * The result is false while any command is partly executed, such as between the two crashes of `crash(n1,n2)`.
+ * Whether the caller that issued `command` can stop advancing the run: the command has been executed or skipped, or
+ * waits only for its `when(…)` condition, which may hold much later or never.
  */
-export const isCommandHandled = (run: RunState, command: ScheduledCommand): boolean =>
-  run.commandSteps.length === 0 &&
-  run.commandLog.some(entry => entry.command === command) &&
-  !run.waitingCommands.some(waiting => waiting.command === command && !waiting.isAwaitingCondition)
+export const isCommandHandled = (run: RunState, command: ScheduledCommand): boolean => {
+  const isMidCommand = run.commandSteps.length > 0
+  const isScheduled = run.commandLog.some(entry => entry.command === command)
+  const awaitsTimeOrTarget = run.waitingCommands.some(
+    waiting => waiting.command === command && !waiting.isConditionArmed,
+  )
+  return isScheduled && !isMidCommand && !awaitsTimeOrTarget
+}
 
-const whyNeverStarted = (run: RunState, { command, isAwaitingCondition, dueUs }: WaitingCommand): string => {
+const whyNeverStarted = (run: RunState, { command, isConditionArmed, dueUs }: WaitingCommand): string => {
   const { when } = command
   if (when.type === 'index') return `the run ended before its event ${when.index}`
   if (when.type === 'soon') {
     const result = resolveCommand(command.do, new RunView(run))
     if ('missing' in result) return result.missing
   }
-  if (isAwaitingCondition && dueUs === null) return 'its condition did not hold before the run ended'
+  if (isConditionArmed && dueUs === null) return 'its condition did not hold before the run ended'
   return `the run ended at ${run.world.nowUs / 1000} ms, before its time`
 }
 

@@ -10,10 +10,10 @@ import { startRun } from './start-run.ts'
  * Runs a lab from start to end. The lab and `inputs` (the seed, the knob settings and the commands) fully determine the
  * run. The result's `trace` is empty unless `options.trace` is set.
  *
- * `startRun` (start-run.ts) creates the world and schedules the commands. `advanceRun` (scheduler.ts) performs one step
+ * `startRun` (start-run.ts) creates the world and schedules the commands. `stepRun` (scheduler.ts) performs one step
  * at a time: a command, a client's request or a simulator event. After each event, `recordEvent` (record-event.ts)
  * updates what is derived from the run, and the returned view exposes the results. The screen shows the same run, event
- * for event, because `Session` calls the same `advanceRun` and merely pauses between calls.
+ * for event, because `Session` calls the same `stepRun` and merely pauses between calls.
  */
 export const runLab = (
   lab: Lab,
@@ -24,7 +24,7 @@ export const runLab = (
   const run = startRun(lab, { ...inputs, untilUs }, options)
   const trace: TraceEvent[] = []
   for (let event = advanceRun(run, untilUs); event !== undefined; event = advanceRun(run, untilUs)) {
-    if (event !== null && options.trace) trace.push(event)
+    if (options.trace) trace.push(event)
   }
   advanceRunClock(run, untilUs)
   return new RunView(run, trace)

@@ -36,13 +36,16 @@ export interface RunInputs {
 export interface AnalysisOptions {
   /** The kinds of anomaly, such as `stale-read`, to detect (default all). */
   readonly findings?: readonly FindingName[]
-  /** Whether to check goals and linearizability after each event (default true). If false, goals are never checked. */
+  /**
+   * Whether to check goals and linearizability after each event (default true). If false, no goal is ever reached, and
+   * linearizability is checked only when a verdict is asked for.
+   */
   readonly incrementalChecks?: boolean
   /** Whether to collect what only the screen needs: the story and the panels' states (default false). */
   readonly collectsDisplayData?: boolean
 }
 
-/** The fixed part of a run: its inputs, and the analyses to perform. */
+/** The part of a `RunState` that never changes, which `startRun` derives from the lab, the inputs and the options. */
 export interface RunSetup {
   readonly lab: Lab
   readonly spec: SimSpec
@@ -87,8 +90,11 @@ export interface WaitingCommand {
   /** The id of the command's entry in `RunState.commandLog`. */
   readonly id: string
   readonly command: ScheduledCommand
-  /** Whether the command's condition is being checked after every event. */
-  readonly isAwaitingCondition: boolean
+  /**
+   * True once a `when` command has reached its `from` position. Its condition is then checked after every event, until
+   * `dueUs` is set.
+   */
+  readonly isConditionArmed: boolean
   /**
    * When the command is due, as worked out by `markDueCommands`; null until then. A command with a fixed time or event
    * index does not use this field.
@@ -114,13 +120,7 @@ export interface GoalCompletion {
   readonly atIndex: number
 }
 
-/**
- * The mutable state of a run, with everything derived from it so far. `advanceRun` (scheduler.ts) updates it in place.
- *
- * The contents of `world`, `counters`, `views`, `detectorStates` and `detectorWakeTimesUs` are mutated, so `copyRun`
- * copies those fields. The caches `verdicts` and `measureCache` only gain results. They and the other fields are
- * replaced when the run changes them, so copies can share their values.
- */
+/** The mutable state of a run, with everything derived from it so far. `stepRun` (scheduler.ts) updates it in place. */
 export interface RunState {
   readonly setup: RunSetup
   readonly world: World
@@ -153,19 +153,18 @@ export interface RunState {
   generatedValueCount: number
   /** Caches each node's `NodeView` until that node's next event. */
   readonly views: Map<NodeId, NodeView | undefined>
-  /** One state for each of `setup.detectors`. */
+  /** One state for each of `constants.detectors`. */
   detectorStates: unknown[]
   /**
-   * For each detector, its latest `needsAllEventsFromUs`. Before that time, `recordEvent` passes the detector all
-   * events except those that only send messages and set timers.
+   * For each detector, the time before which `recordEvent` saves work by not showing it the events that only send
+   * messages and set timers. The detector names that time itself (see `DetectorWithSkipHint`).
    */
-  readonly detectorWakeTimesUs: number[]
+  readonly detectorSkipsUntilUs: number[]
   /**
    * Caches `hasActiveFault`. The cache is cleared by the events that can change the answer: a simulator action, or a
    * node coming up.
    */
   cachedHasActiveFault: boolean | undefined
-  // The incremental linearizability check. Null if `incrementalChecks` is off or the check cannot handle the history.
   linearizabilityCheck: LinearizabilityCheckState
   /** Caches the verdicts on the current history, each with the limit on search steps that its checker was given. */
   verdicts: Map<ConsistencyModel, { readonly budget: number; readonly verdict: Verdict }>
@@ -179,16 +178,18 @@ export interface RunState {
   /** When each kind of command, such as `crash`, last took effect, keyed by its verb. */
   lastExecutedUs: { readonly [verb: string]: number }
   readonly counters: RunCounters
-  /** Empty unless `setup.collectsDisplayData` is on. */
+  /** Empty unless `constants.collectsDisplayData` is on. */
   story: Story
-  /** Empty unless `setup.collectsDisplayData` is on. */
+  /** Empty unless `constants.collectsDisplayData` is on. */
   panelStates: PanelStates
 }
 
 /**
- * Copies a run, so that the copy and the original can advance independently. Both share the caches `verdicts` and
- * `measureCache`. That is safe because a run replaces a cache, rather than clearing it, when its entries become
- * outdated.
+ * Copies a run, so that the copy and the original can advance independently. Only the fields whose contents are mutated
+ * need copying.
+ *
+ * `verdictCache` and `measureCache` are the exception, and are shared. A run adds to them in place, but replaces them
+ * when they become outdated, so their entries are right for every run that holds them.
  */
 export const copyRun = (run: RunState): RunState => ({
   ...run,
@@ -196,5 +197,5 @@ export const copyRun = (run: RunState): RunState => ({
   counters: copyJson(run.counters),
   views: new Map(run.views),
   detectorStates: [...run.detectorStates],
-  detectorWakeTimesUs: [...run.detectorWakeTimesUs],
+  detectorSkipsUntilUs: [...run.detectorSkipsUntilUs],
 })

@@ -25,7 +25,7 @@ import {
 } from './condition-holds.ts'
 import type { RunCounters } from './counters.ts'
 import { yearlyDowntimeMs } from './downtime.ts'
-import { checkRunHistory, incrementalVerdictOf } from './history-check.ts'
+import { checkRunHistory, incrementalLinearizabilityVerdict } from './history-check.ts'
 import { evaluateMeasure, HISTORY_ONLY_MEASURES } from './measure.ts'
 import type { CommandLogEntry, GoalCompletion, RunState } from './run-state.ts'
 
@@ -241,7 +241,8 @@ export class RunView implements ConditionContext {
    */
   verdict(consistency: ConsistencyModel, budget: number = DEFAULT_STEP_BUDGET): Verdict {
     const { history, run, lab } = this
-    const live = consistency === 'linearizable' ? incrementalVerdictOf(run.linearizabilityCheck, history, lab) : null
+    const live =
+      consistency === 'linearizable' ? incrementalLinearizabilityVerdict(run.linearizabilityCheck, history, lab) : null
     if (live !== null) return live
     const cached = run.verdicts.get(consistency)
     if (cached !== undefined && cached.budget >= budget) return cached.verdict

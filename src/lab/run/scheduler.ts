@@ -24,7 +24,7 @@ type DueItem = { readonly us: number; readonly order: number } & (
 /** The point in the run at which a waiting command is due; null if that is not known yet. */
 const duePositionOf = (
   { world }: RunState,
-  { command: { when }, isAwaitingCondition, dueUs }: WaitingCommand,
+  { command: { when }, isConditionArmed, dueUs }: WaitingCommand,
 ): RunPosition | null => {
   const now = { atUs: world.nowUs, after: 0 }
   if (dueUs !== null) return dueUs <= world.nowUs ? now : { atUs: dueUs }
@@ -34,7 +34,7 @@ const duePositionOf = (
     case 'index':
       return world.nextIndex > when.index ? now : null
     case 'when':
-      return isAwaitingCondition ? null : when.from
+      return isConditionArmed ? null : when.from
     case 'soon':
       return null
   }
@@ -110,33 +110,39 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
 }
 
 /**
- * Does the next thing that is due by `limitUs`: a step of a command, a workload's request or a simulator event. Returns
- * the resulting event. Returns null if the step produced no event, as when a command is skipped. Returns undefined if
- * nothing more is due.
+ * Does the next thing that is due by `limitUs`: a step of a command, a workload's request or a simulator event. Not
+ * every step produces an event; skipping a command does not, for example.
  */
-export const advanceRun = (run: RunState, limitUs: number): TraceEvent | null | undefined => {
+export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'no-event' | 'nothing-due' => {
   const commandStep = run.commandSteps[0]
   if (commandStep !== undefined) {
     const event = runCommandStep(run, commandStep)
-    return event && recordEvent(run, event)
+    return event ? recordEvent(run, event) : 'no-event'
   }
   const next = nextDue(run)
-  if (next === undefined || next.us > limitUs) return undefined
+  if (next === undefined || next.us > limitUs) return 'nothing-due'
   if (next.type !== 'event') idleUntil(run.world, next.us)
   if (next.type === 'command') {
     handleDueCommand(run, next.command)
-    return null
+    return 'no-event'
   }
   const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.setup.spec, run.world)
-  if (!event) return null
+  if (!event) return 'no-event'
   run.latestInstant = { us: next.us, events: run.latestInstant.us === next.us ? run.latestInstant.events + 1 : 1 }
   return recordEvent(run, event)
 }
 
+/** Advances the run by one event, and returns it. Returns undefined if no more events are due by `limitUs`. */
+export const advanceRun = (run: RunState, limitUs: number): TraceEvent | undefined => {
+  for (;;) {
+    const result = stepRun(run, limitUs)
+    if (result !== 'no-event') return result === 'nothing-due' ? undefined : result
+  }
+}
+
 /**
- * Advances the clock without any event. The caller must first have performed everything that is due by `toUs`. If
- * `toUs` is the run's end time, the run is marked as ended, the findings and goals are checked once more, and any
- * waiting commands are skipped.
+ * Advances the clock without any event, and ends the run if `toUs` is its end time. The caller must first have
+ * performed everything that is due by `toUs`.
  */
 export const advanceRunClock = (run: RunState, toUs: number): void => {
   idleUntil(run.world, toUs)

@@ -55,7 +55,7 @@ export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions =
     generatedValueCount: 0,
     views: new Map(),
     detectorStates: setup.detectors.map(detector => detector.initial),
-    detectorWakeTimesUs: setup.detectors.map(() => 0),
+    detectorSkipsUntilUs: setup.detectors.map(() => 0),
     cachedHasActiveFault: undefined,
     verdicts: new Map(),
     measureCache: new WeakMap(),

@@ -45,7 +45,7 @@ class MissingMessageTracker {
    *
    * The causes of a lost message are its sending and the fault that stopped it.
    */
-  causesOf({ index, cause, effects }: TraceEvent): readonly number[] {
+  recordAndFindCauses({ index, cause, effects }: TraceEvent): readonly number[] {
     const causes: number[] = []
     if (cause.type === 'timer') {
       causes.push(...(this.#lossEventsByRecipient.get(cause.node) ?? []), ...this.#stopEventByNode.values())
@@ -78,7 +78,10 @@ const predecessors = (events: readonly TraceEvent[]): ReadonlyMap<number, readon
   for (const event of events) {
     const processes = processesOf(event)
     const sendIndex = sendIndexOf(event)
-    const direct = [...processes.flatMap(node => lastEventOf.get(node) ?? []), ...missingMessages.causesOf(event)]
+    const direct = [
+      ...processes.flatMap(node => lastEventOf.get(node) ?? []),
+      ...missingMessages.recordAndFindCauses(event),
+    ]
     const all = sendIndex === null ? direct : [...direct, sendIndex]
     predecessorsOf.set(
       event.index,

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { addCommand } from '../run/run-commands.ts'
 import { copyRun, type RunState } from '../run/run-state.ts'
-import { advanceRun, advanceRunClock, isAnythingDue } from '../run/scheduler.ts'
+import { advanceRunClock, isAnythingDue, stepRun } from '../run/scheduler.ts'
 import type { IssuedCommand } from './undo-stack.ts'
 
 /** A run's state at one moment. It includes the learner's commands up to and including `lastIssued`. */
@@ -59,15 +59,20 @@ const thinSnapshots = (snapshots: readonly Snapshot[], playbackIndex: number): r
   )
 }
 
+const commandAfter = (previous: IssuedCommand | null, commands: readonly IssuedCommand[]): IssuedCommand | undefined =>
+  commands[previous === null ? 0 : previous.index + 1]
+
 /**
  * Whether a snapshot agrees with the learner's current `commands`. It must include exactly the commands that were
  * issued before the point at which it was taken. An undo or a new command can invalidate later snapshots.
  */
 const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }: Snapshot): boolean => {
-  if (lastIssued !== null && commands[lastIssued.number - 1] !== lastIssued) return false
-  const next = commands[lastIssued?.number ?? 0]
-  // A replay executes even a command at the last moment before the run ends, so the end has to be judged again.
-  return next === undefined || (!run.ended && next.atIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs)
+  if (lastIssued !== null && commands[lastIssued.index] !== lastIssued) return false
+  const next = commandAfter(lastIssued, commands)
+  if (next === undefined) return true
+  // Even a command that is issued at the run's end time must be executed before `recordEndOfRun`.
+  if (run.ended) return false
+  return next.atIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs
 }
 
 /**
@@ -127,20 +132,20 @@ export const seekRecording = (
   const untilUs = Math.min(us, start.run.setup.untilUs ?? us)
   let { lastIssued } = start
   // During playback, most frames fall between two events. Only the time changes, so the run needs no deep copy.
-  const onlyTimeChanges = commands[lastIssued?.number ?? 0] === undefined && !isAnythingDue(start.run, untilUs)
+  const onlyTimeChanges = commandAfter(lastIssued, commands) === undefined && !isAnythingDue(start.run, untilUs)
   const run = onlyTimeChanges ? { ...start.run, world: { ...start.run.world } } : copyRun(start.run)
   while (run.world.nextIndex < index && !shouldStop(run)) {
-    const nextCommand = commands[lastIssued?.number ?? 0]
+    const nextCommand = commandAfter(lastIssued, commands)
     if (nextCommand !== undefined && nextCommand.atIndex === run.world.nextIndex && nextCommand.atUs <= untilUs) {
       addCommand(run, nextCommand.command)
       lastIssued = nextCommand
     }
-    const event = advanceRun(run, untilUs)
-    if (event === undefined) {
+    const event = stepRun(run, untilUs)
+    if (event === 'nothing-due') {
       if (us !== Number.POSITIVE_INFINITY) advanceRunClock(run, untilUs)
       break
     }
-    if (event === null) continue
+    if (event === 'no-event') continue
     events.push(event)
     const eventCount = run.world.nextIndex
     // Take few snapshots, because copying a large run takes longer than replaying its events. Take more only when

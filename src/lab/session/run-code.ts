@@ -15,8 +15,8 @@ export class RunCodeError extends Error {
 }
 
 /**
- * A parsed run code: the line of text with which a run is shared and reproduced (see `formatRunCode`). The names in its
- * settings and commands are unchecked until `checkRunCodeFitsLab` is called.
+ * The contents of a run code, the line of text with which a run is shared and reproduced (see `formatRunCode`). The
+ * names in its settings and commands are unchecked until `checkRunCodeFitsLab` is called.
  */
 export interface RunCode {
   /** The lab's id, or the path of its file. */

@@ -34,13 +34,13 @@ import {
 //
 // 1. `session.press('p')` creates a command at the playback position, and advances the run until it is executed.
 // 2. `seekRecording` (recording.ts) copies the run, so that the old session is unchanged, and adds the command.
-// 3. `advanceRun` (run/scheduler.ts) repeatedly performs whatever is due next, in this case the command.
+// 3. `stepRun` (run/scheduler.ts) repeatedly performs whatever is due next, in this case the command.
 // 4. `handleDueCommand` (run/run-commands.ts) expands the key press into its commands.
 // 5. `resolveCommand` (run/resolve-command.ts) determines which nodes `left` and `right` currently mean.
 // 6. `applyAction` (sim/simulator.ts) cuts the links between them, which produces an event.
 // 7. `recordEvent` (run/record-event.ts) updates the findings and goals.
 //
-// `runLab` (run/run-lab.ts) calls the same `advanceRun` in a loop until the run ends.
+// `runLab` (run/run-lab.ts) calls the same `stepRun` in a loop until the run ends.
 
 /**
  * An interactive run of a lab. Immutable: every method that changes something returns a new session. The lab, the seed,

@@ -9,8 +9,7 @@ import type { RunInputs } from '../run/run-state.ts'
  * Whether a finding can be trusted once its run has ended. A finding that is not `final` is only tentative: a write
  * that looks lost might turn up if the run went on.
  *
- * `unacked-but-kept` is always accepted. It is still tentative at the end only if the run ends during or soon after
- * a fault, and the write has taken effect in any case.
+ * `unacked-but-kept` is always accepted: even if the write were lost later, it did take effect unacknowledged.
  */
 export const isConfirmedAtEndOfRun = ({ name, final }: Finding): boolean => final || name === 'unacked-but-kept'
 
@@ -68,30 +67,31 @@ export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName
  */
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 
+const roundUp = (us: number, unitUs: number): number => Math.ceil(us / unitUs) * unitUs
+
 /**
- * Yields variants of the commands in which the one at `index` has a simpler time:
+ * Yields variants of the commands in which the one at `index` has a simpler time, if it has a fixed time at all:
  *
- * 1. Earlier, one of `GAPS_MS` after the previous command. All later commands move with it.
+ * 1. Earlier, one of `GAPS_MS` after the previous command's fixed time, which is first rounded up to a multiple of
+ *    10 ms. All later commands move with it.
  * 2. Rounded up to a multiple of 10 ms.
  * 3. Rounded up to a multiple of 1 ms.
- *
- * Yields nothing if the command has no fixed time.
  */
 function* simplerTimingVariants(
   commands: readonly ScheduledCommand[],
   index: number,
 ): Generator<readonly ScheduledCommand[]> {
-  const timeOf = (command: ScheduledCommand | undefined): number =>
-    command?.when.type === 'at' ? command.when.atUs : Number.NaN
-  const [previousUs, currentUs] = [Math.ceil(timeOf(commands[index - 1]) / 10_000) * 10_000, timeOf(commands[index])]
-  for (const us of GAPS_MS.map(ms => previousUs + ms * 1000)) {
-    if (us < currentUs)
-      yield commands.map((command, k) => (k < index ? command : shiftCommand(command, us - currentUs)))
+  const [previous, current] = [commands[index - 1], commands[index]]
+  if (current?.when.type !== 'at') return
+  const currentUs = current.when.atUs
+  if (previous?.when.type === 'at') {
+    for (const gapMs of GAPS_MS) {
+      const byUs = roundUp(previous.when.atUs, 10_000) + gapMs * 1000 - currentUs
+      if (byUs < 0) yield commands.map((command, k) => (k < index ? command : shiftCommand(command, byUs)))
+    }
   }
-  for (const unitUs of [10_000, 1000]) {
-    const us = Math.ceil(currentUs / unitUs) * unitUs
-    if (us >= currentUs) yield commands.with(index, shiftCommand(commands[index] as ScheduledCommand, us - currentUs))
-  }
+  for (const unitUs of [10_000, 1000])
+    yield commands.with(index, shiftCommand(current, roundUp(currentUs, unitUs) - currentUs))
 }
 
 const shiftCommand = (command: ScheduledCommand, byUs: number): ScheduledCommand =>

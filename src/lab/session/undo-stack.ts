@@ -8,8 +8,8 @@ export interface IssuedCommand {
   readonly atUs: number
   readonly atIndex: number
   readonly previous: IssuedCommand | null
-  /** The command's position on the undo stack, counting from 1 at the bottom. */
-  readonly number: number
+  /** The command's position on the undo stack, counting from 0 at the bottom. */
+  readonly index: number
 }
 
 /**
@@ -33,8 +33,8 @@ export const commandsUpTo = (last: IssuedCommand | null): readonly IssuedCommand
 }
 
 /** Returns an undo stack that has `issued` on top of `issued.previous`, and nothing to redo. */
-export const pushIssuedCommand = (issued: Omit<IssuedCommand, 'number'>): UndoStack => ({
-  last: { ...issued, number: (issued.previous?.number ?? 0) + 1 },
+export const pushIssuedCommand = (issued: Omit<IssuedCommand, 'index'>): UndoStack => ({
+  last: { ...issued, index: issued.previous === null ? 0 : issued.previous.index + 1 },
   undone: [],
 })
 

@@ -1,37 +1,34 @@
 import { sampleFromUniformMs } from '../../sim/distribution.ts'
 import type { Distribution } from '../../sim/spec.ts'
 
-/** A `QuantileTable` divides the probabilities from 0 to 1 into 2^INTERVAL_BITS equal intervals. */
+/** A `SamplingTable` divides the uniform numbers from 0 to 1 into 2^INTERVAL_BITS equal intervals. */
 const INTERVAL_BITS = 10
 const INTERVAL_COUNT = 1 << INTERVAL_BITS
 /**
- * How many low bits of a random 32-bit word give the offset within an interval of a `QuantileTable`. The high bits pick
+ * How many low bits of a random 32-bit word give the offset within an interval of a `SamplingTable`. The high bits pick
  * the interval.
  */
 const OFFSET_BITS = 32 - INTERVAL_BITS
 const INTERVAL_WIDTH = 1 << OFFSET_BITS
 
 /**
- * The largest relative error allowed for an interpolated quantile. Each interval of the table is tested at three
+ * The largest relative error allowed for an interpolated sample. Each interval of the table is tested at three
  * points, and is computed exactly if any exceeds this error.
  */
 const MAX_INTERPOLATION_ERROR = 1e-4
 
 /**
- * A piecewise linear inverse CDF, precomputed for sampling a distribution millions of times. The probabilities from 0
- * to 1 are divided into equal intervals, and each array has one entry per interval.
+ * A piecewise linear approximation of `sampleFromUniformMs`, for sampling a distribution millions of times. The uniform
+ * numbers from 0 to 1 are divided into equal intervals, and each array has one entry per interval.
  */
-export interface QuantileTable {
+export interface SamplingTable {
   readonly distribution: Distribution
   /**
-   * The quantile at the start of each interval. NaN if the distribution curves or jumps too much in that interval for
+   * The sample at the start of each interval. NaN if the distribution curves or jumps too much in that interval for
    * linear interpolation.
    */
   readonly startValues: Float64Array
-  /**
-   * For each interval of the table, the quantile at its end minus the quantile at its start. Sampling interpolates with
-   * this difference.
-   */
+  /** The sample at the end of each interval minus the one at its start. */
   readonly deltas: Float64Array
 }
 
@@ -39,18 +36,18 @@ export interface QuantileTable {
 const fractionOf = (word: number): number => (word + 0.5) / 0x100000000
 
 /**
- * Precomputes quantiles to interpolate between, because computing each one exactly takes logarithms and powers, which
+ * Precomputes samples to interpolate between, because computing each one exactly takes logarithms and powers, which
  * would dominate the cost of sampling.
  */
-export const createQuantileTable = (distribution: Distribution): QuantileTable => {
-  const quantileAt = (interval: number): number =>
+export const createSamplingTable = (distribution: Distribution): SamplingTable => {
+  const sampleAt = (interval: number): number =>
     sampleFromUniformMs(distribution, fractionOf(Math.min(interval * INTERVAL_WIDTH, 0xffffffff)))
   const startValues = new Float64Array(INTERVAL_COUNT)
   const deltas = new Float64Array(INTERVAL_COUNT)
   for (let interval = 0; interval < INTERVAL_COUNT; interval++) {
-    const [from, to] = [quantileAt(interval), quantileAt(interval + 1)]
+    const [from, to] = [sampleAt(interval), sampleAt(interval + 1)]
     const isLinear = [0.25, 0.5, 0.75].every(offset => {
-      const value = quantileAt(interval + offset)
+      const value = sampleAt(interval + offset)
       return Math.abs(from + offset * (to - from) - value) <= MAX_INTERPOLATION_ERROR * Math.abs(value)
     })
     startValues[interval] = isLinear ? from : Number.NaN
@@ -60,7 +57,7 @@ export const createQuantileTable = (distribution: Distribution): QuantileTable =
 }
 
 /** Draws a sample of the distribution, given a random 32-bit word. The result is in ms and never negative. */
-export const sampleFromTableMs = ({ distribution, startValues, deltas }: QuantileTable, word: number): number => {
+export const sampleFromTableMs = ({ distribution, startValues, deltas }: SamplingTable, word: number): number => {
   const interval = word >>> OFFSET_BITS
   const from = startValues[interval] as number
   const value = Number.isNaN(from)

@@ -14,7 +14,7 @@
 import { RANDOM_STREAMS, sampleRandomBits } from '../../sim/random.ts'
 import type { Distribution } from '../../sim/spec.ts'
 import { createLatencyHistogram, recordDurationMs } from './histogram.ts'
-import { createQuantileTable, type QuantileTable, sampleFromTableMs } from './quantile-table.ts'
+import { createSamplingTable, type SamplingTable, sampleFromTableMs } from './sampling-table.ts'
 import { READ_DELAYS_MS, type StalenessTrials } from './trials.ts'
 
 /** The one-way latencies between a coordinator and a replica, in ms: Write, Acknowledgement, Read and reSponse. */
@@ -40,12 +40,12 @@ export interface WarsModel {
 }
 
 /** The tables for sampling one replica's write, acknowledgement, read and response latencies. */
-type LatencyTables = { readonly [leg in keyof WarsLatencies]: QuantileTable }
+type LatencyTables = { readonly [leg in keyof WarsLatencies]: SamplingTable }
 
 const tablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => {
-  const tables = new Map<Distribution, QuantileTable>()
-  const tableOf = (distribution: Distribution): QuantileTable => {
-    const table = tables.get(distribution) ?? createQuantileTable(distribution)
+  const tables = new Map<Distribution, SamplingTable>()
+  const tableOf = (distribution: Distribution): SamplingTable => {
+    const table = tables.get(distribution) ?? createSamplingTable(distribution)
     tables.set(distribution, table)
     return table
   }

@@ -44,8 +44,8 @@ export interface RelayedReply {
 }
 
 /**
- * How many `RelayedReply` entries a story remembers, which bounds its size. Once one is forgotten, its story line lacks
- * the `incoming` arrow.
+ * How many `RelayedReply` entries a story remembers, which bounds its size. An entry is needed only until its reply
+ * reaches the client and gets a story line. If it is forgotten earlier, that line lacks the `incoming` arrow.
  */
 const MAX_RELAYED_REPLIES = 24
 

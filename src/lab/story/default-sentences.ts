@@ -54,10 +54,7 @@ export const FINDING_SENTENCES: { readonly [name in FindingName]: string } = {
   disagreement: '{nodes} decide differently',
 }
 
-/**
- * A phrase for each kind of finding that mentions no particular node, for the sandbox's sweep and its search for a
- * finding.
- */
+/** For each kind of finding, a phrase that names no node. The sandbox's sweep and its search for a finding use them. */
 export const FINDING_SUMMARIES: { readonly [name in FindingName]: string } = {
   'stale-read': 'somebody reads an old value',
   'new-then-old': 'reads go from new to old',

@@ -55,8 +55,7 @@ const describeKnobChange = ({ lab }: RunSetup, settings: KnobSettings, command: 
 }
 
 /**
- * Returns the run's story with a line about a command appended. For a key press, the key's `storyText` in the lab file
- * replaces that line, and an empty `storyText` suppresses it. A client's request gets no line here, because
+ * Returns the run's story with a line about a command appended. A client's request gets no line here, because
  * `narrateEvent` reports it. `event` is the first event that the command produced, if any.
  */
 export const narrateCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
@@ -70,7 +69,7 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
   const defaultText = isRepair
     ? 'The network is repaired'
     : formatSentence(isByLearner ? `You ${description}` : description, {})
-  const text = key?.storyText ?? describeKnobChange(run.setup, run.settings, command) ?? defaultText
+  const text = key?.storyTextOverride ?? describeKnobChange(run.setup, run.settings, command) ?? defaultText
   if (text === '') return run.story
   return narrateAction(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
 }
@@ -151,7 +150,7 @@ export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[
       const first = key?.commands[0]?.do ?? command
       const line = { atUs: when.atUs, index: Number.MAX_SAFE_INTEGER, arrows: [], cuts: NO_CUT_LINKS }
       if (first.verb !== 'request') {
-        return { ...line, kind: 'action', text: key?.storyText ?? formatSentence(describeCommand(first), {}) }
+        return { ...line, kind: 'action', text: key?.storyTextOverride ?? formatSentence(describeCommand(first), {}) }
       }
       const template =
         lab.story[`asks ${first.kind}`] ??

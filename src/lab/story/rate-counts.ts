@@ -23,18 +23,19 @@ const completedWith =
     effects.flatMap(effect => (effect.type === 'completed' && outcomes.includes(effect.outcome) ? effect.node : []))
 
 /**
- * The measures that can be charted as a rate. Each function returns the nodes at which an event counts, with one entry
- * per occurrence.
- *
- * A request to a paused or busy client appears in the trace twice: when it is made, and again with `waited` when the
- * client resumes. Only the first appearance counts.
+ * Those of `MEASURES` that can be charted as a rate. Each function returns the nodes at which an event counts, with one
+ * entry per occurrence.
  */
-export const RATE_COUNTERS: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
+export const COUNTED_NODES_BY_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
+  // Clients' requests count at the client. One that is made at a paused or busy client appears in the trace again,
+  // with `waited`, when the client resumes.
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
   ok: completedWith('ok'),
   fail: completedWith('fail'),
   unserved: completedWith('fail', 'unknown'),
+  // A request message counts at its receiver.
   calls: ({ cause }) => (cause.type === 'deliver' && cause.message.info.purpose === 'request' ? [cause.node] : []),
+  // Sent and lost messages count at their sender.
   messages: ({ effects }) => effects.flatMap(effect => (effect.type === 'sent' ? effect.message.from : [])),
   lost: ({ effects }) => effects.flatMap(effect => (effect.type === 'lost' ? effect.message.from : [])),
 }
@@ -48,7 +49,7 @@ export const countEventInRateCharts = (
   let rateCounts = before
   for (const { rates, intervalUs } of charts)
     for (const rate of rates) {
-      const nodes = RATE_COUNTERS[rate.measure.name]?.(event) ?? []
+      const nodes = COUNTED_NODES_BY_MEASURE[rate.measure.name]?.(event) ?? []
       if (nodes.length === 0) continue
       const interval = Math.floor(event.atUs / intervalUs)
       const intervals = rateCounts.get(rate)?.slice(-MAX_CHART_INTERVALS) ?? []

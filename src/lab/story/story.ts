@@ -96,7 +96,10 @@ export const MAX_STORY_ENTRIES = 600
  */
 const LOOKBACK_ENTRIES = 24
 
-/** Converts JSON to a placeholder's values, one per array element. Null and `[]` become the word `nothing`. */
+/**
+ * Gives one value per array element. Null and `[]` are data, and become the word `nothing`. Undefined is the absence of
+ * data, and leaves the placeholder blank.
+ */
 export const formatStoryValue = (value: Json | undefined): readonly string[] => {
   if (value === undefined) return []
   if (Array.isArray(value)) return value.length === 0 ? ['nothing'] : value.flatMap(formatStoryValue)

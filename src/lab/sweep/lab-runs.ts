@@ -121,13 +121,18 @@ export const mergeRunResults = (a: LabRunResults, b: LabRunResults): LabRunResul
   }
 }
 
-/** How often an outcome (a finding or a verdict) occurred in a sweep, which runs one lab with many seeds. */
+/**
+ * How often an outcome (a finding or a verdict) occurred in a sweep. The field names of this type and its subtypes are
+ * keys in the JSON output of `netsplit sweep`.
+ */
 export interface RunProportion {
   /** The number of runs with the outcome. */
   readonly runs: number
-  /** `runs` as a fraction of all runs. `lo` and `hi` bound its 95 % confidence interval. */
+  /** `runs` as a fraction of all runs. */
   readonly p: number
+  /** The lower end of the 95 % confidence interval of `p`. */
   readonly lo: number
+  /** The upper end of that interval. */
   readonly hi: number
   /** The lowest seed among the runs counted in `runs`; null if there are none. */
   readonly seed: number | null
@@ -142,10 +147,7 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): RunP
 /** The proportion of a sweep's runs in which `finding` occurred. */
 export interface FindingProportion extends RunProportion {
   readonly finding: FindingName
-  /**
-   * Whether this finding violates strong consistency (linearizability). Do not rename this property: it is a documented
-   * key in the JSON output of `netsplit sweep`.
-   */
+  /** Whether the finding is impossible in a linearizable database, whatever this lab's own protocol guarantees. */
   readonly breaksPromise: boolean
 }
 

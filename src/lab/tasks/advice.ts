@@ -79,7 +79,7 @@ const reachesGoal = (session: Session, goal: Goal, presses: readonly SolutionPre
     return { do: { verb: 'key', key }, when: { type: 'at', atUs } }
   })
   // After a rewind, `session.commands` includes commands from beyond the playback position, which a key press would
-  // discard. Keep only those in the command log.
+  // discard. `commandLog` ends at that position.
   const issued = session.commands.filter(command => commandLog.some(entry => entry.command === command))
   const commands = [...issued, ...next]
   const { solution } = goal

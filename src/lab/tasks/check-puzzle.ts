@@ -35,7 +35,7 @@ const failureReason = (goal: Goal, { run }: GoalAttempt): string =>
     ? explainUnmetCondition(goal.when, run)
     : `it is lost at ${run.nowUs / 1000} ms: ${whyGoalIsUnreachable(goal, run)?.replace(/\.$/, '')}`
 
-const recipeOfAttempt = (
+const inputsOfAttempt = (
   lab: Lab,
   { settings, presses }: PuzzleAttempt,
 ): Pick<RunRecipe, 'settings' | 'commands' | 'untilUs'> => ({
@@ -53,7 +53,7 @@ const whyFails = (lab: Lab, puzzle: Puzzle, { settings, presses }: PuzzleAttempt
     const failure = firstFailingScenario(lab, puzzle, settings)
     return failure && `on the day "${failure.scenario.description}", ${failureReason(failure.scenario.goal, failure)}`
   }
-  const result = attemptGoal(lab, puzzle, recipeOfAttempt(lab, { settings, presses }))
+  const result = attemptGoal(lab, puzzle, inputsOfAttempt(lab, { settings, presses }))
   return result.isReached ? null : failureReason(puzzle, result)
 }
 
@@ -117,7 +117,7 @@ const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): r
   if (!why?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
   const scenario = scenarios[why.scenarioIndex]
-  const run = scenario ? recipeOfScenario(scenario, settings) : recipeOfAttempt(lab, { settings, presses })
+  const run = scenario ? recipeOfScenario(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
   if (replayUntilCondition(Session.create(lab, run), why.decisiveMoment, run.untilUs) !== null) return []
   return [
     new LabError(
@@ -153,9 +153,10 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // Puzzles without an explanation (`why`) may predate the check of this attempt, so they are exempt and remain
-    // valid.
-    const once = puzzle.why === null ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
+    // The key `why` and the check 'pressing each switch once' were introduced together. A user's puzzle without `why`
+    // may therefore be older than the check, and must remain valid.
+    const mayPredateCheck = puzzle.why === null
+    const once = mayPredateCheck ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
       ...common,
       'turning everything on': [{ ...DO_NOTHING, settings: settingsAtLastValues(offeredKnobs) }],

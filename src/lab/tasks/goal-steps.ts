@@ -1,14 +1,14 @@
 import type { Goal } from '../definition/lab.ts'
 import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts'
-import { type ConditionContext, conditionHolds } from '../run/condition-holds.ts'
+import { type ConditionContext, conditionHolds, goalHoldsNow } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 
-/** The state of one of a goal's sub-conditions, which the learner sees as a checklist of steps. */
+/** One line of the checklist that the learner sees for a goal. */
 export interface GoalStepState {
   readonly description: string
-  /** Whether the sub-condition holds right now. It can become false again. */
+  /** Whether the part's condition holds right now. It can become false again. */
   readonly done: boolean
-  /** The step's `progressTemplate`, filled in; null if there is no template, or nothing to measure yet. */
+  /** The part's `progressTemplate`, filled in; null if there is no template, or nothing to measure yet. */
   readonly progressText: string | null
 }
 
@@ -40,6 +40,5 @@ export const goalStepStates = (goal: Goal, context: ConditionContext): readonly 
  * hold now. The second test catches a goal reached by time passing alone, as a run records goals only after events and
  * at its end.
  */
-export const isGoalReached = ({ id, settings, when }: Goal, run: RunView): boolean =>
-  run.goals[id] !== undefined ||
-  (Object.entries(settings).every(([knob, value]) => run.settings[knob] === value) && conditionHolds(when, run))
+export const isGoalReached = (goal: Goal, run: RunView): boolean =>
+  run.goals[goal.id] !== undefined || goalHoldsNow(goal, run)

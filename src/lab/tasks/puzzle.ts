@@ -2,6 +2,7 @@ import type { KnobSettings, Lab, Puzzle, PuzzleScenario, RunRecipe } from '../de
 import type { ScheduledCommand } from '../language/command.ts'
 import { attemptGoal, type GoalAttempt } from './unreachable-goal.ts'
 
+/** A press of one of the lab's keys at a simulated time. */
 export interface KeyPress {
   readonly key: string
   readonly atUs: number
@@ -14,8 +15,8 @@ export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly Ke
   )
 
 /**
- * Converts key presses to commands. The n-th press is delayed by n µs, because two presses by a learner never happen at
- * the same instant.
+ * The commands that these presses produce on the screen. There the clock advances by 1 µs before each press, so the
+ * n-th is n µs late.
  */
 export const commandsOfPresses = (presses: readonly KeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
@@ -31,14 +32,14 @@ export const countPuzzleMoves = ({ knobs }: Lab, { settings, commands }: PuzzleM
   commands.length + knobs.filter(({ name, initial }) => (settings[name] ?? initial) !== initial).length
 
 /**
- * The time limit for a puzzle in which the learner presses keys to make the system fail. Null, for no limit, unless the
- * lab has workloads (clients that keep making requests).
+ * The time limit for a puzzle in which the learner presses keys. Only a lab with workloads needs one, because its
+ * clients keep making requests. Any other lab comes to rest by itself.
  */
 export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null => (workloads.length > 0 ? untilUs : null)
 
 /**
- * The recipe for the run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings
- * override the learner's.
+ * The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings override the
+ * learner's.
  */
 export const recipeOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): RunRecipe => ({
   ...run,

@@ -7,12 +7,12 @@ import { type ConditionContext, conditionHolds, findingsMentionedIn } from '../r
 import { statisticOf } from '../run/measure.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
-import { advanceRun, advanceRunClock } from '../run/scheduler.ts'
+import { advanceRunClock, stepRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import { goalStepStates } from './goal-steps.ts'
 
-/** Findings that depend on whether a write survives, so later events can overturn them. */
-const PROVISIONAL_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
+/** Findings that depend on whether a write survives. Until they are `final`, later events can overturn them. */
+const TENTATIVE_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
 /** Measures that count events, so their `sum` can only grow during a run. */
 const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
   'operations',
@@ -27,7 +27,7 @@ const COUNT_MEASURES: readonly MeasureSelector['name'][] = [
   'elections',
   'stale-reads',
 ]
-/** Measures that record one value after another, so their `max` can only grow during a run. */
+/** Measures that collect samples and never lower or drop one, so their `max` can only grow during a run. */
 const SAMPLED_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attempts', 'staleness']
 
 /** Whether the measure's value can only grow as the run goes on. */
@@ -44,14 +44,14 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
     case 'all':
     case 'any':
       return (c.type === 'all') === truth
-        ? c.of.every(part => isPermanently(truth, part, context))
-        : c.of.some(part => isPermanently(truth, part, context))
+        ? c.of.every(operand => isPermanently(truth, operand, context))
+        : c.of.some(operand => isPermanently(truth, operand, context))
     case 'did':
       return truth && conditionHolds(c, context)
     case 'see':
       return (
         truth &&
-        !PROVISIONAL_FINDINGS.includes(c.finding) &&
+        !TENTATIVE_FINDINGS.includes(c.finding) &&
         isFixedNodeSet(c.by, context) &&
         isFixedNodeSet(c.at, context) &&
         conditionHolds(c, context)
@@ -95,8 +95,8 @@ export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): str
   const deadEnd = goal.deadEnds.find(({ when }) => conditionHolds(when, context))
   if (deadEnd !== undefined) return deadEnd.because
   if (!canNeverHoldAgain(goal.when, context)) return null
-  const step = goalStepStates(goal, context)[goal.steps.findIndex(({ when }) => canNeverHoldAgain(when, context))]
-  return `This run can no longer meet "${(step ?? goal).description}"${step?.progressText ? ` (${step.progressText})` : ''}.`
+  const part = goalStepStates(goal, context)[goal.steps.findIndex(({ when }) => canNeverHoldAgain(when, context))]
+  return `This run can no longer meet "${(part ?? goal).description}"${part?.progressText ? ` (${part.progressText})` : ''}.`
 }
 
 /**
@@ -113,7 +113,7 @@ export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttemp
   const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingsMentionedIn(when))
   const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })
   for (;;) {
-    if (advanceRun(run, untilUs) === undefined) advanceRunClock(run, untilUs)
+    if (stepRun(run, untilUs) === 'nothing-due') advanceRunClock(run, untilUs)
     const view = new RunView(run)
     const isReached = run.goals[goal.id] !== undefined
     if (isReached || run.ended || whyGoalIsUnreachable(goal, view) !== null) return { isReached, run: view }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { replayPath } from '../../../src/lab/explore/replay-path.ts'
+import { commandsForPath } from '../../../src/lab/explore/replay-path.ts'
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../../../src/lab/explore/state-space-search.ts'
@@ -61,7 +61,7 @@ test('without the rule of section 5.4.2 Raft loses a committed write, and with i
   const broken = raft('commit-old-term')
   const { steps, states } = search(broken, 1_500_000)
   expect(steps?.filter(({ type }) => type === 'timer')).toHaveLength(3)
-  const run = { commands: replayPath(broken, {}, 300_000, steps ?? [], commands, 'natural') ?? [] }
+  const run = { commands: commandsForPath(broken, {}, 300_000, steps ?? [], commands, 'natural') ?? [] }
   expect(showsFinding(broken, run, 'diverged')).toBe(true)
   expect(showsFinding(broken, run, 'acked-write-lost')).toBe(true)
   expect(search(raft('none'), states).steps).toBeNull()

@@ -42,6 +42,14 @@ it('the chain shows who can reach whom, and the block at which a merchant delive
   expect(at(14_900)).toMatch(/At 2: pays the shop.*At 4: the shop delivers.*m1──shop ✗ partition ✗ m2──hotel/s)
 })
 
+it('the chain accepts a lab in which only a knob selects its protocol', () => {
+  const { definition } = shop
+  const store = { values: { service: {}, chain: { roles: { [shop.nodes[0]!.role]: { protocol: 'chain' } } } } }
+  const knobs = { ...definition.knobs, store }
+  const lab = resolveLab({ ...definition, knobs, panels: { panel: { kind: 'chain' } } }, registry)
+  expect(watch(lab, 'panel', '')(100)).toContain('mining power')
+})
+
 it('a secret branch is still marked once it has won', () => {
   const at = watch(coins, 'race', 'stage=secret power=most deep=twelve w@500')
   expect(at(60_000)).toMatch(/undone.*the same coin, back to Mallory.*mined in secret/s)
@@ -96,7 +104,7 @@ it('a tree lights a node only if the whole path to it holds', () => {
 })
 
 it.each<[PanelDefinition, string]>([
-  [{ kind: 'chain' }, 'no role runs the protocol "chain"'],
+  [{ kind: 'chain' }, 'this panel needs a role that runs chain'],
   [{ kind: 'workers', node: 'stock' }, 'stock does not run the protocol "service"'],
   [{ kind: 'breaker', node: 'shop', to: 'review' }, 'there is no node "review"'],
   [{ kind: 'tree', title: 't', nodes: [{ id: 'a', label: 'a', from: ['a'] }] }, 'no earlier node is called "a"'],

@@ -4,7 +4,7 @@ import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { conditionHolds } from '../../../src/lab/run/condition-holds.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { Session } from '../../../src/lab/session/session.ts'
-import { quietLab } from '../mini-labs.ts'
+import { quietLab, raftLab } from '../mini-labs.ts'
 
 it.each([
   ['w@100 pause(store 50)@500 r@700', true],
@@ -30,3 +30,16 @@ it.each(['bob.read ok after pause', 'bob.read unknown', 'measure ok of bob >= 1'
     expect(new Set(answers).size).toBe(2)
   },
 )
+
+it.each(['leader reaches n1', 'n1 reaches leader', 'leader,n2 reaches n1'])(
+  '"%s" holds only once there is a leader',
+  text => {
+    const holdsAt = (us: number): boolean => conditionHolds(parseCondition(text), Session.create(raftLab).seek({ us }))
+    expect([holdsAt(1000), holdsAt(1_000_000)]).toEqual([false, true])
+  },
+)
+
+it('"reaches" ignores the nodes that a knob leaves out', () => {
+  const run = runLab(raftLab, { settings: { store: 'register' } })
+  expect(conditionHolds(parseCondition('alice reaches n1..n5'), run)).toBe(true)
+})

@@ -14,8 +14,7 @@ test.each([
   const run = startRun(raftLab, { commands: parseScript(script, raftLab.names) }, { incrementalChecks: false })
   const { detectors, spec, servers } = run.setup
   let states = detectors.map(({ initial }) => initial)
-  for (let event = null; event !== undefined; event = advanceRun(run, 3_000_000)) {
-    if (event === null) continue
+  for (let event = advanceRun(run, 3_000_000); event !== undefined; event = advanceRun(run, 3_000_000)) {
     const view = new RunView(run)
     states = detectors.map((detector, at) => detector.observe(states[at], event, view))
     expect(run.detectorStates).toEqual(states)

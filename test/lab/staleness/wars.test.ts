@@ -6,7 +6,7 @@ import {
   recordDurationMs,
 } from '../../../src/lab/staleness/histogram.ts'
 import { type PublishedLatencyName, warsModelOfProfile } from '../../../src/lab/staleness/published-latencies.ts'
-import { createQuantileTable, sampleFromTableMs } from '../../../src/lab/staleness/quantile-table.ts'
+import { createSamplingTable, sampleFromTableMs } from '../../../src/lab/staleness/sampling-table.ts'
 import {
   mergeStalenessTrials,
   type StalenessReport,
@@ -125,7 +125,7 @@ describe('a table of quantiles', () => {
       { empirical: [1, 5, 70] },
       warsModelOfProfile('ymmr', 1, 1, 1).replicas[0]?.write ?? 0,
     ]
-    const tables = distributions.map(createQuantileTable)
+    const tables = distributions.map(createSamplingTable)
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 0xffffffff }), word => {
         for (const table of tables) {

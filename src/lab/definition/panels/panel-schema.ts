@@ -8,7 +8,7 @@ import { quorumPanelSchema } from './quorum-schema.ts'
 import { requestsPanelSchema } from './requests-schema.ts'
 import { breakerPanelSchema, workersPanelSchema } from './service-schemas.ts'
 import { statesPanelSchema } from './states-schema.ts'
-import { staticPanelSchema } from './still-schema.ts'
+import { stillPanelSchema } from './still-schema.ts'
 import { tablePanelSchema } from './table-schema.ts'
 import { timelinePanelSchema } from './timeline-schema.ts'
 import { treePanelSchema } from './tree-schema.ts'
@@ -34,7 +34,7 @@ export const panelSchema = z.discriminatedUnion('kind', [
   electionPanelSchema,
   votesPanelSchema,
   quorumPanelSchema,
-  staticPanelSchema,
+  stillPanelSchema,
 ])
 
 /** A panel as a lab file writes it. Its conditions and measures, such as `latency of bob`, are still unparsed. */

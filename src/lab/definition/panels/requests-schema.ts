@@ -28,13 +28,16 @@ export const requestsPanelSchema = z.strictObject({
     )
     .optional()
     .describe(
-      'Texts with `{key}` and `{value}`, by kind of request or by finding. `empty` is a read that found nothing, and `reading` one without a result. An empty text hides a finding.',
+      'Texts with `{key}` and `{value}`, by kind of request or by finding. `empty` is a read that found nothing, and `reading` one that is pending, was refused or got no answer. An empty text hides a finding. Causal consistency is slow to check, so it is checked only if `causal` has a text.',
     ),
   scale: z
     .enum(['order', 'time'])
     .optional()
     .describe('`order` (the default) makes each bar as wide as its text; `time` draws to scale.'),
-  setup: z.boolean().optional().describe('Also show requests that ended before the page opened.'),
+  setup: z
+    .boolean()
+    .optional()
+    .describe("Also shows the requests of the page's setup, which ended before the page opened."),
   explain: z
     .enum(['linearizable', 'sequential'])
     .optional()

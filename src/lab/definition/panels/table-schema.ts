@@ -36,5 +36,5 @@ export const tablePanelSchema = z.strictObject({
     .array(frame)
     .describe('Boxes around the deciding columns. The first whose label applies is drawn.')
     .optional(),
-  notes: z.array(liveLabelSchema).describe('Live labels below the table, one per line.').optional(),
+  notes: z.array(liveLabelSchema).describe('Captions below the table: one live label per line.').optional(),
 })

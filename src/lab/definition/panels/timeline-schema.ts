@@ -10,7 +10,9 @@ const mark = z
     when: text
       .optional()
       .describe('Marks each moment at which this condition becomes true, or each message that it names.'),
-    note: text.optional().describe("Marks each such note of the row's node, such as `applied`."),
+    note: text
+      .optional()
+      .describe("Marks each time that the row's node adds this note to the trace, such as `applied`."),
     outcome: z
       .enum(['ok', 'fail', 'unknown'])
       .optional()
@@ -62,5 +64,5 @@ export const timelinePanelSchema = z.strictObject({
     .optional()
     .describe('The maximum length of the axis, after which it scrolls (default: none).'),
   dense: z.boolean().optional().describe('Leaves no line between the rows.'),
-  notes: z.array(liveLabelSchema).optional().describe('Live labels below the picture, one per line.'),
+  notes: z.array(liveLabelSchema).optional().describe('Captions below the picture: one live label per line.'),
 })

@@ -20,5 +20,5 @@ export const waterfallPanelSchema = z.strictObject({
     .strictObject({ ms: z.number().positive().max(1e9).describe('The time.'), text: z.string().describe('Its label.') })
     .optional()
     .describe('A vertical line, such as a goal or a deadline.'),
-  notes: z.array(liveLabelSchema).optional().describe('Live labels below the picture, one per line.'),
+  notes: z.array(liveLabelSchema).optional().describe('Captions below the picture: one live label per line.'),
 })

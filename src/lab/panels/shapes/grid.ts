@@ -28,6 +28,13 @@ export interface GridRow {
   readonly exchange?: { readonly down: GridCell; readonly up: GridCell } | undefined
 }
 
+/** A box that is drawn around some columns to call attention to them, with a label below. */
+interface ColumnFrame {
+  /** If empty, only the label is shown. The box's space is still reserved, so that nothing moves when it appears. */
+  readonly columns: readonly number[]
+  readonly label: Label
+}
+
 /** A table of cells with row and column headings, such as the servers' Raft logs. Columns are counted from 0. */
 export interface GridShape {
   readonly kind: 'grid'
@@ -35,16 +42,12 @@ export interface GridShape {
   readonly corner?: string | undefined
   readonly columns: readonly GridCell[]
   readonly rows: readonly GridRow[]
-  /**
-   * A box that is drawn around some columns to call attention to them, with a label below. `columns` lists their
-   * indexes. If the list is empty, only the label is shown, but the box's space is still reserved.
-   */
-  readonly frame?: { readonly columns: readonly number[]; readonly label: Label } | undefined
+  readonly frame?: ColumnFrame | undefined
   /** A vertical line to the right of column `after`. The label describes the columns to the left of the line. */
   readonly divider?: { readonly after: number; readonly label: Label } | undefined
   /**
    * Set if the columns form a sequence, like the entries of a log. They then scroll instead of shrinking to fit.
-   * - `focus` is the index of the column to keep in view. It defaults to the first of `frame.columns`, or else to the
+   * - `focus` is the index of the column to keep in view. It defaults to the first column in `frame`, or else to the
    *   last column.
    * - `earlier` and `later` count the items of the sequence that are left out before and after `columns`.
    */

@@ -24,26 +24,23 @@ export interface TreeShape {
 /** One element of a `BranchRow`, such as a block of a blockchain. */
 export interface BranchElement {
   readonly label: Label
-  /** Whether the node is on an abandoned branch, like an orphaned block. Such a node is drawn hollow and faint. */
+  /** An abandoned element, such as an orphaned block, is drawn hollow and faint. */
   readonly isDropped?: boolean | undefined
-  /** A callout above the node. A node with a callout stays visible when its neighbours are collapsed into a count. */
+  /** An element with this callout stays visible when its neighbours are collapsed into a count. */
   readonly labelAbove?: Label | undefined
   readonly labelBelow?: Label | undefined
 }
 
-/** One row of a `BranchesShape`: consecutive tree nodes, from the root or a fork to a leaf. */
+/** One row of a `BranchesShape`: consecutive elements, from the root or a fork to a leaf. */
 export interface BranchRow {
   /**
    * The index in `BranchesShape.branches` of the branch from which this one forks. It is lower than this branch's own
    * index.
    */
   readonly parent?: number | undefined
-  /** The depth of the branch's first node in the tree. The root has depth 0. */
+  /** The depth of the branch's first element in the tree. The root has depth 0. */
   readonly startDepth: number
-  /**
-   * The branch's nodes, of which there is at least one. If `startDepth` is 0, the first is the tree's root, which is
-   * drawn as plain text.
-   */
+  /** Never empty. If `startDepth` is 0, the first is the tree's root, which is drawn as plain text. */
   readonly nodes: readonly BranchElement[]
   readonly caption: Label
 }

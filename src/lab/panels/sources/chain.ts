@@ -3,13 +3,13 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { NOTES } from '../../../kernel/trace-texts.ts'
-import { LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { displayNamesOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
+import { requireProtocolInLab } from '../require-protocol.ts'
 import type { BranchElement, BranchRow } from '../shapes/tree.ts'
 import { formatStoredValue } from '../value-text.ts'
 
@@ -94,7 +94,7 @@ const captionOf = (
   return { text: leaf.height === 0 ? 'no blocks yet' : formatBlockCount(leaf), tint: 'dim' }
 }
 
-const nodeOf = (
+const elementOf = (
   block: BlockDetails,
   isFollowed: boolean,
   blockchain: BlockchainView,
@@ -132,7 +132,7 @@ const branchesOf = (
         text: `✗ only ${formatBlockCount(path.at(-1)!)}: abandoned`,
         tint: 'bad',
       },
-      nodes: path.slice(alreadyDrawn).map(block => nodeOf(block, followed.has(block), blockchain, pageContext)),
+      nodes: path.slice(alreadyDrawn).map(block => elementOf(block, followed.has(block), blockchain, pageContext)),
     }
   })
 }
@@ -178,16 +178,15 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
   path,
 ) => {
   const { names = {} } = definition
-  if (!Object.values(lab.roles).some(({ protocol }) => protocol.name === 'chain'))
-    throw new LabError(path, 'no role runs the protocol "chain"; add one, or choose another kind of panel')
+  requireProtocolInLab('chain', lab, path)
   for (const node of Object.keys(names)) requireNode(node, lab.nodes, [...path, 'names', node])
   return {
     observe: (deliveries, { effects }, run) => {
       const note = effects.find(effect => effect.type === 'note' && effect.text === NOTES.delivers)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
-      // A merchant hands over the goods, and adds a `delivers` note to the trace, for any confirmed payment, whoever
-      // its payee (`value`) is. The panel marks a delivery only if the payee is this merchant.
+      // The protocol's merchants do not check the payee (`value`), and note `delivers` for any confirmed payment. The
+      // panel marks only the deliveries for which the merchant itself was paid.
       const isPaidToMerchant = merchant?.blocks.some(({ payments }) =>
         payments.some(({ op, value }) => op === merchant.fulfilledPayments.at(-1) && value === note.node),
       )

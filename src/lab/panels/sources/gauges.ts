@@ -14,10 +14,7 @@ import type { Gauge, GaugePart } from '../shapes/gauges.ts'
 
 type Definition = PanelDefinitionOf<'gauges'>
 type GaugeDefinition = Definition['gauges'][number]
-/**
- * Sums over the events so far, such as the bytes delivered. There is one sum for each function in
- * `GaugeCompileContext.increments`.
- */
+/** Sums over the events so far, such as the bytes delivered: one for each call of `addRunningTotal`. */
 type RunningTotals = readonly number[]
 /** Computes a value from the run each time that the panel is drawn. */
 type Evaluator<Value> = (run: RunView, pageContext: PanelPageContext, totals: RunningTotals) => Value
@@ -83,7 +80,7 @@ const compileGauge = (
 ): Evaluator<GaugeWithScaleKey | undefined> => {
   const { unit = 'count', limitLabel = 'limit' } = definition
   const text = (key: 'label' | 'value' | 'note'): LiveLabel =>
-    compileLiveLabel(definition[key], lab, [...path, key], context.wildcardValue)
+    compileLiveLabel(definition[key], lab, [...path, key], context.wildcardNode)
   const [labelOf, readingOf, noteOf] = [text('label'), text('value'), text('note')]
   const partsOf = compileParts(definition, context, path)
   const maxOf = compileGaugeAmount(definition.max, context, [...path, 'max'])
@@ -120,12 +117,13 @@ const toSharedScales = (readings: readonly GaugeWithScaleKey[]): readonly Gauge[
  */
 export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningTotals> = (definition, lab, path) => {
   const increments: EventIncrement[] = []
+  const addRunningTotal = (increment: EventIncrement): number => increments.push(increment) - 1
   const rows = definition.gauges.flatMap((gauge, index) => {
     const gaugePath = [...path, 'gauges', index]
     const nodes = gauge.each === undefined ? [undefined] : parseNodes(gauge.each, lab.names, [...gaugePath, 'each'])
     return nodes.map(node => ({
       node,
-      read: compileGauge(gauge, lab, { names: lab.names, wildcardValue: node ?? '*', increments }, gaugePath),
+      read: compileGauge(gauge, lab, { names: lab.names, wildcardNode: node, addRunningTotal }, gaugePath),
     }))
   })
   const aside = compileLiveLabel(definition.aside, lab, [...path, 'aside'])

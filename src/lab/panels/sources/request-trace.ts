@@ -50,7 +50,7 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
 /**
  * Whether a message is part of this request's trace. Most messages name their client request in `info.op`, but some do
  * not, such as an acknowledgement that covers several requests. Such a message belongs if it answers one of the trace's
- * calls, or was accepted when sent and is still `inFlight`.
+ * calls. It is then listed in `inFlight`, so that its later loss is recognised too.
  */
 const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord): boolean =>
   message.info.op === undefined

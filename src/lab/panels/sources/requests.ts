@@ -29,8 +29,8 @@ interface RequestsContext extends PanelPageContext {
 /** How many of the latest requests are drawn. Earlier ones are only counted. */
 const MAX_REQUESTS = 100
 /**
- * How many of the latest operations are searched for an anomalous one, such as a stale read. The panel keeps its bar in
- * view when space is short, along with the bar of its `contradictingOp`.
+ * If one of this many latest operations is anomalous, such as a stale read, its bar stays visible when space is short.
+ * So does the bar of the operation that contradicts it.
  */
 const PINNING_WINDOW_SIZE = 3
 /** The maximum combined length of the panel's title and its `oldValueRemark`, in characters. */

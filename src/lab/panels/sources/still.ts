@@ -2,14 +2,10 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 
 /**
- * Creates the data source of a panel of fixed text, which lab files call `kind: still`. Words are coloured by
- * `PanelPageContext.colourOf`, so that a node's name looks as it does in other panels.
+ * Creates the data source of a panel of fixed text. Words are coloured by `PanelPageContext.colourOf`, so that a node's
+ * name looks as it does in other panels.
  */
-export const createStaticTextDataSource: PanelDataSourceFactory<PanelDefinitionOf<'still'>> = ({
-  title,
-  lines,
-  alt,
-}) => ({
+export const createStillDataSource: PanelDataSourceFactory<PanelDefinitionOf<'still'>> = ({ title, lines, alt }) => ({
   picture: (_, { colourOf }) => ({
     title,
     shapes: [

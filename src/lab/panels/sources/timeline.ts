@@ -13,6 +13,7 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import type { Label } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import { growingAxis, type PointMark, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
+import { fillWildcard } from '../wildcard.ts'
 
 type Definition = PanelDefinitionOf<'timeline'>
 type RowDefinition = Definition['rows'][number]
@@ -51,13 +52,13 @@ const EMPTY_HISTORY: SeriesHistory = { entries: [], droppedCount: 0, wasConditio
 /** How many entries each series keeps, because a panel's state must be bounded. */
 const MAX_HISTORY_ENTRIES = 300
 /**
- * A finished bar is hidden unless its visible part is longer than this. Otherwise, a bar that ends just after the start
- * of the axis would be drawn as a sliver.
+ * A finished bar is hidden unless its visible part is longer than this. Each key press advances the clock by 1 µs, so a
+ * key that is pressed just as a page opens would otherwise leave a sliver.
  */
 const MIN_BAR_US = 10
 /**
- * The axis grows to about this multiple of the time from its start to the last change, so that idle time does not
- * squeeze the bars.
+ * The axis stops growing at about this multiple of the time from its start to the last change, so that idle time does
+ * not squeeze the bars.
  */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: Label = { text: '' }
@@ -98,9 +99,7 @@ const createMarkRecorder = (
 ): Recorder => {
   const labelOf = compileLiveLabel(text, lab, [...path, 'text'], node)
   const condition =
-    when === undefined
-      ? null
-      : parseAt([...path, 'when'], () => parseCondition(when.replaceAll('*', node ?? '*'), lab.names))
+    when === undefined ? null : parseAt([...path, 'when'], () => parseCondition(fillWildcard(when, node), lab.names))
   // A condition on the run's state, such as a node being down, sets a mark only when it turns true. A condition on
   // messages is about a single event, so it sets a mark every time that it holds.
   const isEdgeTriggered = condition !== null && !isAboutMessages(condition)
@@ -167,7 +166,6 @@ const lastChangeUs = ({ rules = [] }: Definition, histories: SeriesHistories): n
     ...[...histories.values()].map(({ entries }) => entries.at(-1)?.atUs ?? 0),
   )
 
-/** The time axis. It stops growing some time after the last change, so that idle time does not squeeze the bars. */
 const axisOf = (definition: Definition, histories: SeriesHistories, startUs: number, nowUs: number): TimeAxis => {
   const { axisMs = 1000, windowMs = Infinity } = definition
   const endUs = Math.min(nowUs, startUs + MAX_AXIS_STRETCH * (lastChangeUs(definition, histories) - startUs))

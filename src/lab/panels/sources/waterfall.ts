@@ -38,9 +38,7 @@ const WAITING_STYLE = { text: '', tint: 'dim', isThin: true } as const
 const MIN_PHASE_FRACTION = 0.03
 /** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
-/**
- * The axis gets a break (`//`) only if a request lasts more than this many times as long as the axis before the break.
- */
+/** The axis gets a break (`//`) only if the longest request exceeds the part that is drawn to scale by this factor. */
 const AXIS_BREAK_RATIO = 1.5
 
 /** Calls whose durations differ by less than this fraction count as equally long. */
@@ -94,7 +92,10 @@ const repeatedCallDurationUs = ({ calls }: TracedRequest): number | undefined =>
   return first && second && Math.abs(first - second) <= DURATION_TOLERANCE * first ? first : undefined
 }
 
-/** If three or more rows are all labelled with the same duration, labels only the first row, as in `10 ms each`. */
+/**
+ * Labels only the first row, as in `10 ms each`, if there are three or more, each is a single bar, and all finished
+ * bars are labelled with the same duration.
+ */
 const collapseDurations = (rows: readonly SpanRow[]): readonly SpanRow[] => {
   const text = rows[0]?.bars[0]?.text ?? ''
   const repeats = ({ bars: [bar, secondBar] }: SpanRow): boolean =>
@@ -173,32 +174,29 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * How much of the axis this request needs before any break (`//`). Normally that is until the request and all its calls
- * have ended.
+ * How much of this request must be drawn to scale. Normally that is until the request and all its calls have ended.
  *
  * A long sequence of calls is an exception. The panel draws only the first few calls, and their bars would be tiny if
  * the whole request were to scale. The result then covers only the calls that are drawn.
  */
-const minUnbrokenAxisUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
+const toScaleDurationUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const rowsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
   const hasOmittedSequentialCalls = omittedCallCount > 0 && calls.at(-1)?.message.sentUs !== calls[0]?.message.sentUs
   return hasOmittedSequentialCalls ? rowsUs : Math.max(rowsUs, endUs - invokedUs)
 }
 
 /**
- * The time axis, on which every request starts at 0. It covers at least `deadlineUs`, where the lab file may put a
- * vertical line, and each request's `minUnbrokenAxisUs`. If a request lasts much longer, the axis then has a break
- * (`//`) and skips to the request's end.
- *
- * `minUs` is the minimum length of an axis without a break. If all requests end within `minUs`, there is never a break.
+ * The time axis, on which every request starts at 0. It is to scale up to `deadlineUs`, where the lab file may put a
+ * vertical line, and for each request's `toScaleDurationUs`. If a request lasts much longer than that, and longer than
+ * `minAxisUs`, the axis then has a break (`//`) and skips to the request's end.
  */
-const axisOf = (requests: readonly TracedRequest[], deadlineUs: number, minUs: number): TimeAxis => {
-  const toScaleUs = Math.max(deadlineUs, ...requests.map(minUnbrokenAxisUs))
+const axisOf = (requests: readonly TracedRequest[], deadlineUs: number, minAxisUs: number): TimeAxis => {
+  const toScaleUs = Math.max(deadlineUs, ...requests.map(toScaleDurationUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
   const unitUs = requests.map(repeatedCallDurationUs).find(Boolean)
-  if (totalUs > Math.max(minUs, AXIS_BREAK_RATIO * toScaleUs))
+  if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * toScaleUs))
     return { kind: 'time', fromUs: 0, toUs: toScaleUs, unitUs, endAfterBreakUs: totalUs }
-  return { ...growingAxis(0, Math.max(minUs, AXIS_MARGIN * Math.max(toScaleUs, totalUs))), unitUs }
+  return { ...growingAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(toScaleUs, totalUs))), unitUs }
 }
 
 /**
@@ -231,6 +229,9 @@ const legendOf = (
   ]
 }
 
+/** Strips the kind and the number from an operation selector: `c1..c3.read#2` becomes `c1..c3`. */
+const clientsPartOf = (selector: string): string => selector.replace(/(?<!\.)\.[a-z]+(#.*)?$|#.*/, '')
+
 const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
   label: { text: displayNamesOf(run.lab)(client), tint: 'strong' },
   bars: [],
@@ -248,7 +249,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
 ) => {
   const { title, of, requests = 1, maxCalls = 10, axisMs = 0, limit } = definition
   const { requestNames = [], callNames = [], processing = 'processing' } = definition
-  const clients = parseNodes(of.replace(/(?<!\.)\.[a-z]+(#.*)?$|#.*/, ''), lab.names, [...path, 'of'])
+  const clients = parseNodes(clientsPartOf(of), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
   const selector = parseAt([...path, 'of'], () => scanOperationSelector(new Scanner(of)))
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
