@@ -4,7 +4,7 @@ import type { LabNode, MapPositions, Zone } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
 import { parseNodeList, requireNode } from './resolve-nodes.ts'
 
-type MapNode = Pick<LabNode, 'id' | 'role' | 'kind' | 'at'>
+type MapNode = Omit<LabNode, 'config' | 'clock' | 'syncMs' | 'inboxLimit'>
 
 /** The names in an ASCII drawing of the map, with their rows and columns. */
 const namesInDrawing = (drawing: readonly string[]): readonly { name: string; column: number; row: number }[] =>

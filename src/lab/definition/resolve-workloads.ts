@@ -16,7 +16,7 @@ const loadOf = ({ ratePerS, every, thinkMs }: WorkloadDefinition): Workload['loa
 
 /** Resolves a lab's workloads: the requests that clients make on their own. Throws LabError. */
 export const resolveWorkloads = (definition: LabDefinition, names: NodeNames): readonly Workload[] =>
-  Object.entries(definition.workloads ?? {}).map(([name, workload]) => {
+  Object.entries(definition.workloads ?? {}).map(([name, workload]): Workload => {
     const path = ['workloads', name, 'clients']
     const clients = parseNodeList(workload.clients, names, path)
     const server = clients.find(id => names.servers.includes(id))

@@ -19,7 +19,6 @@ import { fillWildcard } from './wildcard.ts'
 /** A label whose text is computed from the run. The result is undefined while there is nothing to show. */
 export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => Label | undefined
 
-type Context = Pick<Lab, 'names' | 'nodes' | 'knobs' | 'words'>
 type Alternative = Exclude<LiveLabelDefinition, readonly unknown[]>
 /** Returns the text that replaces a `{placeholder}`, or undefined while there is no value to show. */
 type Placeholder = (run: RunView) => string | undefined
@@ -36,7 +35,7 @@ const lastResult = ({ history }: RunView, client: string): string | undefined =>
   return operation && formatStoredValue(operation.output)
 }
 
-const nodePlaceholder = (name: string, field: string, lab: Context, path: DefinitionPath): Placeholder => {
+const nodePlaceholder = (name: string, field: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const node = requireNode(name, lab.nodes, path)
   return run => {
     if (run.world.nodes[node] === undefined) return undefined
@@ -45,14 +44,14 @@ const nodePlaceholder = (name: string, field: string, lab: Context, path: Defini
   }
 }
 
-const knobPlaceholder = (name: string, lab: Context, path: DefinitionPath): Placeholder => {
+const knobPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const knob = lab.knobs.find(candidate => candidate.name === name)
   if (knob === undefined)
     throw new LabError(path, `there is no knob "${name}"; ${formatSuggestion(name, Object.keys(lab.names.knobs))}`)
   return run => knob.values.find(value => value.name === run.settings[name])?.label
 }
 
-const measurePlaceholder = (text: string, lab: Context, path: DefinitionPath): Placeholder => {
+const measurePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const [measure = '', name = 'count'] = text.split('|').map(part => part.trim())
   const selector = parseAt(path, () => parseMeasure(measure, lab.names))
   const unit = QUANTITY_UNITS.find(candidate => candidate === name)
@@ -64,7 +63,7 @@ const measurePlaceholder = (text: string, lab: Context, path: DefinitionPath): P
   }
 }
 
-const compilePlaceholder = (text: string, lab: Context, path: DefinitionPath): Placeholder => {
+const compilePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const [, node, field] = /^([^\s.]+)\.(.+)$/.exec(text) ?? []
   if (node !== undefined && field !== undefined) return nodePlaceholder(node, field, lab, path)
   const [, knob] = /^knob\s+(.+)$/.exec(text) ?? []
@@ -73,7 +72,7 @@ const compilePlaceholder = (text: string, lab: Context, path: DefinitionPath): P
 
 const compileAlternative = (
   alternative: Alternative,
-  lab: Context,
+  lab: Lab,
   path: DefinitionPath,
   wildcardNode: NodeId | undefined,
 ): LiveLabel => {
@@ -114,7 +113,7 @@ const isList = (definition: LiveLabelDefinition): definition is readonly Alterna
  */
 export const compileLiveLabel = (
   definition: LiveLabelDefinition | undefined,
-  lab: Context,
+  lab: Lab,
   path: DefinitionPath,
   wildcardNode?: NodeId,
 ): LiveLabel => {

@@ -31,6 +31,7 @@ export interface RunCode {
    * screen.
    */
   readonly atUs: number | null
+  /** The lab's hash when the code was made. */
   readonly hash: string
 }
 

@@ -30,7 +30,10 @@ export interface GridRow {
 
 /** A box that is drawn around some columns to call attention to them, with a label below. */
 interface ColumnFrame {
-  /** If empty, only the label is shown. The box's space is still reserved, so that nothing moves when it appears. */
+  /**
+   * The columns' indexes. If there are none, only the label is shown, but the box's space is still reserved, so that
+   * nothing moves when it appears.
+   */
   readonly columns: readonly number[]
   readonly label: Label
 }

@@ -122,7 +122,7 @@ const branchesOf = (
 ): readonly BranchRow[] => {
   const { peers, pathTo } = blockchain
   const followed = new Set(peers.flatMap(({ tip, secretTip }) => [tip, secretTip ?? tip]).flatMap(pathTo))
-  return paths.map((path, index) => {
+  return paths.map((path, index): BranchRow => {
     const shared = paths.map(otherPath => (otherPath === path ? 0 : sharedLength(path, otherPath)))
     const alreadyDrawn = Math.max(0, ...shared.slice(0, index))
     return {
