@@ -8,10 +8,7 @@ import type { AtlasPreset } from './system.ts'
 // The atlas puts the simulation of each real system through two experiments, one with a partition and one without. In
 // both, the clients Alice (at n1) and Bob (at n2) read and write one stored value, a price that starts at $200.
 
-/**
- * One row in the results of an atlas experiment: a client's request to the simulated system, and the response that the
- * client got.
- */
+/** A row in an experiment's table: a client's request and its response, or the closing row about lost writes. */
 export interface ExperimentResult {
   /**
    * The phase of the experiment in which the request was sent:
@@ -23,11 +20,11 @@ export interface ExperimentResult {
    */
   readonly phase: 'no cut' | 'cut' | 'later' | 'healed'
   readonly request: string
-  /** The display text for what the client gets in response, such as `OK`, `no answer` or `$200, stale`. */
+  /** For example `OK`, `no answer` or `$200, stale`. */
   readonly gets: string
   /**
-   * Selects the row's colour. `bad` marks a stale or lost value. `unknown` marks every request that did not succeed,
-   * even one that was refused.
+   * The name of a style in the theme: `bad` for a stale or lost value, and `unknown` for any request that did not
+   * succeed.
    */
   readonly tone: 'ok' | 'unknown' | 'bad'
   /** How long the request took; null unless it succeeded. */
@@ -51,33 +48,38 @@ interface ClientRequest {
 }
 
 /**
- * The requests of the partition experiment, which read and write one stored price. `atMs` counts from the start of the
- * partition. The `later` requests are sent during the partition, after `waitMs`, when the system's timeouts have
- * expired.
- *
- * Alice's write must stay first in the list, because `partitionScript` drops the first request if her server is
- * read-only.
+ * When each phase of the partition experiment begins, counted from the cut. `waitMs` is how long the system's timeouts
+ * take to expire.
  */
-const partitionRequests = (waitMs: number): readonly (ClientRequest & { readonly atMs: number })[] => [
-  { phase: 'cut', who: 'Alice', priceToWrite: 300, atMs: 50 },
-  { phase: 'cut', who: 'Alice', atMs: 200 },
-  { phase: 'cut', who: 'Bob', priceToWrite: 400, atMs: 350 },
-  { phase: 'later', who: 'Alice', atMs: waitMs },
-  { phase: 'later', who: 'Bob', atMs: waitMs + 50 },
-  { phase: 'healed', who: 'Alice', atMs: 2.5 * waitMs },
-  { phase: 'healed', who: 'Bob', atMs: 2.5 * waitMs + 100 },
-]
+const timelineOf = (waitMs: number) => ({ laterReadsMs: waitMs, healMs: 2 * waitMs, finalReadsMs: 2.5 * waitMs })
+
+/** The requests of the partition experiment. `atMs` counts from the cut. */
+const partitionRequests = (waitMs: number): readonly (ClientRequest & { readonly atMs: number })[] => {
+  const { laterReadsMs, finalReadsMs } = timelineOf(waitMs)
+  return [
+    { phase: 'cut', who: 'Alice', priceToWrite: 300, atMs: 50 },
+    { phase: 'cut', who: 'Alice', atMs: 200 },
+    { phase: 'cut', who: 'Bob', priceToWrite: 400, atMs: 350 },
+    { phase: 'later', who: 'Alice', atMs: laterReadsMs },
+    { phase: 'later', who: 'Bob', atMs: laterReadsMs + 50 },
+    { phase: 'healed', who: 'Alice', atMs: finalReadsMs },
+    { phase: 'healed', who: 'Bob', atMs: finalReadsMs + 100 },
+  ]
+}
+
+const isWriteByAlice = ({ who, priceToWrite }: ClientRequest): boolean => who === 'Alice' && priceToWrite !== undefined
 
 const commandOf = ({ who, priceToWrite }: ClientRequest): string =>
   priceToWrite === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${priceToWrite})`
 
 /**
- * The script of the partition experiment. It isolates Alice's server n1, and has the clients on both sides write and
- * read. It heals the network once their requests have ended. `waitMs` is how long the system's timeouts take to expire.
+ * The script of the partition experiment. It isolates Alice's server n1, sends the `partitionRequests`, and heals the
+ * network before the final reads. `aliceWrites` is false if her server is read-only.
  */
 export const partitionScript = (waitMs: number, aliceWrites: boolean): string => {
-  const requests = partitionRequests(waitMs).slice(aliceWrites ? 0 : 1)
-  return `cut(n1) ${requests.map(request => `${commandOf(request)}@${request.atMs}`).join(' ')} heal@${2 * waitMs}`
+  const requests = partitionRequests(waitMs).filter(request => aliceWrites || !isWriteByAlice(request))
+  const commands = requests.map(request => `${commandOf(request)}@${request.atMs}`)
+  return `cut(n1) ${commands.join(' ')} heal@${timelineOf(waitMs).healMs}`
 }
 
 const formatPrices = (values: readonly unknown[]): string =>
@@ -100,10 +102,10 @@ const describeOutcome = (op: Operation | undefined, run: Session): Pick<Experime
   return hasFinding('dirty-read') ? { gets: `${read}, then lost`, tone: 'bad' } : { gets: read, tone: 'ok' }
 }
 
-/** For a request that gets no response, playback jumps to the time of sending plus this offset. */
+/** A request that gets no response is shown on the map as of this long after it was sent. */
 const SHOW_PENDING_AFTER_US = 40_000
 
-const resultOf = (
+const requestRow = (
   { phase, who, priceToWrite }: ClientRequest,
   op: Operation | undefined,
   run: Session,
@@ -118,35 +120,41 @@ const resultOf = (
 const runOf = (lab: Lab, script: string, untilUs: number): Session =>
   Session.create(lab, { commands: parseScript(script, lab.names) }).advanceTo(untilUs)
 
+/** An experiment begins in the first millisecond after the lab has opened for the learner. */
+const experimentStartMs = (lab: Lab): number => lab.openAtMs + 1
+
 /**
- * Runs the experiment in which the server n1 is partitioned from the others and later rejoins. There is one result per
- * request. An extra result at the end lists the acknowledged writes that were lost.
+ * The row that lists the acknowledged writes that were lost. If none was, but Alice's and Bob's final reads still
+ * differ, it says that one of the two prices will have to be given up.
  */
-export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
-  const lab = labOf(preset.lab)
-  const cutMs = lab.openAtMs + 1
-  // Press `e`, the key that starts the partition experiment in every atlas lab.
-  const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
-  // Each request is found in the history by the time at which it was sent. In an atlas lab, `openAtMs` equals the
-  // system's `waitMs` (see `presetLab`).
-  const results = partitionRequests(lab.openAtMs).map(request => {
-    const op = session.history.find(({ invokedUs }) => invokedUs === (cutMs + request.atMs) * 1000)
-    return resultOf(request, op, session)
-  })
-  const ids = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
-  const lostPrices = session.history.filter(({ id }) => ids.includes(id)).map(({ input }) => input)
-  // If Alice's and Bob's final reads differ, only one of the two prices can be kept.
-  const staysDiverged = results.at(-1)?.gets !== results.at(-2)?.gets
+const lostWritesRow = (session: Session, requestRows: readonly ExperimentResult[]): ExperimentResult => {
+  const lostIds = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
+  const lostPrices = session.history.filter(({ id }) => lostIds.includes(id)).map(({ input }) => input)
+  const [aliceFinalRead, bobFinalRead] = requestRows.filter(({ phase }) => phase === 'healed')
+  const staysDiverged = aliceFinalRead?.gets !== bobFinalRead?.gets
   const lossText = lostPrices.length > 0 ? formatPrices(lostPrices) : staysDiverged ? 'one must go' : 'nothing'
-  const loss: ExperimentResult = {
+  return {
     phase: 'healed',
     request: 'Lost after an OK',
     gets: lossText,
     tone: lossText === 'nothing' ? 'ok' : 'bad',
     tookMs: null,
-    atUs: lab.untilUs,
+    atUs: session.lab.untilUs,
   }
-  return { session, results: [...results, loss] }
+}
+
+/** Runs the experiment in which the server n1 is partitioned from the others and later rejoins. */
+export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
+  const lab = labOf(preset.lab)
+  // `presetLab` opens the lab after one `waitMs`, and binds the key `e` to `partitionScript`.
+  const waitMs = lab.openAtMs
+  const cutMs = experimentStartMs(lab)
+  const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
+  const operationSentAt = (ms: number) => session.history.find(({ invokedUs }) => invokedUs === ms * 1000)
+  const requestRows = partitionRequests(waitMs).map(request =>
+    requestRow(request, operationSentAt(cutMs + request.atMs), session),
+  )
+  return { session, results: [...requestRows, lostWritesRow(session, requestRows)] }
 }
 
 /**
@@ -161,17 +169,18 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
     { phase: 'no cut', who: 'Alice' },
     { phase: 'no cut', who: 'Bob' },
   ]
-  // Alice and Bob both read once this condition holds. For Bob it is write `#2`, because his first write stored the
-  // starting price of $200.
+  // If Bob is the writer, this is his second write, because his first stored the starting price.
   const writeAcknowledged = aliceWrites ? 'alice.write ok' : 'bob.write#2 ok'
   const script = requests.map(
     (request, index) =>
-      `${commandOf(request)}@${index === 0 ? lab.openAtMs + 1 : `when(${writeAcknowledged})+${index}`}`,
+      `${commandOf(request)}@${index === 0 ? experimentStartMs(lab) : `when(${writeAcknowledged})+${index}`}`,
   )
   const session = runOf(lab, script.join(' '), (lab.openAtMs + 1000) * 1000)
   return {
     session,
-    results: requests.map((request, index) => resultOf(request, session.history.at(index - requests.length), session)),
+    results: requests.map((request, index) =>
+      requestRow(request, session.history.at(index - requests.length), session),
+    ),
   }
 }
 

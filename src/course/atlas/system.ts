@@ -1,15 +1,10 @@
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 
-/** One configuration of a real system, modelled as a lab. */
+/** One configuration of a real system, modelled as a lab. `netsplit atlas --json` prints these field names. */
 export interface AtlasPreset {
-  /**
-   * The display name of the whole configuration, in the real system's terms, such as `defaults` or `durable writes`.
-   */
+  /** The preset's name, such as `defaults` or `durable writes`. */
   readonly setting: string
-  /**
-   * How the configuration is classified under PACELC or CAP, such as `PC/EC`. If no class fits, this is a short phrase,
-   * such as `split brain` or `not replicated`.
-   */
+  /** The preset's PACELC or CAP class, such as `PC/EC`, or a phrase such as `split brain` if no class fits. */
   readonly label: string
   /** A sentence or two for the learner about how this configuration behaves during a partition. */
   readonly says: string
