@@ -15,17 +15,17 @@ import { bundledCourse } from '../support/bundled-course.ts'
 
 /** For each cause, what gives it away in the evidence, and a remedy that is tempting but wrong. */
 const CLUES: { readonly [cause: string]: readonly [RegExp, RemedyName] } = {
-  'A db has crashed': [/^db\d +no data/m, 'network'],
-  "The bank's answers get lost": [/bank charges.*\n.*pay +asks bank/, 'once'],
+  'A db has crashed': [/^db\d +no data/m, 'spareNetwork'],
+  "The bank's answers get lost": [/bank charges.*\n.*pay +asks bank/, 'noRetries'],
   'A link works one way only': [/web → db\d +(\d+)\/\1 +0\/[1-9]/, 'restart'],
-  'A shared line is full': [/backup → vault.* \d{3,}\.\d/, 'network'],
+  'A shared line is full': [/backup → vault.* \d{3,}\.\d/, 'spareNetwork'],
   "A db's clock is wrong": [/-\d{4} ms +db/, 'restart'],
-  'Retries overload the bank': [/bank queue full/, 'keys'],
-  'The dbs are partitioned': [/other dbs +0\/[1-9]/, 'clock'],
+  'Retries overload the bank': [/bank queue full/, 'idempotencyKeys'],
+  'The dbs are partitioned': [/other dbs +0\/[1-9]/, 'setClock'],
   'A db works too slowly': [/^db\d.* \d{3,} ms$/m, 'restart'],
-  'The bank has moved': [/pay → bank +0\/[1-9]/, 'once'],
-  'A db misses some requests': [/web → db\d +([1-9]\d*)\/(?!\1 )/, 'network'],
-  'A route has become longer': [/ (8\d|9\d|1\d\d) ms +db\d +gets.*\n.*\n +(1[6-9]\d|2\d\d) ms +web/, 'hardware'],
+  'The bank has moved': [/pay → bank +0\/[1-9]/, 'noRetries'],
+  'A db misses some requests': [/web → db\d +([1-9]\d*)\/(?!\1 )/, 'spareNetwork'],
+  'A route has become longer': [/ (8\d|9\d|1\d\d) ms +db\d +gets.*\n.*\n +(1[6-9]\d|2\d\d) ms +web/, 'replaceHardware'],
 }
 
 const DAMAGE: { readonly [cause: string]: RegExp } = {
@@ -53,9 +53,9 @@ describe.each(INCIDENT_CAUSES.map((_, index) => incidentOf(String(index + 1))))(
       expect(hasRecovered(wrong)).toBe(false)
       const right = applyOrUndoRemedy(wrong, cause.remedy, affectedDb)
       // Remedies add up, and keys are of no use until the retries are back on.
-      const needsRetries = cause.remedy === 'keys'
+      const needsRetries = cause.remedy === 'idempotencyKeys'
       expect(hasRecovered(right)).toBe(!needsRetries)
-      if (needsRetries) expect(hasRecovered(applyOrUndoRemedy(right, 'once', affectedDb))).toBe(true)
+      if (needsRetries) expect(hasRecovered(applyOrUndoRemedy(right, 'noRetries', affectedDb))).toBe(true)
     })
 
   it('has evidence that fits no other cause, names none, and has room on the stage', () => {

@@ -67,7 +67,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'payments',
     faultScript: 'cut(bank>pay)',
     intermittentEndScript: 'heal(bank|pay)',
-    remedy: 'keys',
+    remedy: 'idempotencyKeys',
     explanation:
       "Some of the bank's answers were lost, so pay asked again and the bank charged again. Answers still get lost, but with a key the bank recognises a payment that it has made.",
     expectedEvidence: 'the bank would send more answers than pay receives',
@@ -83,7 +83,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     label: 'A link works one way only',
     affects: 'carts',
     faultScript: 'cut($db>web)',
-    remedy: 'network',
+    remedy: 'spareNetwork',
     explanation:
       'Nothing got through from $db to web. To web that looked like a crash. But $db got every request and answered it, so even the writes that timed out were saved.',
     expectedEvidence: 'a db would answer web, and no answer would arrive',
@@ -103,7 +103,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     affects: 'carts',
     faultScript: START_BACKUP_ACTION.script,
     changeLogEntry: START_BACKUP_ACTION.description,
-    remedy: 'throttle',
+    remedy: 'throttleBackups',
     explanation:
       "The backup ran without a rate limit, on the line that web uses to reach the dbs. Each small request waited behind the backup's data, while the dbs had little to do.",
     expectedEvidence: 'somebody would send close to 1000 kB/s',
@@ -119,7 +119,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     label: "A db's clock is wrong",
     affects: 'carts',
     faultScript: 'clock($db stepMs=-3000)',
-    remedy: 'clock',
+    remedy: 'setClock',
     explanation:
       "$db's clock was 3 s behind. The write with the latest timestamp wins, so new writes at $db lost to older ones. Each of them still got an OK, and no machine saw an error.",
     expectedEvidence: 'a trace would jump by seconds between web and one db',
@@ -138,7 +138,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     label: 'Retries overload the bank',
     affects: 'payments',
     faultScript: 'pause(bank 2500)',
-    remedy: 'budget',
+    remedy: 'retryBudget',
     explanation:
       'The bank froze for 2.5 s, and a queue built up. After that each answer came too late, so pay asked again, which kept the queue full. The retries kept the outage going long after the freeze.',
     expectedEvidence: 'the bank would log a full queue',
@@ -157,7 +157,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     label: 'The dbs are partitioned',
     affects: 'carts',
     faultScript: 'cut($db|$others)',
-    remedy: 'network',
+    remedy: 'spareNetwork',
     explanation:
       '$db was cut off from the other dbs, but web reached them all. Both sides kept answering from their own copies, so each side missed the writes of the other.',
     expectedEvidence: 'a db would still answer web, but reach no other db',
@@ -176,7 +176,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     label: 'A db works too slowly',
     affects: 'carts',
     faultScript: 'slow($db 130)',
-    remedy: 'hardware',
+    remedy: 'replaceHardware',
     explanation:
       "$db's hardware was failing, so everything it did took longer. Requests reached it quickly and then spent their time inside it. A restart leaves it on the same hardware.",
     expectedEvidence: 'one db would need over 100 ms by its own measure',
@@ -192,7 +192,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     label: 'The bank has moved',
     affects: 'payments',
     faultScript: 'address(bank none)',
-    remedy: 'lookup',
+    remedy: 'refreshBankAddress',
     explanation:
       'The bank moved to another address, and pay kept using the old one. The bank was healthy the whole time, but no request reached it.',
     expectedEvidence: 'no request would reach the bank',
@@ -208,7 +208,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     label: 'A db misses some requests',
     affects: 'carts',
     faultScript: 'omit($db receive 0.7)',
-    remedy: 'hardware',
+    remedy: 'replaceHardware',
     explanation:
       "$db's network card dropped most of what came in, whoever had sent it. $db answered the rest quickly, so its own metrics looked healthy.",
     expectedEvidence: "one db would get some of web's requests, but not all",
@@ -227,7 +227,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
     label: 'A route has become longer',
     affects: 'carts',
     faultScript: 'link($db|web latencyMs=80)',
-    remedy: 'network',
+    remedy: 'spareNetwork',
     explanation:
       'Messages between web and $db took a detour of 80 ms each way. Nothing was lost, and $db worked as fast as ever.',
     expectedEvidence: 'the link to one db would be slow in both directions',

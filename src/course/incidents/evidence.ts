@@ -47,8 +47,9 @@ const logLine = (entry: TelemetryEntry): string | undefined => {
     return LOG_MESSAGES[NOTES.gaveUp]?.(label.slice(prefix.length))
   }
   if (['shopper', 'buyer'].includes(entry.node)) return undefined
-  // The pay service records no peer, because it talks only to the bank.
-  return LOG_MESSAGES[entry.text]?.(entry.peer || 'bank')
+  // The notes of `pay` name no peer, and the bank is the only machine that it calls.
+  const peer = entry.node === 'pay' ? 'bank' : entry.peer
+  return LOG_MESSAGES[entry.text]?.(peer)
 }
 
 const logEvidence = ({ telemetry }: IncidentSimulation): IncidentEvidence => {

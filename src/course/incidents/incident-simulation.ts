@@ -7,8 +7,8 @@ import { advanceRun, advanceRunClock } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
 import { labOf } from '../loading/lab-runner.ts'
 import type { Incident } from './incident.ts'
-import { type OperatorAction, REMEDIES, type RemedyName, shopLab, substituteDb } from './shop.ts'
-import { type CustomerRequest, completedRequestsOf, type TelemetryEntry, telemetryOf } from './telemetry.ts'
+import { actionForDb, type OperatorAction, REMEDIES, type RemedyName, shopLab, substituteDb } from './shop.ts'
+import { type CustomerRequest, completedRequestsOf, TelemetryCollector, type TelemetryEntry } from './telemetry.ts'
 
 /**
  * The length of a round, the stretch of time that is simulated at once. One round is simulated before the learner is
@@ -92,11 +92,11 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
   const nowMs = simulation.nowMs + INCIDENT_ROUND_MS
   const script = [...commands, ...recurringCommands(simulation.incident, simulation.nowMs)].join(' ')
   for (const command of parseScript(script, run.setup.lab.names)) addCommand(run, command)
-  const telemetry = [...simulation.telemetry]
-  const inboxIds = new Set<string>()
+  const collector = new TelemetryCollector()
   for (let event = advanceRun(run, nowMs * 1000); event !== undefined; event = advanceRun(run, nowMs * 1000))
-    if (event !== null) telemetry.push(...telemetryOf(event, run.world, inboxIds))
+    if (event !== null) collector.record(event, run.world)
   advanceRunClock(run, nowMs * 1000)
+  const telemetry = [...simulation.telemetry, ...collector.entries]
   return { ...simulation, run, nowMs, telemetry, requests: completedRequestsOf(new RunView(run).history, telemetry) }
 }
 
@@ -122,11 +122,13 @@ export const startIncidentSimulation = (incident: Incident): IncidentSimulation 
   )
 }
 
+const changeLogEntryOf = ({ description }: OperatorAction): string => `You: ${description}`
+
 const applyActions = (simulation: IncidentSimulation, applied: readonly OperatorAction[]): IncidentSimulation => {
   const { nowMs } = simulation
   const changeLog = [
     ...simulation.changeLog,
-    ...applied.map(({ description }) => ({ atMs: nowMs, description: `You: ${description}` })),
+    ...applied.map(action => ({ atMs: nowMs, description: changeLogEntryOf(action) })),
   ]
   return simulateRound(
     { ...simulation, changeLog },
@@ -152,15 +154,15 @@ export const actionForRemedy = ({ activeRemedies }: IncidentSimulation, name: Re
  * needs one.
  */
 export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyName, db: string): IncidentSimulation => {
-  const action = actionForRemedy(simulation, name)
-  const behindMs = -(simulation.run.world.nodes[db as NodeId]?.clock.offsetUs ?? 0) / 1000
-  const commands = substituteDb(action.script, db, simulation.incident.dbs).replace('$behind', String(behindMs))
-  const activeRemedies = action.undo
+  const action = actionForDb(actionForRemedy(simulation, name), db, simulation.incident.dbs)
+  const clockBehindMs = -(simulation.run.world.nodes[db as NodeId]?.clock.offsetUs ?? 0) / 1000
+  const canBeUndoneLater = action.undo !== undefined
+  const activeRemedies = canBeUndoneLater
     ? [...simulation.activeRemedies, name]
     : simulation.activeRemedies.filter(active => active !== name)
   return applyActions({ ...simulation, activeRemedies, drainedDb: null }, [
     ...undrainActions(simulation),
-    { description: substituteDb(action.description, db), script: commands },
+    { ...action, script: action.script.replace('$behind', String(clockBehindMs)) },
   ])
 }
 
@@ -170,13 +172,23 @@ export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyNa
  */
 type Mitigation = OperatorAction & { readonly drains?: string }
 
-/** What the learner can try without knowing the cause: take a db out of rotation, or roll back a recent change. */
-export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => [
-  ...incident.dbs.map(db => ({ description: `Take ${db} out of rotation`, script: `set(drained=${db})`, drains: db })),
-  ...incident.falseLeads
-    .flatMap(({ undo }) => undo ?? [])
-    .filter(undo => !changeLog.some(({ description }) => description.endsWith(undo.description))),
-]
+/**
+ * What the learner can try without knowing the cause: take a db out of rotation, or roll back a false lead, once. This
+ * does not give the cause away: the only real cause among the recent changes is a backup, and a harmless backup cannot
+ * be rolled back either.
+ */
+export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
+  const wasApplied = (action: OperatorAction): boolean =>
+    changeLog.some(({ description }) => description === changeLogEntryOf(action))
+  return [
+    ...incident.dbs.map(db => ({
+      description: `Take ${db} out of rotation`,
+      script: `set(drained=${db})`,
+      drains: db,
+    })),
+    ...incident.falseLeads.flatMap(({ undo }) => (undo === undefined || wasApplied(undo) ? [] : undo)),
+  ]
+}
 
 /**
  * Applies a mitigation, and simulates another `INCIDENT_ROUND_MS`. Only one db can be out of rotation at a time, so
@@ -194,6 +206,6 @@ export const applyMitigation = (simulation: IncidentSimulation, mitigation: Miti
 export const inMetricsWindow = <T extends { readonly atMs: number }>(list: readonly T[], nowMs: number): readonly T[] =>
   list.filter(({ atMs }) => atMs > nowMs - METRICS_WINDOW_MS && atMs <= nowMs)
 
-/** Whether every customer request that ended in the last `METRICS_WINDOW_MS` went well. */
+/** Whether no customer request that ended in the last `METRICS_WINDOW_MS` had a symptom. Also true if none ended. */
 export const hasRecovered = ({ requests, nowMs }: IncidentSimulation): boolean =>
   inMetricsWindow(requests, nowMs).every(({ symptoms }) => symptoms.length === 0)

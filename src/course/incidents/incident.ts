@@ -38,11 +38,20 @@ export const isIncidentDate = (id: string): boolean =>
 export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
-/**
- * Generates an incident with this cause. `variant`, from 0 to 3, selects both the faulty db and the rate of payments,
- * so that incidents with the same cause differ.
- */
-const generateIncident = (id: string, seed: number, cause: IncidentCause | undefined, variant: number): Incident => {
+const DAILY_VARIANT_COUNT = 4
+/** Numbered incidents never have db4 as the faulty db. Raising this would change the incidents on printed sheets. */
+const NUMBERED_VARIANT_COUNT = 3
+
+interface IncidentParameters extends Pick<Incident, 'id' | 'seed'> {
+  readonly cause: IncidentCause | undefined
+  /**
+   * Selects the faulty db (0 for db1) and the interval between payments. Unlike a random draw, it guarantees that two
+   * variants of a cause differ, even if the cause involves no db.
+   */
+  readonly variant: number
+}
+
+const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Incident => {
   if (cause === undefined) throw new Error(`there is no incident ${id}`)
   const random = new SeededRandom(seed, 'incident')
   const dbs = ['db1', 'db2', 'db3', 'db4'].slice(0, Math.max(variant + 1, random.between(3, 4)))
@@ -53,7 +62,7 @@ const generateIncident = (id: string, seed: number, cause: IncidentCause | undef
     // A false lead always targets a healthy db. If it targeted the faulty db, no evidence could show that the lead is
     // harmless.
     const otherDb = random.choose(dbs.filter(other => other !== affectedDb))
-    return { atMs: faultStartMs - random.between(1, 20) * 100, ...actionForDb(lead, otherDb) }
+    return { atMs: faultStartMs - random.between(1, 20) * 100, ...actionForDb(lead, otherDb, dbs) }
   })
   return {
     id,
@@ -82,14 +91,18 @@ const dailyIncident = (date: string): Incident => {
   const random = new SeededRandom(cycle, 'causes')
   const all = [...INCIDENT_CAUSES.keys()]
   const index = [all.slice(0, 5), all.slice(5)].flatMap(half => random.shuffle(half))[day % INCIDENT_CAUSES.length] ?? 0
-  return generateIncident(date, day, INCIDENT_CAUSES[index], (cycle + index) % 4)
+  const variant = (cycle + index) % DAILY_VARIANT_COUNT
+  return generateIncident({ id: date, seed: day, cause: INCIDENT_CAUSES[index], variant })
+}
+
+const numberedIncident = (id: string): Incident => {
+  const number = Number(id)
+  const variant = number % NUMBERED_VARIANT_COUNT
+  return generateIncident({ id, seed: number, cause: INCIDENT_CAUSES[number - 1], variant })
 }
 
 /** The incident with this number (`netsplit incident`) or date (`netsplit today`). Throws if there is none. */
-export const incidentOf = (id: string): Incident =>
-  isIncidentDate(id)
-    ? dailyIncident(id)
-    : generateIncident(id, Number(id), INCIDENT_CAUSES[Number(id) - 1], Number(id) % 3)
+export const incidentOf = (id: string): Incident => (isIncidentDate(id) ? dailyIncident(id) : numberedIncident(id))
 
 /** The command that opens this incident, such as `netsplit incident 3`. */
 export const incidentCommandLine = ({ id }: Incident): string =>

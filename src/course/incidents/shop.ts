@@ -9,7 +9,7 @@ const toggleKnob = (set: { readonly [option: string]: number | boolean | string 
  *
  * The `web` node sends cart requests to the dbs round-robin. A db replies from its own replica, and forwards writes to
  * the other dbs. The `pay` node calls the bank, and retries after a timeout. The knobs exist so that an operator's
- * action can reconfigure the shop, with a command such as `set(throttle=on)`.
+ * action can reconfigure the shop, with a command such as `set(throttleBackups=on)`.
  */
 export const shopLab = (dbs: readonly string[]): LabDefinition => ({
   id: 'incidents/shop',
@@ -42,17 +42,17 @@ export const shopLab = (dbs: readonly string[]): LabDefinition => ({
     links: { 'web>dbs': { bandwidth: 1e6, line: 'uplink' }, 'backup>vault': { bandwidth: 1e6, line: 'uplink' } },
   },
   knobs: {
-    throttle: toggleKnob({ 'bulk.rateBytesPerS': 50_000 }),
-    keys: toggleKnob({ 'buyer.idempotencyKeys': true, 'bank.deduplicate': true }),
-    once: toggleKnob({ 'pay.retries': 0 }),
-    budget: toggleKnob({ 'pay.retryBudget': 0.1, 'pay.backoff': 'exponential', 'pay.jitter': 'full' }),
+    throttleBackups: toggleKnob({ 'bulk.rateBytesPerS': 50_000 }),
+    idempotencyKeys: toggleKnob({ 'buyer.idempotencyKeys': true, 'bank.deduplicate': true }),
+    noRetries: toggleKnob({ 'pay.retries': 0 }),
+    retryBudget: toggleKnob({ 'pay.retryBudget': 0.1, 'pay.backoff': 'exponential', 'pay.jitter': 'full' }),
     drained: {
       values: {
         none: {},
         ...Object.fromEntries(dbs.map(db => [db, { set: { 'web.backends': dbs.filter(other => other !== db) } }])),
       },
     },
-    release: toggleKnob({ 'pay.processingMs': 15 }),
+    newPayRelease: toggleKnob({ 'pay.processingMs': 15 }),
   },
   deadlineMs: 1e9,
   untilMs: 1e9,
@@ -65,7 +65,7 @@ export interface OperatorAction {
   readonly description: string
   /**
    * The lab commands that carry out the action. `$db` stands for the target database node, and `$others` for the rest.
-   * Only the remedy `clock` uses `$behind`, which stands for how many ms the target's clock lags the true time.
+   * Only the remedy `setClock` uses `$behind`, which stands for how many ms the target's clock lags the true time.
    */
   readonly script: string
   readonly undo?: OperatorAction
@@ -73,29 +73,34 @@ export interface OperatorAction {
 
 /**
  * The fixes for root causes, as opposed to mitigations, which only relieve symptoms. Every incident offers all of them.
- * A remedy stays in force, so each remedy that can do harm has an `undo`.
+ * A wrong remedy is not rolled back before the learner's next try, so those that can keep the shop from recovering have
+ * an `undo`.
  */
 export const REMEDIES = {
   restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
-  hardware: { description: 'Give $db new hardware', script: 'crash($db) restart($db) slow($db 0) omit($db receive 0)' },
-  network: {
+  replaceHardware: {
+    description: 'Give $db new hardware',
+    script: 'crash($db) restart($db) slow($db 0) omit($db receive 0)',
+  },
+  spareNetwork: {
     description: 'Put $db on a spare network',
     script: 'heal($db|web) heal($db|$others) link($db|web default)',
   },
-  clock: { description: 'Set the clock of $db', script: 'clock($db stepMs=$behind)' },
-  throttle: { description: 'Throttle backups', script: 'set(throttle=on)' },
-  keys: { description: 'Use idempotency keys', script: 'set(keys=on)' },
-  once: {
+  setClock: { description: 'Set the clock of $db', script: 'clock($db stepMs=$behind)' },
+  throttleBackups: { description: 'Throttle backups', script: 'set(throttleBackups=on)' },
+  idempotencyKeys: { description: 'Use idempotency keys', script: 'set(idempotencyKeys=on)' },
+  noRetries: {
     description: "Switch off pay's retries",
-    script: 'set(once=on)',
-    undo: { description: "Switch pay's retries back on", script: 'set(once=off)' },
+    script: 'set(noRetries=on)',
+    undo: { description: "Switch pay's retries back on", script: 'set(noRetries=off)' },
   },
-  budget: {
+  retryBudget: {
     description: 'Add backoff and retry budget',
-    script: 'set(budget=on)',
-    undo: { description: 'Remove backoff and budget', script: 'set(budget=off)' },
+    script: 'set(retryBudget=on)',
+    undo: { description: 'Remove backoff and budget', script: 'set(retryBudget=off)' },
   },
-  lookup: { description: "Look up the bank's address", script: 'address(bank bank)' },
+  // Points the name `bank` back at the node `bank`.
+  refreshBankAddress: { description: "Look up the bank's address", script: 'address(bank bank)' },
 } as const satisfies { readonly [name: string]: OperatorAction }
 
 export type RemedyName = keyof typeof REMEDIES
@@ -112,11 +117,11 @@ export const remedyNeedsDb = (name: RemedyName): boolean => REMEDIES[name].descr
 export const substituteDb = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
-/** Targets an action at one database node, by filling in `$db` in its description, script and `undo`. */
-export const actionForDb = (action: OperatorAction, db: string): OperatorAction => ({
-  description: substituteDb(action.description, db),
-  script: substituteDb(action.script, db),
-  ...(action.undo && { undo: actionForDb(action.undo, db) }),
+/** Fills in `$db` and `$others` throughout an action. */
+export const actionForDb = (action: OperatorAction, db: string, dbs: readonly string[]): OperatorAction => ({
+  description: substituteDb(action.description, db, dbs),
+  script: substituteDb(action.script, db, dbs),
+  ...(action.undo && { undo: actionForDb(action.undo, db, dbs) }),
 })
 
 /**
@@ -129,8 +134,8 @@ export const START_BACKUP_ACTION = { description: 'The daily backup starts', scr
 export const FALSE_LEADS: readonly OperatorAction[] = [
   {
     description: 'Lena releases a new version of pay',
-    script: 'set(release=on)',
-    undo: { description: "Roll back Lena's release", script: 'set(release=off)' },
+    script: 'set(newPayRelease=on)',
+    undo: { description: "Roll back Lena's release", script: 'set(newPayRelease=off)' },
   },
   { description: 'Tom restarts $db for a patch', script: REMEDIES.restart.script },
   {
@@ -148,5 +153,5 @@ export const FALSE_LEADS: readonly OperatorAction[] = [
     script: 'clock($db stepMs=20)',
     undo: { description: 'Give $db its old time server', script: 'clock($db stepMs=-20)' },
   },
-  { description: START_BACKUP_ACTION.description, script: `set(throttle=on) ${START_BACKUP_ACTION.script}` },
+  { description: START_BACKUP_ACTION.description, script: `set(throttleBackups=on) ${START_BACKUP_ACTION.script}` },
 ]

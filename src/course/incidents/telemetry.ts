@@ -9,7 +9,7 @@ import type { World } from '../../sim/world.ts'
 // What the machines and customers can observe of a run. The simulator also knows the faults and why each message was
 // lost, but none of that appears here.
 
-/** The text of the log entry that `telemetryOf` adds when a machine restarts. */
+/** The text of the log entry that `TelemetryCollector` adds when a machine restarts. */
 export const RESTART_NOTE = 'started'
 
 /** A record in a machine's log: a message sent or received, or something that its protocol reported with `out.note`. */
@@ -27,49 +27,48 @@ export type TelemetryEntry = {
   | { readonly kind: 'note'; readonly text: string; readonly peer: string }
 )
 
-/**
- * The telemetry that an event produces. `world` supplies the machines' clocks.
- *
- * Pass the same `inboxIds` for consecutive events. The function keeps in it the ids of messages that wait in a node's
- * inbox. Those are logged on arrival, and must not be logged again when they are handled.
- */
-export const telemetryOf = (
-  { index, atUs, cause, effects }: TraceEvent,
-  world: World,
-  inboxIds: Set<string>,
-): TelemetryEntry[] => {
-  const entries: TelemetryEntry[] = []
-  const clockOf = (node: NodeId, us: number): number => {
-    const clock = world.nodes[node]?.clock
-    return (clock === undefined ? us : wallClockUs(clock, us)) / 1000
+/** The times of a log entry that `node` writes at `us`. */
+const timesOf = (world: World, node: NodeId, us: number): Pick<TelemetryEntry, 'atMs' | 'clockMs'> => {
+  const clock = world.nodes[node]?.clock
+  return { atMs: us / 1000, clockMs: (clock === undefined ? us : wallClockUs(clock, us)) / 1000 }
+}
+
+/** Collects what the machines log during consecutive events. */
+export class TelemetryCollector {
+  readonly entries: TelemetryEntry[] = []
+  /** The ids of the messages that wait in an inbox. They are logged on arrival, and not again when they are handled. */
+  readonly #inboxIds = new Set<string>()
+
+  record({ index, atUs, cause, effects }: TraceEvent, world: World): void {
+    const logMessage = (kind: 'sent' | 'received', node: NodeId, us: number, message: MessageRecord): void =>
+      void this.entries.push({ node, ...timesOf(world, node, us), op: message.info.op, kind, message })
+    const logNote = (node: NodeId, text: string, data: Json): void => {
+      const { op, missing, from, node: subject } = (data ?? {}) as { readonly [name: string]: Json }
+      const peer = String(subject ?? missing ?? from ?? '')
+      this.entries.push({ node, ...timesOf(world, node, atUs), op, kind: 'note', text, peer })
+    }
+    if (cause.type === 'start' && cause.restarted) logNote(cause.node, RESTART_NOTE, null)
+    if (cause.type === 'deliver') {
+      if (!this.#inboxIds.has(cause.message.id)) logMessage('received', cause.node, atUs, cause.message)
+      this.#inboxIds.delete(cause.message.id)
+    }
+    if (cause.type === 'arrive' && !effects.some(({ type }) => type === 'lost')) {
+      this.#inboxIds.add(cause.message.id)
+      logMessage('received', cause.node, atUs, cause.message)
+    }
+    const sent = new Set<string>()
+    for (const effect of effects) {
+      if (effect.type === 'note') logNote(effect.node, effect.text, effect.data)
+      // Log each message sent by this event (`sentAt` is an event index, not a time). A message that the network
+      // dropped at once counts too, because the sender cannot know of the loss.
+      if (!('message' in effect) || effect.message.sentAt !== index || sent.has(effect.message.id)) continue
+      sent.add(effect.message.id)
+      const { from } = effect.message
+      // A node that is busy processing logs an outgoing message at the time when it finishes. The gap between a request
+      // and its reply then shows the processing time.
+      logMessage('sent', from, Math.max(atUs, world.nodes[from]?.busyUntilUs ?? 0), effect.message)
+    }
   }
-  const logMessage = (kind: 'sent' | 'received', node: NodeId, us: number, message: MessageRecord): void =>
-    void entries.push({ node, atMs: us / 1000, clockMs: clockOf(node, us), op: message.info.op, kind, message })
-  const logNote = (node: NodeId, text: string, data: Json): void => {
-    const { op, missing, from, node: subject } = (data ?? {}) as { readonly [name: string]: Json }
-    const peer = String(subject ?? missing ?? from ?? '')
-    entries.push({ node, atMs: atUs / 1000, clockMs: clockOf(node, atUs), op, kind: 'note', text, peer })
-  }
-  if (cause.type === 'start' && cause.restarted) logNote(cause.node, RESTART_NOTE, null)
-  if (cause.type === 'deliver' && !inboxIds.delete(cause.message.id))
-    logMessage('received', cause.node, atUs, cause.message)
-  if (cause.type === 'arrive' && !effects.some(({ type }) => type === 'lost')) {
-    inboxIds.add(cause.message.id)
-    logMessage('received', cause.node, atUs, cause.message)
-  }
-  const sent = new Set<string>()
-  for (const effect of effects) {
-    if (effect.type === 'note') logNote(effect.node, effect.text, effect.data)
-    // Log each message sent by this event (`sentAt` is an event index, not a time). A message that the network dropped
-    // at once counts too, because the sender cannot know of the loss.
-    if (!('message' in effect) || effect.message.sentAt !== index || sent.has(effect.message.id)) continue
-    sent.add(effect.message.id)
-    const { from } = effect.message
-    // A node that is busy processing logs an outgoing message at the time when it finishes. The gap between a request
-    // and its reply then shows the processing time.
-    logMessage('sent', from, Math.max(atUs, world.nodes[from]?.busyUntilUs ?? 0), effect.message)
-  }
-  return entries
 }
 
 /** What a customer can notice about a request that went wrong. */
