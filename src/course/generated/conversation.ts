@@ -19,7 +19,7 @@ export const LAMPORT_CITATION =
  */
 export const createSkewedPhonesLab = (random: SeededRandom, loss: number): Lab =>
   labOf({
-    id: 'drawn/conversation',
+    id: 'generated/conversation',
     title: 'Three phones',
     nodes: Object.fromEntries(
       PHONE_OWNERS.map(id => [id, { role: 'client', clock: { offsetMs: 1000 * random.between(10, 30) } }]),

@@ -17,7 +17,7 @@ const MIN_GAP_US = 12_000
 const FAST_LINK = { latencyMs: { uniform: { min: 10, max: 50 } } }
 
 const quorumLab = (r: number, w: number): LabDefinition => ({
-  id: 'drawn/linearizable',
+  id: 'generated/linearizable',
   title: 'Three copies',
   nodes: {
     'n1..n3': { role: 'store' },

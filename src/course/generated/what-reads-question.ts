@@ -70,8 +70,7 @@ export const generateReadQuestionSetup = (seed: number): ReadQuestionSetup => {
       coordinator: random.choose(['n2', 'n3'] as const),
       readAfterWriteMs: random.between(1, 15) * 20,
     }
-    // A read of all three replicas always returns the new value. Learners should meet that case, so R = 3 is accepted
-    // regardless of `wantedValue`.
+    // R = 3 always returns the new value. Accepting it for either `wantedValue` makes that case more frequent.
     const expected = expectedReadValue(setup)
     if (expected !== null && (expected === wantedValue || setup.r === 3)) return setup
   }
@@ -83,7 +82,7 @@ export const generateReadQuestionSetup = (seed: number): ReadQuestionSetup => {
  */
 export const simulateReadQuestion = (setup: ReadQuestionSetup, seed: number): RunView => {
   const lab = labOf({
-    id: 'drawn/what-reads',
+    id: 'generated/what-reads',
     title: 'Three copies at distances',
     nodes: {
       'n1..n3': { role: 'store' },

@@ -111,7 +111,7 @@ export const generateConflictQuestionSetup = (seed: number): ConflictQuestionSet
  */
 export const simulateConflictQuestion = (setup: ConflictQuestionSetup, seed: number): RunView => {
   const lab = labOf({
-    id: 'drawn/what-survives',
+    id: 'generated/what-survives',
     title: 'Two writes meet',
     nodes: {
       n1: { role: 'store', clock: { offsetMs: setup.clockOffsetsMs[0] } },

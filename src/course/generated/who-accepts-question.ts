@@ -160,8 +160,7 @@ export const simulatePartitionQuestion = (
   seed: number,
 ): RunView => {
   const lab = labOf({
-    // The prefix `drawn/` marks a lab that was generated at random for a question.
-    id: 'drawn/who-accepts',
+    id: 'generated/who-accepts',
     title: 'A cut',
     nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },
     roles: { client: { protocol: 'client', config: { stick: true, timeoutMs: 2500 } }, store: scheme.role },

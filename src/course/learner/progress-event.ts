@@ -4,7 +4,7 @@ import type { Answer, Certainty } from '../quiz/grade.ts'
 /** The version of the event format that this netsplit writes. Events with a higher `v` are kept but ignored. */
 export const EVENT_VERSION = 1
 
-/** A progress event before it gets its id, time and version. */
+/** A progress event before it gets its id, time and version. Journals store these field names, so none can change. */
 export type NewProgressEvent =
   | {
       readonly kind: 'answered'
@@ -43,7 +43,10 @@ export type NewProgressEvent =
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /** The id of the option that the learner reported as the outcome. In new events it equals `truth`. */
+      /**
+       * The outcome that the learner said they saw, in old journals. netsplit does not ask for it, and writes a copy of
+       * `truth` because the stored format requires the field.
+       */
       readonly option: string
       /** The id of the option that really came true. Absent if the run does not decide between the options. */
       readonly truth?: string
@@ -60,7 +63,7 @@ export type NewProgressEvent =
       readonly watched?: boolean
     }
   /**
-   * `rule` is the invariant that the code broke, `CODE_ERROR_RULE` if it threw or did not compile, or null for a pass.
+   * `rule` is the id of the broken rule, `CODE_ERROR_RULE` if the code threw or did not compile, or null for a pass.
    */
   | { readonly kind: 'exercise-judged'; readonly exercise: string; readonly rule: string | null }
   /**
@@ -82,7 +85,7 @@ export type NewProgressEvent =
       readonly kind: 'position'
       readonly lesson: string
       readonly page: string
-      /** Whether the lesson was shortened (`Lesson.isShortened`). If so, the full lesson does not resume at `page`. */
+      /** Whether the page was in an excerpt (`Lesson.isExcerpt`). If so, the full lesson does not resume at `page`. */
       readonly excerpt?: boolean
       readonly route?: string
     }
@@ -91,6 +94,7 @@ export type EventMetadata = {
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */
   readonly at: string
+  /** The version of the event's format: the `EVENT_VERSION` of the netsplit that wrote it. */
   readonly v: number
 }
 

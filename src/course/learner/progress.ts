@@ -13,9 +13,8 @@ export type LessonStatus = 'new' | 'started' | 'finished'
 
 /** What the learner predicted for one run, and how it turned out. Options are identified by their ids. */
 export interface PredictionState {
-  /** The learner's first choice. Only this choice is scored, because a later one may be made after seeing the run. */
-  readonly option: string
-  /** The learner's latest choice. It differs from `option` if they went back and changed their mind. */
+  /** Only this choice is scored, because a later one may be made after seeing the run. */
+  readonly firstChoice: string
   readonly latestChoice: string
   /**
    * The latest round of a workshop's voting in which the learner voted: 1 before the discussion with a neighbour, 2
@@ -25,8 +24,6 @@ export interface PredictionState {
   readonly certainty: Certainty
   /** When the first choice was made, as an ISO 8601 time. */
   readonly at: string
-  /** The `option` of the latest `observed` event for this prediction; null if there is none. */
-  readonly observed: string | null
   /** The option that the run proved right; null while that is unknown. */
   readonly truth: string | null
 }
@@ -40,7 +37,6 @@ export interface AnswerState {
   readonly certainty: Certainty
   readonly attempts: number
   readonly history: readonly Extract<ProgressEvent, { kind: 'answered' }>[]
-  readonly at: string
 }
 
 /** What a learner has done in one lesson. Its maps are keyed by the id of a prediction, goal, question or incident. */
@@ -63,11 +59,14 @@ export interface LessonProgress {
    */
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
   readonly answers: ReadonlyMap<string, AnswerState>
-  /** The highest `level` of the `tip-used` events for each goal or puzzle, keyed by its id. */
+  /**
+   * How many tips of each goal or puzzle the learner has opened. Watching a puzzle's solution counts as one more tip
+   * after its last.
+   */
   readonly tipsOpened: ReadonlyMap<string, number>
   /**
-   * The solved incidents, keyed by id. Each entry is the spoiler-free summary (`formatIncidentResult`) from the first
-   * time that the learner solved the incident.
+   * The spoiler-free summary (`formatIncidentResult`) from the first time that each incident was solved. Empty except
+   * in the record of the made-up lesson `incidents`.
    */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
@@ -198,13 +197,13 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
   switch (event.kind) {
     case 'answered': {
       const history = [...(draft.answers.get(event.item)?.history ?? []), event]
-      const { answer, right, certainty, at } = event
-      draft.answers.set(event.item, { answer, right, certainty, attempts: history.length, history, at })
+      const { answer, right, certainty } = event
+      draft.answers.set(event.item, { answer, right, certainty, attempts: history.length, history })
       return
     }
     case 'predicted': {
       const { prediction, option, certainty, at } = event
-      const first = draft.predictions.get(prediction) ?? { option, certainty, at, observed: null, truth: null }
+      const first = draft.predictions.get(prediction) ?? { firstChoice: option, certainty, at, truth: null }
       draft.predictions.set(prediction, {
         ...first,
         latestChoice: option,
@@ -214,9 +213,7 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
     }
     case 'observed': {
       const predicted = draft.predictions.get(event.prediction)
-      if (!predicted) return
-      const truth = event.truth ?? predicted.truth
-      draft.predictions.set(event.prediction, { ...predicted, observed: event.option, truth })
+      if (predicted) draft.predictions.set(event.prediction, { ...predicted, truth: event.truth ?? predicted.truth })
       return
     }
     case 'goal-reached':

@@ -35,7 +35,7 @@ export interface AnswerGrade {
   readonly explanation: string
   /**
    * One entry for each option of the question. Two kinds of question have no options, and fill the list differently:
-   * - `order`: an entry for each step. Here `chosen` means that the step was put in the right place.
+   * - `order`: an entry for each step. `right` is always true, and `chosen` says whether the step was placed correctly.
    * - `estimate`: an entry for the learner's number if it was wrong, and then an entry for the right number.
    */
   readonly options: readonly OptionFeedback[]

@@ -21,8 +21,8 @@ export const answersTo = (
     .sort(compareEventsByTime)
 
 /**
- * The answers from the last time that the learner went through a quiz, oldest first. A pass through a quiz asks each
- * question once, so a repeated question marks the start of a new pass.
+ * The answers from the last time that the learner went through a quiz, oldest first. A sitting asks each question once,
+ * so a repeated question marks the start of a new sitting.
  *
  * `quiz` is the quiz id that was saved with the answers, such as the id of a topic. It is undefined for questions asked
  * within a lesson.
@@ -32,11 +32,11 @@ export const latestQuizPass = (
   quiz: string | undefined,
   progress: Progress,
 ): readonly AnswerEvent[] => {
-  const pass = new Map<string, AnswerEvent>()
+  const sitting = new Map<string, AnswerEvent>()
   for (const answer of answersTo(sets, progress).filter(event => event.quiz === quiz)) {
     const question = `${answer.lesson} ${answer.item}`
-    if (pass.has(question)) pass.clear()
-    pass.set(question, answer)
+    if (sitting.has(question)) sitting.clear()
+    sitting.set(question, answer)
   }
-  return [...pass.values()]
+  return [...sitting.values()]
 }

@@ -102,28 +102,27 @@ export const topicIds = (course: CourseIndex): readonly string[] => [
   ...allLessons(course).map(lesson => lesson.id),
 ]
 
-/**
- * How well the learner knows a question, judging by their latest answer: 0 wrong but sure, 1 unanswered, 2 wrong and
- * not sure, 3 right by guessing, 4 right. Questions with a lower value are asked first.
- */
-const masteryOf = (progress: Progress, lesson: string, item: string): number => {
+/** The order in which a topic asks a lesson's questions, by their latest answer. Rounds have their own: see `RANKS`. */
+const ASKING_ORDER = ['confidently-wrong', 'unanswered', 'wrong', 'guessed', 'right'] as const
+
+const answerStatusOf = (progress: Progress, lesson: string, item: string): (typeof ASKING_ORDER)[number] => {
   const answer = lessonProgress(progress, lesson).answers.get(item)
-  if (answer === undefined) return 1
-  if (answer.right) return answer.certainty === CERTAINTY_GUESS ? 3 : 4
-  return answer.certainty === CERTAINTY_SURE ? 0 : 2
+  if (answer === undefined) return 'unanswered'
+  if (answer.right) return answer.certainty === CERTAINTY_GUESS ? 'guessed' : 'right'
+  return answer.certainty === CERTAINTY_SURE ? 'confidently-wrong' : 'wrong'
 }
 
-/** A lesson's questions, the least mastered first. Ties are shuffled, with the lesson's id as the seed. */
+/** Ties are shuffled, with the lesson's id as the seed. */
 const questionsInAskingOrder = (lesson: QuestionSet, progress: Progress): readonly QuestionSource[] =>
   shuffle(lesson.quizItems, lesson.id)
-    .map(item => ({ item, mastery: masteryOf(progress, lesson.id, item) }))
-    .sort((a, b) => a.mastery - b.mastery)
+    .map(item => ({ item, rank: ASKING_ORDER.indexOf(answerStatusOf(progress, lesson.id, item)) }))
+    .sort((a, b) => a.rank - b.rank)
     .map(({ item }) => ({ kind: 'hand-written', lesson: lesson.id, item }))
 
 /**
  * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. The lessons are
  * interleaved, so that a learner who stops early has seen questions from all of them. Within a lesson, the questions
- * are sorted by `masteryOf`.
+ * follow `ASKING_ORDER`.
  */
 export const remainingTopicQuestions = (
   topic: QuizTopic,

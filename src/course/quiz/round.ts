@@ -14,10 +14,10 @@ interface Candidate {
   /** The id of the lesson that teaches the question. */
   readonly lesson: string
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
-  readonly attempts: number
+  readonly attemptCount: number
   /**
-   * Whether this is a "which lesson" question, which describes a situation and offers the titles of a track's lessons
-   * as answers. An example is "Which fallacy is behind it?" Always false unless the quiz is about that one track.
+   * Whether this is a which-lesson question, which describes a situation and offers the titles of a track's lessons as
+   * answers. An example is "Which fallacy is behind it?" Always false unless the quiz is about that one track.
    */
   readonly isWhichLessonQuestion: boolean
 }
@@ -37,7 +37,7 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
         source,
         lesson: teachingLessonOf(course, source).id,
         status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === CERTAINTY_GUESS ? 'guessed' : 'known',
-        attempts: history.length,
+        attemptCount: history.length,
         isWhichLessonQuestion: id === topic.id && whichLessonIds.includes(item),
       }
     }),
@@ -46,7 +46,7 @@ const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly A
 
 /**
  * How many more questions a round needs in order to meet two quotas. One question can count towards both.
- * - Half of the round asks which lesson explains a situation, if the track has enough such questions.
+ * - Half of the round consists of which-lesson questions, if the track has enough of them.
  * - Each lesson that is the right answer to such a question gets at least one question of any kind.
  */
 const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], picked: readonly Candidate[]): number => {
@@ -60,18 +60,17 @@ const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], pi
 }
 
 /**
- * The priority of a question by its status. A lower rank is asked sooner. Missed (wrongly answered) and unseen
- * questions tie, so that a round mixes them. Rank 1 is used only by `penaltiesOf`.
+ * A question with a lower rank is asked sooner. Missed (wrongly answered) and unseen questions tie, so that a round
+ * mixes them. Once missed questions fill half of the round, further ones rank lower, because otherwise a round that
+ * went badly would be repeated in full.
  */
-const RANKS = { missed: 0, unseen: 0, guessed: 2, known: 3 } as const
+const RANKS = { missed: 0, unseen: 0, missedBeyondHalf: 1, guessed: 2, known: 3 } as const
 
 const trackOf = ({ lesson }: Candidate): string | undefined => lesson.split('/')[0]
 
 /**
  * Rates `candidate` as the next question to add to a round. Each penalty in the result is one criterion, the most
  * important first. Candidates are compared penalty by penalty, and the lower value wins.
- *
- * `whichLessonQuestions` are the candidates that describe a situation and ask which of the track's lessons explains it.
  */
 const penaltiesOf = (
   candidate: Candidate,
@@ -79,23 +78,28 @@ const penaltiesOf = (
   whichLessonQuestions: readonly Candidate[],
 ): readonly number[] => {
   const count = (matches: (other: Candidate) => boolean): number => picked.filter(matches).length
+  const leavesTooFewSlotsForQuotas =
+    questionsNeededForQuotas(whichLessonQuestions, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
   const isMissed = candidate.status === 'missed'
-  // Once missed questions fill half of the round, rank further ones just behind the unseen questions. Otherwise a round
-  // that went badly would be repeated in full.
-  const rank = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND ? 1 : RANKS[candidate.status]
-  // Prefer the tracks and lessons with the fewest picks so far, unless some questions ask which lesson explains a
-  // situation. An even spread would let the learner answer the last of those by elimination.
-  const spread =
+  const isMissedBeyondHalf = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND
+  const rank = RANKS[isMissedBeyondHalf ? 'missedBeyondHalf' : candidate.status]
+  // A round with which-lesson questions is not spread evenly over the lessons. If each lesson came up once, the learner
+  // could answer the final question by elimination.
+  const picksFromSameTrackAndLesson =
     whichLessonQuestions.length > 0
       ? []
       : [count(other => trackOf(other) === trackOf(candidate)), count(other => other.lesson === candidate.lesson)]
-  // Questions that ask which lesson explains a situation should make up half of the round, so prefer them until they
-  // do. After that, avoid them, because a track has few of them and later rounds need some too.
+  // Beyond their quota, which-lesson questions are avoided, because a track has few and later rounds need some too.
   const wantsWhichLessonQuestion = count(({ isWhichLessonQuestion }) => isWhichLessonQuestion) < HALF_ROUND
-  const leavesTooFewSlots =
-    questionsNeededForQuotas(whichLessonQuestions, [...picked, candidate]) >= QUESTIONS_PER_ROUND - picked.length
-  const isWrongKind = candidate.isWhichLessonQuestion !== wantsWhichLessonQuestion
-  return [Number(leavesTooFewSlots), rank, ...spread, Number(!isMissed), Number(isWrongKind), candidate.attempts]
+  const isUnwantedKind = candidate.isWhichLessonQuestion !== wantsWhichLessonQuestion
+  return [
+    Number(leavesTooFewSlotsForQuotas),
+    rank,
+    ...picksFromSameTrackAndLesson,
+    Number(!isMissed),
+    Number(isUnwantedKind),
+    candidate.attemptCount,
+  ]
 }
 
 const compareLexicographically = (a: readonly number[], b: readonly number[]): number =>

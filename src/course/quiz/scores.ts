@@ -15,7 +15,7 @@ export interface ScoredAnswer {
   readonly certainty: Certainty
 }
 
-/** The learner's score on the questions that one lesson teaches. */
+/** The learner's score on the questions about one lesson's material, including those in its track's own quiz. */
 export interface LessonScore {
   /** The lesson's id, or the track's id for a track's own questions that no lesson teaches. */
   readonly id: string
@@ -74,7 +74,10 @@ export const teachingLessonOf = (
   return { id, title: sets.find(set => set.id === id)?.title ?? generatedKind?.title ?? id, page }
 }
 
-/** The score of each lesson that these answers cover, in order of first appearance. */
+/**
+ * The score of each lesson that these answers cover, in order of first appearance. A track's own questions that belong
+ * to no lesson's material get a score under the track's id.
+ */
 export const lessonScores = (course: CourseIndex, answers: readonly ScoredAnswer[]): readonly LessonScore[] => {
   const all = answers.map(answer => ({ ...answer, ...teachingLessonOf(course, answer.source) }))
   return [...new Map(all.map(({ id, title }) => [id, title]))].map(([id, title]) => {
@@ -123,15 +126,12 @@ export const unstartedLessonsWithPerfectScore = (
   quizScores: readonly LessonScore[],
 ): readonly LessonScore[] => {
   const answers = answersTo(questionSets(course.tracks), progress)
+  const isPerfectIn = (scores: readonly LessonScore[], id: string): boolean =>
+    scores.some(score => score.id === id && score.rightWithoutGuessing === score.asked)
+  const isTrackScore = ({ id }: LessonScore): boolean => course.tracks.some(track => track.id === id)
   // Any wrong attempt disqualifies a lesson, even if corrected later, because by then the answer had been shown.
-  const flawless = lessonScores(course, answers.map(toScoredAnswer)).filter(
-    ({ asked, rightWithoutGuessing }) => rightWithoutGuessing === asked,
-  )
-  return lessonScores(course, latestScoredAnswers(answers)).filter(
-    ({ id }) =>
-      flawless.some(score => score.id === id) &&
-      quizScores.some(score => score.id === id && score.rightWithoutGuessing === score.asked) &&
-      !course.tracks.some(track => track.id === id) &&
-      lessonProgress(progress, id).status === 'new',
-  )
+  const scoresOfAllAttempts = lessonScores(course, answers.map(toScoredAnswer))
+  return lessonScores(course, latestScoredAnswers(answers))
+    .filter(score => !isTrackScore(score) && lessonProgress(progress, score.id).status === 'new')
+    .filter(({ id }) => isPerfectIn(quizScores, id) && isPerfectIn(scoresOfAllAttempts, id))
 }

@@ -44,7 +44,7 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
  * - `quizItems`: the ids of all its questions.
  * - `whichLessonQuestions`: the ids of the questions whose right answer is the title of the lesson that teaches them.
  *   `pickQuizRound` gives these about half of each round.
- * - `taughtOn`: the page that explains each question that names one.
+ * - `teachingPageByQuestion`: the page that explains each question that names one.
  */
 export const trackQuizSummaryOf = (
   track: string,

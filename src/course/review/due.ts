@@ -8,7 +8,10 @@ export interface ScheduledQuestion {
   readonly item: string
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
-  /** Whether the learner was sure of their first wrong answer on the day that they last answered the question. */
+  /**
+   * Looks only at the last day on which the question was answered. True if the learner answered it wrongly that day,
+   * and was sure of that day's first wrong answer.
+   */
   readonly wasConfidentlyWrong: boolean
 }
 

@@ -59,10 +59,10 @@ export const firstAttemptMistakesIn = (
   questionOf: (item: string) => SelfContainedQuestion,
 ): readonly FirstAttemptMistake[] => {
   const { predictions, answers } = lessonProgress(progress, id)
-  const predicted = [...predictions].flatMap(([name, { option, truth }]) => {
-    if (option === truth) return []
+  const predicted = [...predictions].flatMap(([name, { firstChoice, truth }]) => {
+    if (firstChoice === truth) return []
     const prediction = labOf(course.lesson(id).lab).predictions.find(candidate => candidate.id === name)
-    const [chosen, right] = [option, truth].map(
+    const [chosen, right] = [firstChoice, truth].map(
       optionId => prediction?.options[indexOfStoredId(prediction.options, optionId)],
     )
     return prediction && chosen && right

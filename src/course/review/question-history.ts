@@ -34,12 +34,12 @@ export const questionHistories = (lessons: readonly QuestionSet[], progress: Pro
       const first = saved.predictions.get(id)
       if (first === undefined || first.truth === null) return []
       const item = predictionQuestionId(id)
-      return { lesson, item, attempts: [{ ...first, right: first.option === first.truth }, ...answersTo(item)] }
+      return { lesson, item, attempts: [{ ...first, right: first.firstChoice === first.truth }, ...answersTo(item)] }
     })
     const questions = quizItems.map(item => ({ lesson, item, attempts: answersTo(item) }))
     return [...predicted, ...questions.filter(({ attempts }) => attempts.length > 0)]
   })
 
-/** Whether any attempt was wrong or a guess. Lucky guesses are reviewed just like mistakes. */
+/** Such a question is scheduled for review, so a lucky guess counts like a mistake. */
 export const needsReview = ({ attempts }: QuestionHistory): boolean =>
   attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESS)

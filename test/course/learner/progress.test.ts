@@ -69,11 +69,10 @@ describe('the fold over events', () => {
       ),
     )
     expect(lessonProgress(progress, lesson).predictions.get('who')).toEqual({
-      option: 'neither',
+      firstChoice: 'neither',
       latestChoice: 'the three',
       certainty: 3,
       at: '2026-01-31T09:30:00.000Z',
-      observed: 'the three',
       truth: 'the three',
     })
     expect(progress.calibration[3]).toEqual({ asked: 0, right: 0 })
