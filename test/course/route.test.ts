@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { listCheckableParts } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { excerptOf } from '../../src/course/lesson/excerpt.ts'
+import { toExcerptPage } from '../../src/course/lesson/excerpt-page.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { planWorkshop, workshopMinutesForWholeCourse } from '../../src/course/workshop/plan.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -58,14 +59,14 @@ it('a route cannot be named after a track', () => {
   expect(troubles({}, 'trial')).toContain('a track is called "trial", too')
 })
 
-it('an excerpt brings the answer to a prediction, and puts a scene above the words', () => {
+it('an excerpt brings the answer to a prediction, and puts an introduction above the words', () => {
   const lesson = bundledCourse.lesson('cap/cp-or-ap')
-  const excerpt = excerptOf(lesson, [{ page: 'who-gets-the-room', scene: 'A hotel.' }])
+  const excerpt = excerptOf(lesson, [{ page: 'who-gets-the-room', introduction: 'A hotel.' }])
   const shown = excerpt.pages.filter(({ skipped }) => !skipped)
   expect(shown.map(({ id }) => id)).toEqual(['who-gets-the-room', 'bob-does'])
   expect(shown[0]?.blocks[0]).toMatchObject({ text: [{ text: 'A hotel.' }] })
   expect(excerpt.isShortened).toBe(true)
-  const whole = lesson.pages.flatMap(({ id, optional }) => (optional ? [] : { page: id }))
+  const whole = lesson.pages.flatMap(({ id, optional }) => (optional ? [] : toExcerptPage(id)))
   expect(excerptOf(lesson, whole).isShortened).toBe(false)
 })
 

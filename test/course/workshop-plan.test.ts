@@ -41,7 +41,9 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
     for (const { minutes, slots, leftOut, spareMinutes } of plans) {
       // The problems of a lesson wait until the plan has the whole of it.
       const whole = slots.flatMap(({ lesson }) => (lesson && !lesson.isShortened ? lesson.id : []))
-      const [first] = leftOut.filter(one => one.kind === 'lesson' || whole.includes(one.lesson?.id ?? one.after))
+      const [first] = leftOut.filter(
+        one => one.kind === 'lesson' || whole.includes(one.lesson?.id ?? one.afterLessonId),
+      )
       expect(first?.minutes ?? Infinity, `${minutes} minutes`).toBeGreaterThan(spareMinutes)
       if (slots.some(({ lesson }) => lesson?.isShortened)) expect(spareMinutes, `${minutes} minutes`).toBeLessThan(10)
     }

@@ -121,12 +121,12 @@ const presetLab = (
 
 /**
  * Parses the atlas, and builds a lab for each preset (a configuration of a system). `common` holds the lab fields that
- * all systems share, `files` has one file per system, and `labRunner` checks each lab. Throws ContentError.
+ * all systems share, `files` has one file per system, and `labValidator` checks each lab. Throws ContentError.
  */
 export const parseAtlas = (
   common: TextFile,
   files: readonly TextFile[],
-  labRunner: LabRunner,
+  labValidator: LabRunner,
 ): readonly AtlasSystem[] => {
   const shared = validateYaml(parseYamlFile(common.file, common.text), sharedSchema)
   return files.map(({ file, text }) => {
@@ -139,7 +139,7 @@ export const parseAtlas = (
       presets: presets.map(({ id, set, model = defaultModel, ...preset }, index) => {
         const lab = { id: `atlas/${id}`, title: `${system.name}, ${preset.setting}`, ...presetLab(shared, model, set) }
         try {
-          labRunner.check(lab)
+          labValidator.check(lab)
         } catch (error) {
           throw error instanceof LabError ? new ContentError(yaml.locate(['presets', index]), error.message) : error
         }

@@ -9,10 +9,7 @@ export interface OptionalPage {
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
-  /**
-   * Whether the page reveals the answer to a prediction. Such a page is not listed under "Going deeper", because its
-   * title would give the answer away.
-   */
+  /** Such a page is not listed under "Going deeper", because its title would give the answer away. */
   readonly isAnswer: boolean
 }
 
@@ -34,12 +31,11 @@ export interface LessonSummary {
   readonly track: string
   readonly title: string
   readonly minutes: number
-  /** The number of pages, not counting optional ones. */
   readonly pages: number
   readonly optionalPages: readonly OptionalPage[]
   /**
-   * The positions of the visible pages in the full lesson, from 1. With `[1, 4, 5]`, the learner's page 2 is really
-   * page 4. Set only if a route or workshop may hide pages.
+   * The position among all the lesson's pages, from 1, of each page that is not skipped, optional ones included. With
+   * `[1, 4, 5]`, the learner's page 2 is really page 4. Set only if the lesson `isRenumbered`.
    */
   readonly positions?: readonly number[]
   /** A one-sentence summary, shown beside the list of lessons. */
@@ -50,9 +46,7 @@ export interface LessonSummary {
   readonly hasPuzzle: boolean
   /** The ids of the quiz's questions (`QuizItem`s). */
   readonly quizItems: readonly string[]
-  /** The ids of the lab's predictions. */
   readonly predictions: readonly string[]
-  /** The ids of the lab's claims, which the lesson can quote and the build verifies. */
   readonly claims: readonly string[]
   readonly taughtOn?: TeachingPages | undefined
 }
@@ -69,7 +63,6 @@ export interface Track {
    * titles.
    */
   readonly whichLessonQuestions?: readonly string[]
-  /** The page that covers the material of each of `quizItems`. */
   readonly taughtOn?: TeachingPages
   readonly lessons: readonly LessonSummary[]
 }

@@ -38,9 +38,12 @@ export const exerciseSchema = z.strictObject({
   title: text.max(40),
   about: text.describe('One sentence for lists'),
   order: z.number().default(1000).describe('Its position in the list'),
+  /** A lesson's id. */
   after: text.optional().describe('The id of the lesson that leads to it'),
+  /** The id of the previous exercise in the project. */
   continues: name.optional().describe('The id of the previous stage, from which it inherits any key that it omits'),
   file: name.optional().describe("The name of the learner's file without its extension, if that is not the id"),
+  /** The project's title. */
   project: text
     .max(30)
     .optional()
@@ -52,12 +55,14 @@ export const exerciseSchema = z.strictObject({
   latencyMs: range.default([5, 15]).describe('The range of message latencies on a good day'),
   links: z.array(z.strictObject({ between: z.array(name).min(2), latencyMs: range })).default([]),
   syncMs: ms.min(1).default(5).describe('The time that disk.sync takes'),
-  stormMs: ms.default(3000).describe('When aimed faults stop'),
+  stormMs: ms.default(3000).describe('The time at which random faults and faults that wait for a note stop'),
   settleMs: ms.default(1000).describe('How long a run goes on after its last request and its last fault'),
-  limitMs: ms.default(60_000).describe('When a run ends even though a request is unfinished'),
+  limitMs: ms.default(60_000).describe('The time at which a run ends even though a request is unfinished'),
   patienceMs: ms
     .optional()
-    .describe('Ends a run, without its final requests, if one is unfinished this long after the last request or fault'),
+    .describe(
+      'A run ends, without its final requests, if a request is still open this long after the last request or fault',
+    ),
   runs: z.int().min(1).max(10_000).default(300),
   rules: z.record(name, text).describe('What must hold, by id, the most important first'),
   starter: z.strictObject({

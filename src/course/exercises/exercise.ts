@@ -25,7 +25,10 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
   readonly files: Readonly<Record<'starter' | 'solution' | 'machines' | 'judge' | 'messages', TextFile>>
 }
 
-/** An exercise's entry in the course index: what menus need without loading its code. */
+/**
+ * An exercise's entry in the course index: what menus need without loading its code. The fields have the names of the
+ * YAML keys, and `netsplit exercise --list --json` prints them.
+ */
 export type ExerciseSummary = Pick<
   Exercise,
   'id' | 'title' | 'about' | 'after' | 'minutes' | 'rules' | 'continues' | 'project'
@@ -43,11 +46,11 @@ export const exerciseSummary = (exercise: Exercise): ExerciseSummary => {
 export const nextProjectStage = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
   exercises.find(({ continues }) => continues === id)
 
-/** The tips for a learner whose code broke `rule`, one of the exercise's invariants. Falls back to general tips. */
-export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, rule: string | null | undefined): readonly string[] =>
-  lookup(ruleTips, rule ?? '') ?? tips
+/** The tips for the broken rule, or the general tips if that rule has none or no rule is broken. */
+export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId?: string | null): readonly string[] =>
+  lookup(ruleTips, brokenRuleId ?? '') ?? tips
 
-/** The name of the learner's file without its extension. All exercises of a project use the same file. */
+/** The name of the learner's file without `.ts`. All exercises of a project use the same file. */
 export const exerciseFileName = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
 /** A sample solution for testing the judge. `breaks` is the rule that it must break, or null if it must pass. */
@@ -56,13 +59,13 @@ export interface SampleSolution extends TextFile {
 }
 
 /**
- * The value of a machine's `runs` in exercise.yaml that makes the machine run the learner's file. Any other value names
- * a function in machines.ts. Despite its spelling, the value does not refer to the reference solution, solution.ts.
+ * A machine with `runs: solution` in exercise.yaml runs the learner's file, not the reference solution.ts. Any other
+ * value names a function in machines.ts. Users' exercises depend on this spelling.
  */
 export const LEARNER_PROGRAM = 'solution'
 
 /**
  * The id that is reported in place of a broken rule's id if the learner's code does not compile, throws, hangs or
- * misuses the API. The value appears in saved progress and in exercise files.
+ * misuses the API. Saved progress and exercise files contain this word for a code error, so it must not change.
  */
 export const CODE_ERROR_RULE = 'slip'

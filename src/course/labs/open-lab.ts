@@ -4,8 +4,8 @@ import { createLabRunner, labOf } from '../loading/lab-runner.ts'
 import { type Course, isLabFile } from '../loading/load.ts'
 import { findLab } from './labs.ts'
 
-/** Reads a standalone lab file. Its path becomes the lab's id, which is how run codes refer to it. */
-const readLab = async (file: string): Promise<Lab> => {
+/** The file's path becomes the lab's id, which is how run codes refer to it. */
+const loadLabFile = async (file: string): Promise<Lab> => {
   const [{ readContentFile }, { loadLab }] = await Promise.all([
     import('../loading/read-content-file.ts'),
     import('../loading/load-lab.ts'),
@@ -15,6 +15,6 @@ const readLab = async (file: string): Promise<Lab> => {
   )
 }
 
-/** Opens a lab by name or by file path. Throws ContentError. */
+/** Throws ContentError. */
 export const openLab = async (course: Course, name: string): Promise<Lab> =>
-  isLabFile(name) ? readLab(name) : findLab(course, name)
+  isLabFile(name) ? loadLabFile(name) : findLab(course, name)

@@ -38,7 +38,7 @@ export interface LessonParts {
 }
 
 /** Checks the references between the parts of a lesson and joins them. Throws ContentError at the first error. */
-export const assembleLesson = (parts: LessonParts, files: LessonFiles, labRunner: LabRunner): Lesson => {
+export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValidator: LabRunner): Lesson => {
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
   const pages = resolvePuzzlePage(parts.pages, puzzleLab, files).map(page =>
@@ -49,7 +49,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labRunner
   checkPredictionOrder(pages, file)
   checkOptionalPages(pages, file)
   checkCorePages(frontMatter, pages, yaml.frontMatter)
-  labRunner.check(lab, names => checkStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
+  labValidator.check(lab, names => checkStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',

@@ -1,7 +1,7 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
-import type { ExcerptPage } from './excerpt-page.ts'
+import { type ExcerptPage, toExcerptPage } from './excerpt-page.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Lesson } from './lesson.ts'
 import { mainPath } from './main-path.ts'
@@ -12,9 +12,6 @@ import { isSummaryPage } from './summary-page.ts'
 export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
   mainPath(pages).filter(({ task }) => task.kind !== 'puzzle')
 
-const toExcerptPages = (core: NonNullable<FrontMatter['core']>): readonly ExcerptPage[] =>
-  core.map(entry => (typeof entry === 'string' ? { page: entry } : entry))
-
 /**
  * The lesson's core pages, which are the pages that a short workshop shows. The author lists them under `core` in the
  * front matter.
@@ -24,18 +21,18 @@ const toExcerptPages = (core: NonNullable<FrontMatter['core']>): readonly Excerp
  * `corePageCandidates`.
  */
 export const corePagesOf = ({ core, pages }: Lesson): readonly ExcerptPage[] => {
-  if (core !== undefined) return toExcerptPages(core)
+  if (core !== undefined) return core.map(toExcerptPage)
   const candidates = corePageCandidates(pages)
   const firstTaskIndex = candidates.findIndex(({ task: { kind } }) => kind === 'goal' || kind === 'answer')
   return candidates.flatMap((page, at) =>
-    firstTaskIndex < 0 || at <= firstTaskIndex || isSummaryPage(page) ? { page: page.id } : [],
+    firstTaskIndex < 0 || at <= firstTaskIndex || isSummaryPage(page) ? toExcerptPage(page.id) : [],
   )
 }
 
 /** Throws ContentError unless the front matter's `core` list names distinct pages from `corePageCandidates`. */
 export const checkCorePages = ({ core = [] }: FrontMatter, pages: readonly Page[], frontMatterYaml: YamlFile): void => {
   const known = corePageCandidates(pages).map(({ id }) => id)
-  const pageIds = toExcerptPages(core).map(({ page }) => page)
+  const pageIds = core.map(toExcerptPage).map(({ page }) => page)
   for (const [at, id] of pageIds.entries()) {
     const errorHere = (sentence: string): ContentError =>
       new ContentError(frontMatterYaml.locate(['core', at]), sentence)

@@ -3,16 +3,17 @@
  * make up for the pages that are skipped.
  */
 export interface ExcerptPage {
-  /** The page's id, not its number. */
   readonly page: string
-  /**
-   * An introduction in plain text, shown above the page's prose. It tells the learner what they need to know from
-   * earlier pages that were skipped.
-   */
-  readonly scene?: string | undefined
-  /**
-   * A closing remark in plain text, shown below the page's prose. It makes a point that a later, skipped page would
-   * have made.
-   */
+  /** Plain text above the page's prose, which tells the learner what they need to know from earlier, skipped pages. */
+  readonly introduction?: string | undefined
+  /** Plain text below the page's prose, which makes a point that a later, skipped page would have made. */
   readonly closing?: string | undefined
 }
+
+/** An entry in a route's `pages` or a lesson's `core`, as written in YAML. A bare string is the page's id. */
+type PageEntry =
+  | string
+  | { readonly page: string; readonly scene?: string | undefined; readonly closing?: string | undefined }
+
+export const toExcerptPage = (entry: PageEntry): ExcerptPage =>
+  typeof entry === 'string' ? { page: entry } : { page: entry.page, introduction: entry.scene, closing: entry.closing }

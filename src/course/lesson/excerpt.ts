@@ -3,7 +3,7 @@ import type { ExcerptPage } from './excerpt-page.ts'
 import type { Lesson } from './lesson.ts'
 import { areInSameOptionalGroup, inReadingOrder, mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
-import type { Block } from './prose.ts'
+import { type Block, paragraphBlock } from './prose.ts'
 
 /**
  * Whether a workshop or route shows the page at index `at`. `chosen` holds the indexes of the pages that it lists. A
@@ -31,13 +31,12 @@ export const promoteToMainPath = (lesson: Lesson, promoted: readonly Page[]): Le
   return { ...lesson, pages, minutes: Math.round(estimatedMinutes(lesson, mainPath(pages))) }
 }
 
-const paragraph = (text: string | undefined): readonly Block[] =>
-  text === undefined ? [] : [{ kind: 'paragraph', text: [{ text }] }]
+const paragraphIfAny = (text: string | undefined): readonly Block[] =>
+  text === undefined ? [] : [paragraphBlock(text)]
 
 /**
- * A copy of the lesson that shows only the selected pages, in the lesson's order. If `selection` gives a page an
- * introduction (`scene`) or a closing remark (`closing`), these are added to its prose. A selected optional page joins
- * the main path.
+ * A copy of the lesson that shows only the selected pages, in the lesson's order, each with its `introduction` and
+ * `closing`. A selected optional page joins the main path.
  *
  * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
  * still includes the skipped pages; use `pageTimes` to time only the selected pages.
@@ -50,7 +49,11 @@ export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPage[]): Le
     (page, at): Page => ({
       ...page,
       skipped: !isPageChosen(page, at, chosen),
-      blocks: [...paragraph(entryFor(page)?.scene), ...page.blocks, ...paragraph(entryFor(page)?.closing)],
+      blocks: [
+        ...paragraphIfAny(entryFor(page)?.introduction),
+        ...page.blocks,
+        ...paragraphIfAny(entryFor(page)?.closing),
+      ],
     }),
   )
   const isShortened = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))

@@ -149,10 +149,10 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
 
 /**
  * Reports goals that a learner could reach by a shortcut, without grasping their point. It simulates a sample of runs
- * for each goal that has one of these fields in the lab file:
- * - `needs`: the goal must be unreachable without changing the listed knobs.
- * - `tradeoff`: the goal must force the learner to weigh costs, so turning everything on must not reach it. Two ways
- *   are tried: setting every knob to its last value, and pressing every offered keyboard key once.
+ * for each goal that sets one of these fields:
+ * - `goals[].needs`: the goal must be unreachable without changing the listed knobs.
+ * - `goals[].tradeoff`: the goal must force the learner to weigh costs, so turning everything on must not reach it. Two
+ *   ways are tried: setting every knob to its last value, and pressing every offered keyboard key once.
  */
 export const goalShortcutErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
   pages.flatMap(({ task, keys: letters }, index) => {

@@ -13,9 +13,11 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizItem[]
   /**
-   * Whether this copy, made by `excerptOf` for a route or a short workshop, skips some pages of the main path. Reading
-   * the shortened lesson does not mark it as finished, and the learner's place in it is saved separately. The `pages`
-   * list of a workshop file skips pages without setting this flag.
+   * Whether `excerptOf` made this copy, for a route or a short workshop, and skipped pages of the main path. Reading an
+   * excerpt does not finish the lesson, and the learner's place in it is saved separately.
+   *
+   * The `pages` of a workshop file make no excerpt, because docs/workshop.md promises that such a lesson counts as
+   * finished after its last chosen page.
    */
   readonly isShortened?: boolean
   /**

@@ -54,10 +54,7 @@ export interface Page {
    * presses `p` at 500 ms. If null, the page continues the previous page's run.
    */
   readonly start: string | null
-  /**
-   * A condition, such as `alice ok`. When the page opens, the run jumps to the moment at which the condition first
-   * holds. If null, the run does not jump.
-   */
+  /** When the page opens, the run jumps to the moment at which this condition, such as `alice ok`, first holds. */
   readonly at: string | null
   /**
    * Whether background traffic, such as heartbeats, is shown too. An author turns this on by adding `chatter` to the
@@ -76,7 +73,7 @@ export interface Page {
   readonly overriddenSettings?: readonly SettingLine[]
   /** Whether the page is left out by a workshop or route that shows only part of the lesson. */
   readonly skipped?: boolean
-  /** The unlock code that the learner must type to open the page, if a workshop file has locked it. */
+  /** Set if a workshop file has locked the page. */
   readonly code?: string
 }
 

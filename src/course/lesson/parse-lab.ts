@@ -12,36 +12,33 @@ export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
  * Validates a lab and checks that it can be run. This can be slow, because a chart bar that quotes a claim gets its
  * value by simulation. Throws ContentError.
  */
-export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labRunner: LabRunner): LabDefinition => {
+export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labValidator: LabRunner): LabDefinition => {
   const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
   const lab = { ...definition, id, title: labTitle }
-  checkLab(lab, yaml, labRunner)
-  return lab.charts === undefined ? lab : { ...lab, charts: resolveClaimBars(lab, lab.charts, yaml, labRunner) }
+  checkLab(lab, yaml, labValidator)
+  return lab.charts === undefined ? lab : { ...lab, charts: resolveClaimBars(lab, lab.charts, yaml, labValidator) }
 }
 
-/**
- * For each chart bar that has a `claim` field, simulates that claim's runs and copies their statistic `value` into the
- * bar.
- */
+/** Sets the height of each bar that names a `claim` to what that claim measures, such as a median latency. */
 const resolveClaimBars = (
   lab: LabDefinition,
   charts: readonly ChartDefinition[],
   yaml: YamlFile,
-  labRunner: LabRunner,
+  labValidator: LabRunner,
 ): readonly ChartDefinition[] =>
   charts.map((chart, at) => {
     if (chart.bars === undefined) return chart
     const bars = chart.bars.map(({ claim, ...bar }, index) => {
       if (claim === undefined) return bar
       const location = yaml.locate(['charts', at, 'bars', index, 'claim'])
-      return { ...bar, value: withErrorLocation(location, () => labRunner.measure(lab, claim, 'value')) }
+      return { ...bar, value: withErrorLocation(location, () => labValidator.measure(lab, claim, 'value')) }
     })
     return { ...chart, bars }
   })
 
-const checkLab = (lab: LabDefinition, yaml: YamlFile, labRunner: LabRunner): void => {
+const checkLab = (lab: LabDefinition, yaml: YamlFile, labValidator: LabRunner): void => {
   try {
-    labRunner.check(lab)
+    labValidator.check(lab)
   } catch (error) {
     if (error instanceof LabError) throw new ContentError(yaml.locate(error.path), error.message)
     throw error

@@ -58,6 +58,11 @@ export type Block = {
   | { readonly kind: 'table'; readonly rows: readonly (readonly (readonly Inline[])[])[] }
 )
 
+export const paragraphBlock = (...text: readonly (Inline | string)[]): Block => ({
+  kind: 'paragraph',
+  text: text.map(part => (typeof part === 'string' ? { text: part } : part)),
+})
+
 /** A copy of the block with `change` applied to each piece of its text. A code block is returned unchanged. */
 export const mapInlines = (block: Block, change: (inline: Inline) => Inline): Block => {
   if (block.kind === 'code') return block

@@ -7,9 +7,9 @@ import type { Lesson } from '../lesson/lesson.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { checkTrackQuizLinks } from '../quiz/track-quiz.ts'
 import { checkRoute } from '../route/check-route.ts'
-import { type RouteContext, routeFiles, routeId } from '../route/read-route.ts'
+import { type RouteContext, routeFiles, routeIdOfFile } from '../route/read-route.ts'
 import { labWarnings, lessonWarnings } from '../warnings/content-warnings.ts'
-import { type CoursePartResult, checkLesson, type UiConstraints } from './check-lesson.ts'
+import { checkLesson, type LessonCheckResult, type UiConstraints } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
 import { listedLessonIds } from './course-file.ts'
 import { createLabRunner } from './lab-runner.ts'
@@ -32,7 +32,7 @@ export interface CoursePart {
   check(): PartCheckResult
 }
 
-interface PartCheckResult extends CoursePartResult {
+interface PartCheckResult extends LessonCheckResult {
   /** Likely mistakes in the content, which do not make the check fail. */
   readonly warnings: readonly ContentError[]
 }
@@ -97,7 +97,7 @@ const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
 }
 
 const routePart = (name: string, context: RouteContext, uiConstraints: UiConstraints): CoursePart => ({
-  name: `routes/${routeId(name)}`,
+  name: `routes/${routeIdOfFile(name)}`,
   check: () => ({ lesson: null, errors: checkRoute(name, context, uiConstraints), warnings: [] }),
 })
 

@@ -16,16 +16,12 @@ import { blockTexts } from '../lesson/prose.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
-import { type CachingLabRunner, labOf } from './lab-runner.ts'
+import { type ClaimVerifier, type LabRunner, labOf } from './lab-runner.ts'
 import { readLab } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
-/**
- * The errors found in one part of a course: a lesson, a route or the sandbox labs. The check passed if `errors` is
- * empty.
- */
-export interface CoursePartResult {
-  /** The loaded lesson, if the part is a lesson and could be loaded. Otherwise null. */
+export interface LessonCheckResult {
+  /** Null if no lesson could be loaded. */
   readonly lesson: Lesson | null
   readonly errors: readonly ContentError[]
 }
@@ -34,8 +30,8 @@ export interface UiConstraints {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
   /**
-   * Finds the pages that do not fit the screen, and also other problems that show only when a page is opened, such as a
-   * link to the stage with nothing to highlight.
+   * Opens each page that is not skipped. Reports content that does not fit the screen, links to the stage with nothing
+   * to highlight, and puzzles that need faster reactions than a person has.
    */
   readonly findOverflowingPages: (
     lesson: Lesson,
@@ -49,11 +45,11 @@ export interface UiConstraints {
  */
 export const checkLesson = (
   files: LessonFiles,
-  labRunner: CachingLabRunner,
+  labValidator: LabRunner & ClaimVerifier,
   uiConstraints: UiConstraints,
-): CoursePartResult => {
+): LessonCheckResult => {
   const { reservedKeys, findOverflowingPages } = uiConstraints
-  const lesson = catchContentError(() => loadLesson(files, labRunner))
+  const lesson = catchContentError(() => loadLesson(files, labValidator))
   if (lesson instanceof ContentError) return { lesson: null, errors: [lesson] }
   const lab = labOf(lesson.lab)
   const { yaml } = readLab(files.lab)
@@ -64,7 +60,7 @@ export const checkLesson = (
     ...lab.goals.flatMap(goal => goalErrors(lab, goal)),
     ...goalShortcutErrors(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
-    ...lab.claims.flatMap((claim, index) => claimErrors(labRunner.verifyClaim(lab, claim), claim, index)),
+    ...lab.claims.flatMap((claim, index) => claimErrors(labValidator.verifyClaim(lab, claim), claim, index)),
   ]
   return {
     lesson,
@@ -79,7 +75,7 @@ export const checkLesson = (
         ({ page, problem, line = page.line }) => new ContentError({ file: files.lesson.file, line }, problem),
       ),
       ...labErrors.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
-      ...checkPuzzle(lesson, files, labRunner, uiConstraints),
+      ...checkPuzzle(lesson, files, labValidator, uiConstraints),
     ],
   }
 }
@@ -99,7 +95,7 @@ const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
 const checkPuzzle = (
   { puzzle, pages }: Lesson,
   files: LessonFiles,
-  { verifyClaim }: CachingLabRunner,
+  { verifyClaim }: ClaimVerifier,
   { reservedKeys }: UiConstraints,
 ): readonly ContentError[] => {
   if (puzzle === undefined || files.puzzle === undefined) return []

@@ -11,7 +11,7 @@ import { quizSchema } from '../quiz/quiz-item.ts'
 import { routeSchema } from '../route/route-file.ts'
 import { courseSchema } from './course-file.ts'
 import { createLabRunner } from './lab-runner.ts'
-import { contentFiles } from './load.ts'
+import { COMPILED_FILE_NAMES } from './load.ts'
 import { parseCourse } from './parse-course.ts'
 
 const schemas = {
@@ -27,7 +27,7 @@ const schemas = {
 
 /**
  * Checks the course in the folder `from`, and compiles it into the folder `to`. The output is the JSON files named in
- * `contentFiles`, plus JSON Schemas for editors. Throws ContentError.
+ * `COMPILED_FILE_NAMES`, plus JSON Schemas for editors. Throws ContentError.
  */
 export const compileCourse = (from: string, to: string): void => {
   const course = parseCourse(from, createLabRunner())
@@ -35,14 +35,14 @@ export const compileCourse = (from: string, to: string): void => {
   if (broken) throw broken.error
   const write = (file: string, value: unknown): void => writeFileSync(join(to, file), JSON.stringify(value))
   mkdirSync(join(to, 'schema'), { recursive: true })
-  write(contentFiles.index, course.index)
-  write(contentFiles.glossary, course.glossary())
-  write(contentFiles.exercises, course.exercises())
-  write(contentFiles.atlas, course.atlas())
-  write(contentFiles.trackQuizzes, course.trackQuizzes())
-  write(contentFiles.labs, course.labs)
-  write(contentFiles.legacyLabs, course.legacyLabs())
-  for (const { id } of allLessons(course.index)) write(contentFiles.lesson(id), course.lesson(id))
+  write(COMPILED_FILE_NAMES.index, course.index)
+  write(COMPILED_FILE_NAMES.glossary, course.glossary())
+  write(COMPILED_FILE_NAMES.exercises, course.exercises())
+  write(COMPILED_FILE_NAMES.atlas, course.atlas())
+  write(COMPILED_FILE_NAMES.trackQuizzes, course.trackQuizzes())
+  write(COMPILED_FILE_NAMES.labs, course.labs)
+  write(COMPILED_FILE_NAMES.legacyLabs, course.legacyLabs())
+  for (const { id } of allLessons(course.index)) write(COMPILED_FILE_NAMES.lesson(id), course.lesson(id))
   for (const [name, schema] of Object.entries(schemas))
     write(join('schema', `${name}.json`), z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }))
 }

@@ -9,10 +9,7 @@ import { memoizeInMemory } from './memoize.ts'
 /** Resolves a definition into a runnable lab, using the built-in protocols. Throws LabError. */
 export const labOf = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
-/**
- * Validates labs for the content parsers, and measures their claims: the statements that a lab file lists under
- * `claims`, to be verified by simulation.
- */
+/** Validates labs for the content parsers, and computes the numbers that lessons quote from the labs' claims. */
 export interface LabRunner {
   /**
    * Throws LabError if the lab cannot be run. Otherwise calls `checkWithNames` with the names of the lab's nodes, knobs
@@ -20,26 +17,19 @@ export interface LabRunner {
    */
   check(lab: LabDefinition, checkWithNames?: (names: LabNames) => void): void
   /**
-   * Simulates the runs of the claim with this id, and returns a `statistic` of them, such as `percent`, for a lesson to
-   * quote. This can be slow. If the claim compares several variants of a run, `percent:LABEL` picks the variant with
-   * that label. Throws if the claim is unknown, turns out false or lacks that statistic.
+   * A `statistic` of the claim's runs, such as `percent`, for a lesson to quote. If the claim compares several variants
+   * of a run, `percent:LABEL` picks one. Throws if the claim is unknown, is false or lacks that statistic.
    */
   measure(lab: LabDefinition, claim: string, statistic: string): number
 }
 
-/** A lab runner that caches the simulations behind a lab's `claims`, so that `measure` and `verifyClaim` share them. */
-export interface CachingLabRunner extends LabRunner {
-  /**
-   * Simulates a claim's runs and reports whether the claim is true. Unlike `measure`, it does not throw if it is false.
-   */
+export interface ClaimVerifier {
+  /** Simulates a claim's runs. The result says whether the claim holds. */
   verifyClaim(lab: Lab, claim: Claim): ClaimResult
 }
 
-/**
- * Creates a `LabRunner` for the built-in protocols. Simulating a lab's `claims` is slow, so the results are cached with
- * `memoize`.
- */
-export const createLabRunner = (memoize = memoizeInMemory()): CachingLabRunner => {
+/** Simulating claims is slow, so the validator caches their results with `memoize`. */
+export const createLabRunner = (memoize = memoizeInMemory()): LabRunner & ClaimVerifier => {
   const verifyClaim = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they cannot affect a claim's result.
     const { charts: _, panels: __, ...definition } = lab.definition

@@ -13,14 +13,14 @@ import type { LessonSource } from './lesson-source.ts'
 import { labFromSource, loadLab, readLab } from './load-lab.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from './yaml-file.ts'
 
-const lessonSourceOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labRunner: LabRunner): LessonSource => {
+const lessonSourceOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labValidator: LabRunner): LessonSource => {
   if (isLegacyLesson(head, lesson.text))
-    return migrateLesson(head, parseYamlFile(lab.file, lab.text), parseYamlFile(quiz.file, quiz.text), labRunner)
+    return migrateLesson(head, parseYamlFile(lab.file, lab.text), parseYamlFile(quiz.file, quiz.text), labValidator)
   return {
     frontMatter: validateYaml(head, frontMatterSchema),
     lab: readLab(lab),
     quiz: parseYamlFile(quiz.file, quiz.text),
-    measureClaim: labRunner.measure,
+    measureClaim: labValidator.measure,
     parsePages,
     settingPrefix: setting => `${setting}:`,
     finishMigration: unchanged => unchanged,
@@ -31,13 +31,13 @@ const lessonSourceOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labR
  * Loads a lesson in the current or the legacy format. At the first error, throws a ContentError that gives the file,
  * the line and how to fix it.
  */
-export const loadLesson = (files: LessonFiles, labRunner: LabRunner): Lesson => {
+export const loadLesson = (files: LessonFiles, labValidator: LabRunner): Lesson => {
   const { file } = files.lesson
   const { head, body, bodyLine } = splitFrontMatter(files.lesson)
-  const source = lessonSourceOf(head, files, labRunner)
+  const source = lessonSourceOf(head, files, labValidator)
   const { frontMatter, settingPrefix } = source
   checkLessonId(frontMatter, files.id, head)
-  const lab = labFromSource(source.lab, frontMatter, labRunner)
+  const lab = labFromSource(source.lab, frontMatter, labValidator)
   const quiz = parseQuiz(source.quiz, lab)
   const prose = interpolateClaims(body, file, bodyLine, (claim, statistic) =>
     source.measureClaim(lab, claim, statistic),
@@ -45,10 +45,10 @@ export const loadLesson = (files: LessonFiles, labRunner: LabRunner): Lesson => 
   if (lab.puzzle !== undefined)
     throw new ContentError(source.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
   const puzzleLab =
-    files.puzzle && loadLab(files.puzzle, { id: puzzleLabId(frontMatter.id), title: frontMatter.title }, labRunner)
+    files.puzzle && loadLab(files.puzzle, { id: puzzleLabId(frontMatter.id), title: frontMatter.title }, labValidator)
   const pages = source.parsePages(prose, file, bodyLine)
   const yaml = { frontMatter: head, quiz: source.quiz }
   return source.finishMigration(
-    assembleLesson({ frontMatter, pages, lab, puzzleLab, quiz, yaml, settingPrefix }, files, labRunner),
+    assembleLesson({ frontMatter, pages, lab, puzzleLab, quiz, yaml, settingPrefix }, files, labValidator),
   )
 }

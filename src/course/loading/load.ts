@@ -46,15 +46,15 @@ export interface Course {
   readonly labs: readonly SandboxLab[]
 }
 
-/** The names of the compiled files in the content folder. The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
-export const contentFiles = {
+/** The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
+export const COMPILED_FILE_NAMES = {
   index: 'course.json',
   glossary: 'glossary.json',
   exercises: 'exercises.json',
   labs: 'labs.json',
   trackQuizzes: 'track-quizzes.json',
   atlas: 'atlas.json',
-  legacyLabs: 'first-labs.json',
+  legacyLabs: 'legacy-labs.json',
   lesson: (id: string): string => `${id.replace('/', '.')}.json`,
 } as const
 
@@ -69,20 +69,20 @@ export const unknownLessonError = (id: string, index: Pick<CourseIndex, 'tracks'
 /** Opens the content that the build compiled. */
 export const openCompiledCourse = (folder: string): Course => {
   const read = (file: string): unknown => JSON.parse(readFileSync(join(folder, file), 'utf8'))
-  const index = read(contentFiles.index) as CourseIndex
+  const index = read(COMPILED_FILE_NAMES.index) as CourseIndex
   return {
     index,
     lesson: id => {
       if (!allLessons(index).some(lesson => lesson.id === id)) throw unknownLessonError(id, index)
-      return read(contentFiles.lesson(id)) as Lesson
+      return read(COMPILED_FILE_NAMES.lesson(id)) as Lesson
     },
-    exercises: () => read(contentFiles.exercises) as readonly Exercise[],
-    glossary: () => read(contentFiles.glossary) as readonly GlossaryEntry[],
-    trackQuizzes: () => read(contentFiles.trackQuizzes) as TrackQuizzes,
-    atlas: () => read(contentFiles.atlas) as readonly AtlasSystem[],
-    legacyLabs: () => read(contentFiles.legacyLabs) as readonly ShippedLegacyLab[],
+    exercises: () => read(COMPILED_FILE_NAMES.exercises) as readonly Exercise[],
+    glossary: () => read(COMPILED_FILE_NAMES.glossary) as readonly GlossaryEntry[],
+    trackQuizzes: () => read(COMPILED_FILE_NAMES.trackQuizzes) as TrackQuizzes,
+    atlas: () => read(COMPILED_FILE_NAMES.atlas) as readonly AtlasSystem[],
+    legacyLabs: () => read(COMPILED_FILE_NAMES.legacyLabs) as readonly ShippedLegacyLab[],
     get labs() {
-      return read(contentFiles.labs) as readonly SandboxLab[]
+      return read(COMPILED_FILE_NAMES.labs) as readonly SandboxLab[]
     },
   }
 }

@@ -129,12 +129,12 @@ export interface ParseCourseOptions {
  */
 export const parseCourse = (
   folder: string,
-  labRunner: LabRunner,
+  labValidator: LabRunner,
   { memoize = noMemoize, bundled }: ParseCourseOptions = {},
 ): Course => {
   const course = readCourseFile(folder)
   const shared = readSharedContent(folder, bundled, memoize)
-  const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labRunner, memoize)
+  const atlas = bundled?.atlas() ?? readAtlas(join(folder, 'atlas'), labValidator, memoize)
   const lessons = new Map<string, Lesson>()
   const quizzes = readTrackQuizzes(folder, course, shared)
   const tracks = course.tracks.map(track => ({
@@ -143,7 +143,7 @@ export const parseCourse = (
       const id = `${track.id}/${name}`
       const files = readLessonFiles(id, join(folder, id))
       const texts = [files.lesson.text, files.lab.text, files.quiz.text, files.puzzle?.text ?? '']
-      const lesson = memoize(`Reading the lesson ${id}`, texts, () => loadLesson(files, labRunner))
+      const lesson = memoize(`Reading the lesson ${id}`, texts, () => loadLesson(files, labValidator))
       checkSharedContentReferences(lesson, files, shared)
       checkTrackQuizLinks(lesson, join(folder, track.id))
       lessons.set(id, withSystemLinks(lesson, atlas))
@@ -173,7 +173,7 @@ export const parseCourse = (
     gallery,
     misconceptions: shared.misconceptions,
   }
-  const labs = parseSandboxLabs(join(folder, 'labs'), labRunner, memoize)
+  const labs = parseSandboxLabs(join(folder, 'labs'), labValidator, memoize)
   return {
     index,
     bundled,
@@ -182,7 +182,7 @@ export const parseCourse = (
     glossary: () => shared.glossary,
     trackQuizzes: () => quizzes,
     atlas: () => atlas,
-    legacyLabs: () => bundled?.legacyLabs() ?? readShippedLegacyLabs(join(folder, 'first-labs'), labRunner),
+    legacyLabs: () => bundled?.legacyLabs() ?? readShippedLegacyLabs(join(folder, 'first-labs'), labValidator),
     labs: [...labs, ...(bundled?.labs ?? []).filter(({ name }) => !labs.some(lab => lab.name === name))],
   }
 }
@@ -203,14 +203,14 @@ export const readTrackQuizzes = (
     }),
   )
 
-const readAtlas = (folder: string, labRunner: LabRunner, memoize: Memoize): readonly AtlasSystem[] => {
+const readAtlas = (folder: string, labValidator: LabRunner, memoize: Memoize): readonly AtlasSystem[] => {
   const systems = join(folder, 'systems')
   if (!existsSync(systems)) return []
   const common = readContentFile(folder, 'lab.yaml')
   const names = fileNamesIn(systems, ['.yaml'])
   const files = names.map(name => readContentFile(systems, name))
   const texts = [common, ...files].map(({ text }) => text)
-  return memoize('Reading the atlas', texts, () => parseAtlas(common, files, labRunner))
+  return memoize('Reading the atlas', texts, () => parseAtlas(common, files, labValidator))
 }
 
 /** The names of the lab files in a folder, in the order in which `parseSandboxLabs` returns their labs. */
@@ -219,7 +219,7 @@ export const sandboxLabFiles = (folder: string): readonly string[] => fileNamesI
 /** Reads the sandbox labs in a folder. Each file has the format of lab.yaml, and must describe itself in `about`. */
 export const parseSandboxLabs = (
   folder: string,
-  labRunner: LabRunner,
+  labValidator: LabRunner,
   memoize: Memoize = noMemoize,
 ): readonly SandboxLab[] => {
   return sandboxLabFiles(folder).map(file => {
@@ -227,7 +227,7 @@ export const parseSandboxLabs = (
     const text = readContentFile(folder, file)
     return memoize(`Reading the lab ${name}`, [text.text], () => {
       const { about } = validateYaml(readLab(text).yaml, labSchema.required({ about: true }))
-      return { name, about, lab: loadLab(text, { id: name, title: name }, labRunner) }
+      return { name, about, lab: loadLab(text, { id: name, title: name }, labValidator) }
     })
   })
 }

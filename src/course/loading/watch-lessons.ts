@@ -11,10 +11,7 @@ import type { Course } from './load.ts'
 const DEBOUNCE_MS = 100
 /** Matches content files and folders, but not the backup and lock files that editors leave beside them. */
 const CONTENT_FILE_NAME = /^[^.#~]+(\.md|\.ya?ml)?$/i
-/**
- * Matches TypeScript files, but not editors' backup and lock files. They trigger a reload only in an exercise's folder,
- * because elsewhere they may be the learner's own solutions.
- */
+/** The same for TypeScript files. */
 const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 
 /**
@@ -24,8 +21,8 @@ const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
- * Creates a `CourseWatcher` for a course folder and its subfolders, which reloads the course with `read` after each
- * change. `initial` says which subfolders to watch until the first reload.
+ * A `CourseWatcher` for a course folder and its subfolders, which reloads the course with `read` after each change.
+ * `initial` says which subfolders to watch until the first reload.
  *
  * It watches folders rather than files, because many editors save by replacing the file. The watchers do not keep the
  * process alive.
@@ -43,6 +40,7 @@ export const watchLessons =
       for (const watcher of before) watcher.close()
     }
     const onEvent = (path: string, name: string | null): void => {
+      // A TypeScript file outside the course's `exercises/ID/` may be a learner's solution, and triggers no reload.
       const isExercise = dirname(path) === join(folder, 'exercises')
       if (name !== null && !CONTENT_FILE_NAME.test(name) && !(isExercise && TYPESCRIPT_FILE_NAME.test(name))) return
       clearTimeout(debounceTimer)

@@ -6,13 +6,8 @@ export type YamlPath = readonly PropertyKey[]
 
 /** A note that tells the author what the migration did to one part of a legacy file, such as a goal. */
 export interface MigrationNote {
-  /**
-   * What happened to that part of the file:
-   * - `refused`: the part needs a removed feature, so it was dropped. The rest of the file still loads.
-   * - `changed`: the part was kept, but behaves differently.
-   * - `display`: only what the screen shows is different.
-   */
-  readonly kind: 'refused' | 'changed' | 'display'
+  /** A part is dropped if it needs a removed feature. The rest of the file still loads. */
+  readonly kind: 'dropped' | 'behaviour-changed' | 'display-changed'
   readonly line: number
   readonly message: string
 }
@@ -78,8 +73,3 @@ export class MigrationLog {
     return this.#origins.get(path.join('\n')) ?? [...this.#originOf(path.slice(0, -1)), ...path.slice(-1)]
   }
 }
-
-export const mapValues = <T, U>(
-  record: Readonly<Record<string, T>>,
-  change: (value: T, name: string) => U,
-): Record<string, U> => Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value, name)]))

@@ -13,14 +13,14 @@ export type LoadedLab = LabDefinition & { readonly migration?: MigrationReport }
 export const migrationNotices = ({ id, definition }: Lab): readonly string[] => {
   const { migration }: LoadedLab = definition
   return (migration?.notes ?? []).flatMap(({ kind, line, message }) =>
-    kind === 'display' ? [] : `${id}, line ${line}: ${message}.`,
+    kind === 'display-changed' ? [] : `${id}, line ${line}: ${message}.`,
   )
 }
 
 /** An error for each part of a legacy lab that the migration dropped because the part needs a removed feature. */
 export const removedFeatureErrors = (file: string, { migration }: LoadedLab): readonly ContentError[] =>
   (migration?.notes ?? [])
-    .filter(({ kind }) => kind === 'refused')
+    .filter(({ kind }) => kind === 'dropped')
     .map(
       ({ line, message }) => new ContentError({ file, line }, `${message}; remove it, since the rest works without it`),
     )

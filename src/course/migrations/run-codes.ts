@@ -8,8 +8,9 @@ import type { ShippedLegacyLab } from './shipped-labs.ts'
 /**
  * Finds the lab for an old run code among the legacy labs, which still ship so that such codes keep working.
  *
- * The returned lab's `hash()` is `OLD.NEW`, its hashes before and after migration. The search matches only the start of
- * a code's hash, so it also finds the lab for a new code that holds `OLD.NEW`.
+ * The returned lab's `hash()` is `OLD.NEW`, its hashes before and after migration, and a run that the learner shares
+ * from this lab gets that hash in its code. `OLD` lets this function find the lab again. `NEW` shows that the code was
+ * made after the migration, and lets `labChangedNotice` warn if the migrated lab has changed since.
  */
 export const findShippedLegacyLab = (code: RunCode, legacyLabs: readonly ShippedLegacyLab[]): Lab | undefined => {
   const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.hash.startsWith(hash))
@@ -18,14 +19,10 @@ export const findShippedLegacyLab = (code: RunCode, legacyLabs: readonly Shipped
   return { ...lab, hash: () => `${found.hash}.${lab.hash()}` }
 }
 
-/**
- * Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab.
- *
- * A code that was made with the migrated lab cannot use anything dropped, so it is not checked. Such a code is
- * recognised by its hash, which has the form `OLD.NEW` (see `findShippedLegacyLab`).
- */
+/** Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab. */
 export const checkLegacyRunCode = (code: RunCode, { migration }: LoadedLab): void => {
-  if (migration === undefined || code.hash.includes('.')) return
+  const wasMadeAfterMigration = code.hash.includes('.')
+  if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)
   if (why !== undefined) throw new RunCodeError(`this run code cannot be run: ${why}; use the netsplit that made it.`)
 }

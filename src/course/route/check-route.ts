@@ -6,7 +6,7 @@ import { ContentError, catchContentError } from '../loading/content-error.ts'
 import { labOf } from '../loading/lab-runner.ts'
 import { estimatedMinutes } from '../workshop/page-times.ts'
 import { type RouteContext, readRoute } from './read-route.ts'
-import { type Route, routeExcerptOf } from './route.ts'
+import { type Route, type RouteStop, routeExcerptOf } from './route.ts'
 
 /**
  * Extra time for each lesson that a route visits (a "stop"), in which the learner gets used to that lesson's lab. A
@@ -27,6 +27,12 @@ const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext
   return Math.ceil(sum(onPages) + stops.length * MINUTES_PER_STOP + questions.length * MINUTES_PER_QUESTION)
 }
 
+/** The YAML keys of the texts that the route adds to this page. */
+const addedTextKeys = ({ shownPages }: RouteStop, { id }: Page): readonly string[] => {
+  const entry = shownPages.find(({ page }) => page === id)
+  return [...(entry?.introduction ? ['scene'] : []), ...(entry?.closing ? ['closing'] : [])]
+}
+
 const routeErrors = (
   name: string,
   context: RouteContext,
@@ -36,19 +42,15 @@ const routeErrors = (
   const overflows = route.stops.flatMap((stop, at) => {
     const fullLesson = context.lesson(stop.lesson)
     const lesson = routeExcerptOf(stop, fullLesson)
-    const additionsTo = ({ id }: Page): string => {
-      const part = stop.shownPages.find(({ page }) => page === id)
-      return (['scene', 'closing'] as const).filter(key => part?.[key] !== undefined).join(' and ')
-    }
-    // Check only the pages to which the route adds text, because `checkLesson` covers the rest. `findOverflowingPages`
-    // ignores pages marked `skipped`, so borrow that flag to exclude the unchanged pages.
-    const pages = lesson.pages.map(page => ({ ...page, skipped: additionsTo(page) === '' }))
-    return findOverflowingPages({ ...lesson, pages }, labOf(fullLesson.lab)).map(({ page, problem }) =>
-      errorAt(
+    // Report only the pages to which the route adds text, because `checkLesson` covers the rest.
+    return findOverflowingPages(lesson, labOf(fullLesson.lab)).flatMap(({ page, problem }) => {
+      const added = addedTextKeys(stop, page).join(' and ')
+      if (added === '') return []
+      return errorAt(
         ['stops', at],
-        `with the ${additionsTo(page)} of "${page.id}", ${problem.replace(/; .*/, '')}; shorten the ${additionsTo(page)}`,
-      ),
-    )
+        `with the ${added} of "${page.id}", ${problem.replace(/; .*/, '')}; shorten the ${added}`,
+      )
+    })
   })
   const minutes = estimateRouteMinutes(route, context)
   if (minutes <= route.minutes) return overflows

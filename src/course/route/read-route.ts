@@ -3,6 +3,7 @@ import { fileNamesIn } from '../../files/list-files.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { CourseIndex } from '../catalogue/course.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
+import { toExcerptPage } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
 import type { CourseFile } from '../loading/course-file.ts'
@@ -28,7 +29,7 @@ export type RouteErrorFactory = (path: readonly (string | number)[], sentence: s
 
 export const routeFiles = (folder: string): readonly string[] => fileNamesIn(join(folder, 'routes'), ['.yaml', '.yml'])
 
-export const routeId = (fileName: string): string => parse(fileName).name
+export const routeIdOfFile = (fileName: string): string => parse(fileName).name
 
 const readRouteFile = (
   folder: string,
@@ -54,7 +55,7 @@ const stopOf = (
       `there is no lesson "${definition.lesson}"; ${formatSuggestion(definition.lesson, known)}`,
     )
   const lesson = context.lesson(definition.lesson)
-  const parts = definition.pages.map(page => (typeof page === 'string' ? { page } : page))
+  const parts = definition.pages.map(toExcerptPage)
   const shownPages = excerptOf(lesson, parts).pages.filter(({ skipped }) => !skipped)
   let previous = -1
   for (const [index, { page }] of parts.entries()) {
@@ -71,7 +72,7 @@ const stopOf = (
     lesson: lesson.id,
     title: definition.title ?? lesson.title,
     remedy: definition.remedy,
-    shownPages: shownPages.map(({ id }) => parts.find(({ page }) => page === id) ?? { page: id }),
+    shownPages: shownPages.map(({ id }) => parts.find(({ page }) => page === id) ?? toExcerptPage(id)),
   }
 }
 
@@ -94,7 +95,7 @@ const recommendationOf = (
   context: RouteContext,
   errorAt: RouteErrorFactory,
 ): RouteRecommendation => {
-  const route = routeFiles(context.folder).find(name => routeId(name) === id)
+  const route = routeFiles(context.folder).find(name => routeIdOfFile(name) === id)
   if (route !== undefined) {
     // An error in the recommended route's file is reported for that route, and must not break this one.
     const file = catchContentError(() => readRouteFile(context.folder, route))
@@ -117,7 +118,7 @@ export const readRoute = (
   context: RouteContext,
 ): { readonly route: Route; readonly errorAt: RouteErrorFactory } => {
   const { definition, errorAt } = readRouteFile(context.folder, name)
-  const id = routeId(name)
+  const id = routeIdOfFile(name)
   if (!/^[a-z][a-z0-9-]*$/.test(id))
     throw errorAt(
       [],
@@ -162,7 +163,7 @@ export const readRoutes = (context: RouteContext): Pick<CourseIndex, 'routes' | 
   const brokenRoutes: BrokenRoute[] = []
   for (const name of routeFiles(context.folder)) {
     const result = catchContentError(() => readRoute(name, context))
-    if (result instanceof ContentError) brokenRoutes.push({ id: routeId(name), error: result })
+    if (result instanceof ContentError) brokenRoutes.push({ id: routeIdOfFile(name), error: result })
     else valid.push(result.route)
   }
   const firstLessonIndex = ({ stops }: Route): number => listedLessonIds(context).indexOf(stops[0]?.lesson ?? '')

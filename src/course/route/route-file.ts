@@ -4,30 +4,50 @@ const text = z.string().trim().min(1)
 
 const sentence = text.max(300).optional()
 
-const page = z.union([text, z.strictObject({ page: text, scene: sentence, closing: sentence })])
+const page = z.union([
+  text,
+  z.strictObject({
+    page: text,
+    /** An introduction above the page's text. */
+    scene: sentence,
+    /** A remark below the page's text. */
+    closing: sentence,
+  }),
+])
 
-/**
- * The schema of `routes/NAME.yaml`.
- * - A stop is a lesson that the route visits.
- * - A stop's `remedy` says how to solve the problem that the stop demonstrates. It appears in the route's summary.
- * - A page's `scene` is an introduction that sets the scene above the page's text, and its `closing` is a remark below.
- *
- * The length limits make the titles fit a row of the home screen and the top row of a page.
- */
+/** A lesson that the route visits. */
+const stop = z.strictObject({
+  lesson: text,
+  title: text.max(38).optional(),
+  /** How to solve the problem that the stop demonstrates. It appears in the route's summary. */
+  remedy: sentence,
+  pages: z.array(page).min(1),
+})
+
+const question = z.strictObject({
+  /** The id of the lesson or track whose `quiz.yaml` holds the question. */
+  from: text,
+  id: text,
+})
+
+const recommendation = z.strictObject({
+  /** The id of the route, track, lesson or exercise to take next. */
+  open: text,
+  why: text.max(400),
+})
+
+/** The schema of `routes/NAME.yaml`. The titles must fit a row of the home screen and the top row of a page. */
 export const routeSchema = z.strictObject({
   title: text.max(23),
   about: text.max(400),
   minutes: z.int().min(1).max(600),
-  stops: z
-    .array(
-      z.strictObject({ lesson: text, title: text.max(38).optional(), remedy: sentence, pages: z.array(page).min(1) }),
-    )
-    .min(1),
+  stops: z.array(stop).min(1),
+  // A route needs questions. A missing or blank list is let through, so that `readRoute` can say how to write one.
   questions: z
-    .array(z.strictObject({ from: text, id: text }))
+    .array(question)
     .nullish()
     .transform(questions => questions ?? []),
-  next: z.array(z.strictObject({ open: text, why: text.max(400) })).default([]),
+  next: z.array(recommendation).default([]),
 })
 
 /** A route as its YAML file states it. `readRoute` checks its references and turns it into a `Route`. */

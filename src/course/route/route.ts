@@ -33,7 +33,7 @@ export interface Route {
   readonly minutes: number
   /** The lessons that the route visits, in order. No lesson appears twice. */
   readonly stops: readonly RouteStop[]
-  /** The closing quiz: each question's id (`item`), and the lesson or track whose `quiz.yaml` holds it (`lesson`). */
+  /** The closing quiz. A question's owner is the lesson or track whose `quiz.yaml` holds it. */
   readonly questions: readonly { readonly lesson: string; readonly item: string }[]
   readonly next: readonly RouteRecommendation[]
 }

@@ -3,7 +3,7 @@ import { allLessons, type CourseIndex } from '../catalogue/course.ts'
 import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
 import { INCIDENT_CAUSES } from '../incidents/causes.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import type { ChosenCourse } from './chosen-course.ts'
+import { BEFORE_FIRST_LESSON, type ChosenCourse } from './chosen-course.ts'
 import { type PastWorkshopEvents, pageTimes, type TimedPage } from './page-times.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
@@ -29,8 +29,8 @@ export type Activity =
       readonly exercise: Exercise
       /** The exercise's position in the course's list of exercises, from 1. */
       readonly number: number
-      /** The id of the lesson that precedes the exercise in this workshop; '' or undefined if there is none. */
-      readonly after: string | undefined
+      /** The lesson that the exercise follows in this workshop, or `BEFORE_FIRST_LESSON`. */
+      readonly afterLessonId: string
       readonly minutes: number
     }
   | { readonly kind: 'incident'; readonly number: number; readonly minutes: number }
@@ -46,24 +46,27 @@ export const totalMinutes = (parts: readonly { readonly minutes: number }[]): nu
 const standaloneExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
   index.exercises.filter(({ project }) => project === undefined)
 
-/** The exercises as activities, each with added time for discussing it afterwards. */
-const exercisesOf = (course: ChosenCourse, wanted: readonly ExerciseSummary[]): readonly Activity[] =>
-  wanted.flatMap(({ id, after, minutes }) => {
-    const exercise = course.exercises().find(candidate => candidate.id === id)
-    const number = course.index.exercises.findIndex(summary => summary.id === id) + 1
-    return exercise ? { kind: 'exercise', exercise, number, after, minutes: minutes + ACTIVITY_MINUTES.debrief } : []
-  })
+/** The `candidates` that follow this lesson, as activities with added time for discussing each. */
+const exercisesAfter = (
+  afterLessonId: string,
+  candidates: readonly ExerciseSummary[],
+  course: ChosenCourse,
+): readonly Activity[] =>
+  candidates
+    .filter(({ after }) => after === afterLessonId)
+    .flatMap(({ id, minutes }) => {
+      const exercise = course.exercises().find(candidate => candidate.id === id)
+      if (exercise === undefined) return []
+      const number = course.index.exercises.findIndex(summary => summary.id === id) + 1
+      return { kind: 'exercise', exercise, number, afterLessonId, minutes: minutes + ACTIVITY_MINUTES.debrief }
+    })
 
 /**
  * Everything that a workshop on `course` could do if time were unlimited. Each lesson is followed by its puzzle and its
- * exercises. Exercises whose `after` is '' come first. Page times measured in `pastWorkshop` replace the estimates.
+ * exercises. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
-  const exercisesAfter = (id: string): readonly Activity[] =>
-    exercisesOf(
-      course,
-      (course.prescribedExercises ?? standaloneExercises(course)).filter(({ after }) => after === id),
-    )
+  const exercises = course.prescribedExercises ?? standaloneExercises(course)
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
     const lesson = course.lesson(id)
     const timed = pageTimes(lesson, pastWorkshop)
@@ -71,22 +74,23 @@ export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents)
       const pages = timed.filter(({ page }) => (page.task.kind === 'puzzle') === (kind === 'puzzle'))
       return pages.length === 0 ? [] : { kind, lesson, number: at + 1, pages, minutes: totalMinutes(pages) }
     })
-    return [...parts, ...exercisesAfter(id)]
+    return [...parts, ...exercisesAfter(id, exercises, course)]
   })
-  return [...exercisesAfter(''), ...lessons]
+  return [...exercisesAfter(BEFORE_FIRST_LESSON, exercises, course), ...lessons]
 }
 
 /**
- * The exercises that belong to `lesson` or an earlier lesson, the most recent lesson first, without multi-part
- * projects. The order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
+ * The standalone exercises of `lesson` and of the lessons before it. The order of lessons comes from `fullIndex`,
+ * because `course` may list only the workshop's lessons.
  */
-export const exercisesUpTo = (lesson: string, course: ChosenCourse, fullIndex: CourseIndex): readonly Activity[] => {
+export const standaloneExercisesLatestFirst = (
+  lesson: string,
+  course: ChosenCourse,
+  fullIndex: CourseIndex,
+): readonly Activity[] => {
   const ids = allLessons(fullIndex).map(({ id }) => id)
   const coveredIds = ids.slice(0, ids.indexOf(lesson) + 1).reverse()
-  return exercisesOf(
-    course,
-    coveredIds.flatMap(id => standaloneExercises(course).filter(({ after }) => after === id)),
-  )
+  return coveredIds.flatMap(id => exercisesAfter(id, standaloneExercises(course), course))
 }
 
 /**

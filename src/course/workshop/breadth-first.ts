@@ -57,11 +57,10 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Selects pages of a lesson, replacing any earlier selection from that lesson. `pageFilter` says which pages, and
-   * `{}` selects them all. Returns false, and changes nothing, if the new selection would exceed the budget or add less
-   * than `minAddedMinutes`.
+   * Replaces any earlier selection from a lesson. Returns false, and changes nothing, if the new selection would exceed
+   * the budget or add less than `minAddedMinutes`.
    */
-  trySelect(
+  #trySelect(
     { lesson, number }: NumberedLesson,
     pageFilter: Omit<LessonSelection, 'number'>,
     minAddedMinutes = 0,
@@ -72,6 +71,19 @@ class WorkshopSelectionBuilder {
     const fits = addedMinutes >= minAddedMinutes && addedMinutes <= this.minutesLeft
     if (fits) this.#lessons.set(number, { selection, minutes })
     return fits
+  }
+
+  trySelectCorePages(entry: NumberedLesson): boolean {
+    return this.#trySelect(entry, { includesCorePages: true })
+  }
+
+  trySelectWhole(entry: NumberedLesson): boolean {
+    return this.#trySelect(entry, {})
+  }
+
+  trySelectWithoutPuzzle(entry: NumberedLesson): boolean {
+    const lastPageBeforePuzzle = corePageCandidates(entry.lesson.pages).at(-1)
+    return this.#trySelect(entry, { upToPage: lastPageBeforePuzzle?.number })
   }
 
   /**
@@ -86,7 +98,7 @@ class WorkshopSelectionBuilder {
       .some(
         ({ task, number }) =>
           task.kind !== 'predict' &&
-          this.trySelect(entry, { includesCorePages, upToPage: number }, ACTIVITY_MINUTES.minLessonPart),
+          this.#trySelect(entry, { includesCorePages, upToPage: number }, ACTIVITY_MINUTES.minLessonPart),
       )
   }
 
@@ -120,33 +132,29 @@ export const selectBreadthFirst = (
   const lessons = numberedLessons(course)
   const essential = essentialLessons(lessons)
   const exercisesOf = ({ lesson }: NumberedLesson): readonly ExerciseActivity[] =>
-    agenda.flatMap(activity => (activity.kind === 'exercise' && activity.after === lesson.id ? activity : []))
+    agenda.flatMap(activity => (activity.kind === 'exercise' && activity.afterLessonId === lesson.id ? activity : []))
 
-  // First select the core pages of each lesson that is not marked `supplementary`. Stop at the first lesson that does
-  // not fit, because later lessons build on earlier ones.
-  const firstOverBudget = essential.find(entry => !builder.trySelect(entry, { includesCorePages: true }))
-  if (firstOverBudget !== undefined) {
-    if (firstOverBudget === essential[0]) builder.trySelectFirstPages(firstOverBudget, false)
+  for (const entry of essential) {
+    if (builder.trySelectCorePages(entry)) continue
+    // Stop at the first lesson that does not fit, because later lessons build on earlier ones.
+    if (entry === essential[0]) builder.trySelectFirstPages(entry, false)
     return builder.selection
   }
   // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. A workshop with
   // only one lesson completes that lesson before it gets an exercise.
   const [shortest] = essential.flatMap(exercisesOf).sort((a, b) => a.minutes - b.minutes)
   if (shortest !== undefined && lessons.length > 1) builder.selectExerciseIfItFits(shortest)
-  const included = lessons.filter(
-    entry => essential.includes(entry) || builder.trySelect(entry, { includesCorePages: true }),
-  )
 
-  const shortenedLessons = included.filter(entry => {
-    // Try the whole lesson, and then the lesson without its puzzle. Either counts as a full lesson.
-    const fitsInFull =
-      builder.trySelect(entry, {}) ||
-      builder.trySelect(entry, { upToPage: corePageCandidates(entry.lesson.pages).at(-1)?.number })
+  const included: NumberedLesson[] = []
+  for (const entry of lessons) if (essential.includes(entry) || builder.trySelectCorePages(entry)) included.push(entry)
+
+  const stillShortened: NumberedLesson[] = []
+  for (const entry of included) {
+    const fitsInFull = builder.trySelectWhole(entry) || builder.trySelectWithoutPuzzle(entry)
     if (fitsInFull) for (const exercise of exercisesOf(entry)) builder.selectExerciseIfItFits(exercise)
-    return !fitsInFull
-  })
-  // Spend the remaining time on one lesson that is still shortened. Keep its core pages, and add as many of its first
-  // pages as fit.
-  shortenedLessons.some(entry => builder.trySelectFirstPages(entry, true))
+    else stillShortened.push(entry)
+  }
+  // Spend the remaining time on the first pages of one more lesson.
+  for (const entry of stillShortened) if (builder.trySelectFirstPages(entry, true)) break
   return builder.selection
 }

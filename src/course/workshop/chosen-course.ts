@@ -42,6 +42,9 @@ const workshopSchema = z.strictObject({ title: z.string().min(1).max(24), lesson
 type Entry = z.infer<typeof entrySchema>
 type ErrorFactory = (key: string, sentence: string) => ContentError
 
+/** The `after` of an exercise that opens a workshop, and so follows no lesson. */
+export const BEFORE_FIRST_LESSON = ''
+
 /** A course narrowed to what the user named on the command line: a track, a route, a lesson or a workshop file. */
 export interface ChosenCourse extends Course {
   /**
@@ -49,12 +52,13 @@ export interface ChosenCourse extends Course {
    */
   readonly title?: string
   /**
-   * The exercises that a workshop file or a selection such as `fallacies:1-3` lists, or all the exercises of a course
-   * without lessons. Each exercise's `after` is the id of the lesson that it follows in the workshop, or '' if it comes
-   * before all lessons.
-   *
-   * This field is also a flag. If it is defined, even as an empty list (as for a route), the exact pages and exercises
-   * are already specified. A workshop plan then follows that content rather than choosing for itself.
+   * Whether the pages and exercises are already decided, as by a workshop file, a route or a selection. A workshop plan
+   * then takes them in order instead of choosing among them.
+   */
+  readonly hasFixedContent?: boolean
+  /**
+   * The exercises to put on a workshop's agenda (default: the course's standalone exercises). Each one's `after` is the
+   * id of the lesson that it follows in the workshop, or `BEFORE_FIRST_LESSON`.
    */
   readonly prescribedExercises?: readonly ExerciseSummary[]
   /**
@@ -85,12 +89,7 @@ const courseWithOnlyLessons = (course: Course, title: string, lessons: readonly 
 const unlockCodeOf = (lesson: Lesson, page: Page): string =>
   shuffledOrder(10, `${lesson.id} ${page.id}`).slice(0, 3).join('')
 
-/**
- * Makes pages non-optional if the workshop file's entry for the lesson lists them under `pages` or `locked`.
- *
- * The result is in the order of `lesson.md`, not in reading order. Locking a page also locks all later pages, and in
- * reading order that would include every optional page.
- */
+/** Makes the pages that a workshop file's entry lists under `pages` or `locked` non-optional. */
 const withListedPagesOnMainPath = (lesson: Lesson, { pages: wanted = [], locked = [] }: Entry): Lesson =>
   promoteToMainPath(
     lesson,
@@ -101,21 +100,15 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
   allLessons(index).some(lesson => lesson.id === id)
 
 /**
- * Makes each orphan exercise follow the last lesson of `chosen`. An exercise is an orphan if its `after` names no
- * lesson of `fullCourse`. For example, an exercise in a user's own course may name a bundled lesson.
- *
- * `chosen` is the part of `fullCourse` that the user named on the command line. If it has no lessons, the workshop
- * consists of the exercises alone.
+ * Makes each orphan exercise follow the last lesson of `chosen`, which is a part of `loadedCourse`. An orphan's `after`
+ * names no lesson of `loadedCourse`, as when an exercise in a user's own course names a bundled lesson.
  */
-const withOrphanExercisesAtEnd = (chosen: ChosenCourse, fullCourse: Course): ChosenCourse => {
-  const after = allLessons(chosen.index).at(-1)?.id ?? ''
+const withOrphanExercisesAtEnd = (chosen: ChosenCourse, loadedCourse: Course): ChosenCourse => {
+  const after = allLessons(chosen.index).at(-1)?.id ?? BEFORE_FIRST_LESSON
   const exercises = chosen.index.exercises.map(exercise =>
-    hasLesson(fullCourse, exercise.after) ? exercise : { ...exercise, after },
+    hasLesson(loadedCourse, exercise.after) ? exercise : { ...exercise, after },
   )
-  const index = { ...chosen.index, exercises }
-  return after === ''
-    ? { ...chosen, index, title: 'Your exercises', prescribedExercises: exercises }
-    : { ...chosen, index }
+  return { ...chosen, index: { ...chosen.index, exercises } }
 }
 
 /**
@@ -154,7 +147,7 @@ const exerciseOf = (
   return {
     ...exerciseSummary(exercise),
     minutes: entry.minutes ?? exercise.minutes,
-    after: earlierEntries.findLast(({ lesson }) => lesson)?.lesson ?? '',
+    after: earlierEntries.findLast(({ lesson }) => lesson)?.lesson ?? BEFORE_FIRST_LESSON,
   }
 }
 
@@ -167,9 +160,9 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const courseExercises = sources.flatMap(source => source.exercises())
   const localExercises = readLocalExercises(path, lessons, courseExercises)
   const known = [...courseExercises, ...localExercises]
-  // A page listed under `locked` opens only with an unlock code from the instructor. All pages from there to the next
-  // locked page need the same code, even in later lessons, so that nobody can jump over the lock.
-  let currentUnlockCode: Pick<Page, 'code'> = {}
+  // A locked page's code also locks the pages up to the next locked page, even in later lessons, so that nobody can
+  // jump over the lock.
+  let unlockCode: string | undefined
   const prescribedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
     const errorAt: ErrorFactory = (key, sentence) => new ContentError(yaml.locate(['lessons', index, key]), sentence)
@@ -194,16 +187,23 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         return lesson.pages.indexOf(page)
       }),
     )
+    // Codes are assigned in file order. Reading order puts the optional pages last, where any lock would cover them.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageChosen(page, at, wanted)
-      if (!locked?.includes(at)) return { ...page, ...currentUnlockCode, skipped }
-      if (skipped) throw errorAt('locked', `page ${page.number} is locked but not chosen; add it to "pages"`)
-      currentUnlockCode = { code: unlockCodeOf(lesson, page) }
-      return { ...page, ...currentUnlockCode }
+      if (locked?.includes(at)) {
+        if (skipped) throw errorAt('locked', `page ${page.number} is locked but not chosen; add it to "pages"`)
+        unlockCode = unlockCodeOf(lesson, page)
+      }
+      return unlockCode === undefined ? { ...page, skipped } : { ...page, skipped, code: unlockCode }
     })
     return { ...lesson, pages: inReadingOrder(pages) }
   })
-  const workshop = { ...courseWithOnlyLessons(course, title, chosen), title, prescribedExercises }
+  const workshop = {
+    ...courseWithOnlyLessons(course, title, chosen),
+    title,
+    hasFixedContent: true,
+    prescribedExercises,
+  }
   if (prescribedExercises.length === 0) return withOrphanExercisesAtEnd(workshop, course)
   const index = { ...workshop.index, exercises: prescribedExercises }
   return { ...workshop, index, exercises: () => known, localExerciseIds: localExercises.map(({ id }) => id) }
@@ -221,6 +221,14 @@ const readSingleLesson = (folder: string, course: Course): Course => {
   return courseWithOnlyLessons({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
 }
 
+/** Reads a user's own course. If it has no lessons, the workshop consists of all its exercises. */
+const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
+  const loaded = parseCourse(folder, createLabRunner(), { bundled })
+  const course = withOrphanExercisesAtEnd(loaded, loaded)
+  if (allLessons(course.index).length > 0) return course
+  return { ...course, title: 'Your exercises', hasFixedContent: true, prescribedExercises: course.index.exercises }
+}
+
 /**
  * The path that a command-line argument refers to, without a suffix that selects lessons, such as `:1-3`. For a
  * lesson.md or course.yaml, this is the folder that contains it.
@@ -231,16 +239,15 @@ export const contentPathOf = (name: string): string => {
 }
 
 /**
- * Presents a route as a course without exercises, so that a workshop can teach it. `prescribedExercises` is defined
- * because that stops `planWorkshop` from choosing among the pages. A route's introduction to a page assumes that the
- * route's earlier pages were read.
+ * Presents a route as a course without exercises, so that a workshop can teach it. Its content is fixed, because a
+ * route's introduction to a page assumes that the route's earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
   const lessons = stops.map(stop => routeExcerptOf(stop, course.lesson(stop.lesson)))
   return {
     ...courseWithOnlyLessons({ ...course, index: { ...course.index, exercises: [] } }, title, lessons),
     title,
-    prescribedExercises: [],
+    hasFixedContent: true,
   }
 }
 
@@ -256,10 +263,7 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
   const path = contentPathOf(name)
   if (hasExtension(path, ['.yaml', '.yml'])) return readWorkshop(path, course)
   if (findFile(path, 'lesson.md')) return readSingleLesson(path, course)
-  if (findFile(path, 'course.yaml') || exerciseFolders(path).length > 0) {
-    const parsed = parseCourse(path, createLabRunner(), { bundled: course })
-    return withOrphanExercisesAtEnd(parsed, parsed)
-  }
+  if (findFile(path, 'course.yaml') || exerciseFolders(path).length > 0) return readOwnCourse(path, course)
   throw new ContentError(
     { file: name },
     'this is not a lesson; name a lesson.md, its folder, or the YAML file of a workshop',
@@ -274,11 +278,11 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
  * Narrows a course to the lessons and exercises in `selection`, a dot-separated list: `1.3-5` means lesson 1 and
  * lessons 3 to 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
  *
- * Throws ContentError if the selection is invalid. Also throws if `course` comes from a workshop file, a route or an
- * earlier selection, because these already list their pages. `name` is what the user typed, for the error message.
+ * Throws ContentError if the selection is invalid or the course `hasFixedContent`. `name` is what the user typed, for
+ * the error message.
  */
 export const applySelection = (course: ChosenCourse, selection: string, name = selection): ChosenCourse => {
-  if (course.prescribedExercises !== undefined)
+  if (course.hasFixedContent)
     throw new ContentError({ file: name }, `this already says which pages it has; leave out ":${selection}"`)
   const { lessons, exercises } = parseSelection(selection, course, name)
   const ids = lessons.map(({ id }) => id)
@@ -295,6 +299,7 @@ export const applySelection = (course: ChosenCourse, selection: string, name = s
       lessons,
     ),
     title,
+    hasFixedContent: true,
     prescribedExercises,
   }
 }

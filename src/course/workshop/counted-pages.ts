@@ -8,6 +8,9 @@ import type { Page } from '../lesson/page.ts'
 export const numberedPages = ({ pages, isRenumbered }: Lesson): readonly Page[] =>
   isRenumbered ? pages.filter(({ skipped }) => !skipped) : pages
 
-/** The 1-based page number that the participants see; 0 if the page is skipped and the lesson `isRenumbered`. */
+/**
+ * The 1-based page number that the participants see. A page that is not among `numberedPages` gets 0, which the JSON of
+ * `netsplit class report` shows as its `position`.
+ */
 export const displayedPageNumber = (lesson: Lesson, page: Page): number =>
   numberedPages(lesson).findIndex(({ id }) => id === page.id) + 1

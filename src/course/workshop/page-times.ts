@@ -9,10 +9,7 @@ import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
 /** A page, with the time that a workshop allows for it. */
 export interface TimedPage {
   readonly page: Page
-  /**
-   * The 1-based page number that the participants see on the screen. It can differ from `page.number`, by which
-   * workshop files refer to the page.
-   */
+  /** Can differ from `page.number`, by which workshop files refer to the page. */
   readonly position: number
   /** The whole minutes that a workshop allows for the page, at least 1. */
   readonly minutes: number

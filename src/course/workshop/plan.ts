@@ -3,9 +3,9 @@ import type { CourseIndex } from '../catalogue/course.ts'
 import {
   type Activity,
   agendaOf,
-  exercisesUpTo,
   incidentsNotOnAgenda,
   type PagesActivity,
+  standaloneExercisesLatestFirst,
   totalMinutes,
 } from './activities.ts'
 import { minutesForCorePages, selectBreadthFirst } from './breadth-first.ts'
@@ -26,8 +26,8 @@ export interface WorkshopPlan {
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly slots: readonly WorkshopSlot[]
   /**
-   * The activities for which there is no time. If the user has listed the exact pages and a lesson fits only in part,
-   * this includes its remaining pages. A lesson that `selectBreadthFirst` has shortened is not included.
+   * The activities for which there is no time, including the second half of a split lesson (`isPartialLesson`). The
+   * pages that `selectBreadthFirst` drops from a lesson are not listed here; `selection` says which pages remain.
    */
   readonly leftOut: readonly Activity[]
   readonly spareMinutes: number
@@ -178,8 +178,8 @@ const pageCount = (activities: readonly Activity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**
- * Plans as much of `course` as fits into `minutes`. If the user has listed the exact pages, as in a workshop file or
- * route, they are taken in order. Otherwise `selectBreadthFirst` chooses what to keep.
+ * Plans as much of `course` as fits into `minutes`. Fixed content is taken in order. Otherwise `selectBreadthFirst`
+ * chooses what to keep.
  *
  * Spare time is filled with incidents and with exercises on the lessons covered, unless `selectBreadthFirst` had to
  * drop pages. `fullIndex` lists every lesson, including those outside `course`.
@@ -194,7 +194,7 @@ export const planWorkshop = (
   const budgetMinutes = usableMinutes(minutes)
   const scheduleWithFillers = (agendaSplit: AgendaSplit): WorkshopPlan => {
     const latest = agendaSplit.taken.findLast((activity): activity is PagesActivity => 'pages' in activity)
-    const exercises = without(exercisesUpTo(latest?.lesson.id ?? '', course, fullIndex), agenda)
+    const exercises = without(standaloneExercisesLatestFirst(latest?.lesson.id ?? '', course, fullIndex), agenda)
     const minutesLeft = agendaSplit.taken.length > 0 ? budgetMinutes - totalMinutes(agendaSplit.taken) : 0
     return schedule(
       minutes,
@@ -202,7 +202,7 @@ export const planWorkshop = (
       takeWhatFits([...exercises, ...incidentsNotOnAgenda(agenda)], minutesLeft).taken,
     )
   }
-  if (course.prescribedExercises !== undefined || totalMinutes(agenda) <= budgetMinutes)
+  if (course.hasFixedContent || totalMinutes(agenda) <= budgetMinutes)
     return scheduleWithFillers(takeWhatFits(agenda, budgetMinutes))
 
   const chosen = selectBreadthFirst(course, agenda, budgetMinutes, pastWorkshop)
@@ -211,7 +211,9 @@ export const planWorkshop = (
   // string, so that their pages always match the plan.
   const taken = chosen.lessons.length === 0 ? [] : agendaOf(applySelection(course, selection), pastWorkshop)
   const leftOut = without(agenda, taken)
-  if (pageCount(taken) === pageCount(agenda)) return scheduleWithFillers({ taken: without(agenda, leftOut), leftOut })
+  // If only exercises were dropped, participants need no selection, so the plan keeps the numbering of `agenda`.
+  const keepsAllPages = pageCount(taken) === pageCount(agenda)
+  if (keepsAllPages) return scheduleWithFillers({ taken: without(agenda, leftOut), leftOut })
   const corePageMinutes = minutesForCorePages(course, pastWorkshop)
   return {
     ...schedule(minutes, { taken, leftOut }),

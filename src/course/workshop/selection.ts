@@ -2,6 +2,7 @@ import { allLessons } from '../catalogue/course.ts'
 import type { ExerciseSummary } from '../exercises/exercise.ts'
 import { corePageCandidates, corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
+import { type ExcerptPage, toExcerptPage } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
@@ -56,20 +57,21 @@ export const formatSelection = ({ lessons, exercises }: WorkshopSelection): stri
 }
 
 /**
- * Marks the lesson's puzzle and all unselected pages as skipped. If neither `includesCorePages` nor `upToPage` is set,
- * the lesson is returned whole.
+ * Keeps the pages up to `upToPage` and, with `includesCorePages`, the core pages too. The other pages and the puzzle
+ * are skipped, and the kept ones are renumbered. If neither field is set, the lesson is returned whole.
  */
 export const shortenLesson = (lesson: Lesson, { includesCorePages, upToPage }: LessonSelection): Lesson => {
   if (!includesCorePages && upToPage === undefined) return lesson
-  const body = corePageCandidates(lesson.pages)
-  // A core page may have a `scene` that sums up the skipped pages before it. A page among `firstPages` follows no
-  // skipped pages, so it must not get that `scene`. `excerptOf` uses the first entry for each page, so `firstPages` go
-  // first.
-  const firstPages = body
-    .slice(0, body.findIndex(({ number }) => number === upToPage) + 1)
-    .map(({ id }) => ({ page: id }))
-  const parts = [...firstPages, ...(includesCorePages ? corePagesOf(lesson) : [])]
-  if (!body.every(({ id }) => parts.some(({ page }) => page === id))) return excerptOf(lesson, parts)
+  const candidates = corePageCandidates(lesson.pages)
+  const firstPages = candidates.slice(0, candidates.findIndex(({ number }) => number === upToPage) + 1)
+  // `excerptOf` uses a page's first entry. So a core page among `firstPages` gets no introduction, and it needs none,
+  // because no page before it is skipped.
+  const kept: readonly ExcerptPage[] = [
+    ...firstPages.map(({ id }) => toExcerptPage(id)),
+    ...(includesCorePages ? corePagesOf(lesson) : []),
+  ]
+  const skipsOnlyPuzzle = candidates.every(({ id }) => kept.some(({ page }) => page === id))
+  if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))
   return { ...lesson, pages, isRenumbered: true }
 }

@@ -1,18 +1,22 @@
 import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
-import { MigrationLog, type MigrationNote, mapValues } from '../migration-log.ts'
+import { mapValues } from '../map-values.ts'
+import { MigrationLog, type MigrationNote } from '../migration-log.ts'
 import { type LegacyLab, legacyLabSchema } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
 import { expandNodePatterns, legacyNodesOf, migratedRoleName, migrateNodesAndControls } from './nodes-and-controls.ts'
 import { type DroppedTaskReasons, migrateTasks } from './tasks.ts'
 import type { UnsupportedInputs } from './unsupported-inputs.ts'
 
-/** What was lost or changed when a lab file was migrated from the legacy format. */
+/**
+ * What was lost or changed when a lab was migrated from the legacy format. `lessons/first-labs/` stores such reports.
+ */
 export interface MigrationReport {
+  /** The knob values and key bindings that were dropped. */
   readonly unsupportedInputs: UnsupportedInputs
   readonly notes: readonly MigrationNote[]
 }
 
-/** The YAML of a lab after any migration, ready to be validated in the current format. */
+/** The YAML of a lab in the current format, after any migration. */
 export interface LabSource {
   /** The lab's YAML. Even after a migration, `locate` returns lines of the file as its author wrote it. */
   readonly yaml: YamlFile
@@ -97,7 +101,8 @@ const meterBars = (measure: string, max: unknown): readonly object[] => [
 /** Migrates the charts of a legacy lab file. Its `meter`, `gauges` and `series` charts all become bar charts. */
 const migrateCharts = (lab: LegacyLab, log: MigrationLog): readonly object[] =>
   log.migrateList(['charts'], lab.charts, ({ scale, meter, most, series, gauges, ...chart }, path): object[] => {
-    if (scale === 'log' || series) log.note('display', path, `the chart "${chart.title}" is drawn as plain bars`)
+    if (scale === 'log' || series)
+      log.note('display-changed', path, `the chart "${chart.title}" is drawn as plain bars`)
     if (gauges)
       return gauges.map(gauge => ({
         title: `${chart.title}: ${gauge.say}`,
@@ -112,7 +117,7 @@ const migratePrices = ({ prices }: LegacyLab, log: MigrationLog): object | undef
   if (prices === undefined) return undefined
   log.recordMove(['prices', 'of'], ['prices'])
   const list = Object.values(prices.of).map(({ say, usd, per }) => `${say}, USD ${usd} per ${per}`)
-  log.note('display', ['prices'], `prices as of ${prices.asOf} (${prices.source}): ${list.join('; ')}`)
+  log.note('display-changed', ['prices'], `prices as of ${prices.asOf} (${prices.source}): ${list.join('; ')}`)
   return mapValues(prices.of, ({ say: _, ...price }) => price)
 }
 
@@ -122,8 +127,13 @@ export const migrateLab = (source: YamlFile): MigratedLab => {
   const log = new MigrationLog(source)
   const { id: _id, views: _views, factsFirst: _factsFirst, show: _show, lamps, ...rest } = lab
   for (const [at, { say, out }] of lamps.entries())
-    log.note('display', ['lamps', at], `the lamp "${say}" is not drawn; it goes out on: ${migrateCondition(out)}`)
-  if (lab.cards.length > 0) log.note('display', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
+    log.note(
+      'display-changed',
+      ['lamps', at],
+      `the lamp "${say}" is not drawn; it goes out on: ${migrateCondition(out)}`,
+    )
+  if (lab.cards.length > 0)
+    log.note('display-changed', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
   const { fields, unsupportedInputs } = migrateNodesAndControls(lab, log)
   const tasks = migrateTasks(lab, log, unsupportedInputs)
   const yaml = log.toMigratedFile({

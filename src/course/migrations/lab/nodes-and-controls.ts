@@ -1,7 +1,8 @@
 import type { Json } from '../../../kernel/json.ts'
 import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
 import { expandNodeRange } from '../../../lab/language/node-set.ts'
-import { type MigrationLog, mapValues, type YamlPath } from '../migration-log.ts'
+import { mapValues } from '../map-values.ts'
+import type { MigrationLog, YamlPath } from '../migration-log.ts'
 import type { LegacyLab, LegacyPatch } from './lab-schema.ts'
 import { migrateScript, parseLegacyScript } from './language.ts'
 import { migrateOption, REMOVED_PROTOCOLS, withJoinedApiFields } from './options.ts'
@@ -62,15 +63,15 @@ const migrateConfig = (
     options.flatMap(([option, value]) => {
       const { entry, missingFeature, behaviourChange } = migrateOption(names, option, value)
       if (missingFeature) onRemovedFeature([...path, 'config', option], missingFeature)
-      if (behaviourChange) log.note('changed', [...path, 'config', option], behaviourChange)
+      if (behaviourChange) log.note('behaviour-changed', [...path, 'config', option], behaviourChange)
       return entry ? [entry] : []
     }),
   )
 }
 
 /**
- * The nodes that run a removed protocol other than `resolver`. That removed protocol matters only if another node
- * queries it, and `migrateConfig` reports that case.
+ * Nodes that run `resolver` are left out. That protocol matters only if another node queries it, and `migrateConfig`
+ * reports that case.
  */
 const nodesWithRemovedProtocol = (lab: LegacyLab): readonly { id: string; role: string; feature: string }[] =>
   legacyNodesOf(lab).flatMap(({ id, role }) => {
@@ -126,7 +127,7 @@ const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, st
       const onRemovedFeature: Context['onRemovedFeature'] = (at, feature) => {
         if (value === initialOf(knob)) context.onRemovedFeature(at, feature)
         if (!removedFeatureByInput[setting])
-          context.log.note('refused', at, removedFeatureMessage(`the switch ${setting}`, feature))
+          context.log.note('dropped', at, removedFeatureMessage(`the switch ${setting}`, feature))
         removedFeatureByInput[setting] ??= feature
       }
       for (const { id, feature } of nodesWithRemovedProtocol(context.lab))
@@ -148,7 +149,7 @@ const migrateKeyBindings = ({ lab, log }: Context, removedFeatureByInput: Record
     )
     if (feature === undefined) return typeof key === 'string' ? text : { ...key, do: text }
     removedFeatureByInput[letter] = feature
-    log.note('refused', ['keys', letter], removedFeatureMessage(`the key ${letter}`, feature))
+    log.note('dropped', ['keys', letter], removedFeatureMessage(`the key ${letter}`, feature))
     return undefined
   })
 

@@ -1,6 +1,7 @@
 import type { Json } from '../../../kernel/json.ts'
 import { migrateMisconceptions } from '../lesson/misconceptions.ts'
-import { type MigrationLog, mapValues, type YamlPath } from '../migration-log.ts'
+import { mapValues } from '../map-values.ts'
+import type { MigrationLog, YamlPath } from '../migration-log.ts'
 import type { LegacyLab, LegacyRun } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
 import { type UnsupportedInputs, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
@@ -37,7 +38,7 @@ export const migrateTasks = (
       whyLegacyRunIsUnsupported(unsupportedInputs, {}, parseLegacyScript(impliedCommands.join(' ')))
     if (why === undefined) return false
     droppedTasks.set(what, why)
-    log.note('refused', path, `the ${what} cannot be run: ${why}`)
+    log.note('dropped', path, `the ${what} cannot be run: ${why}`)
     return true
   }
   const variant = (run: LegacyRun, name: string, value: string): LegacyRun =>

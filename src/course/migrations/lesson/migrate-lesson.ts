@@ -4,6 +4,7 @@ import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { type FrontMatter, frontMatterSchema } from '../../lesson/front-matter.ts'
 import type { Lesson } from '../../lesson/lesson.ts'
 import type { Page } from '../../lesson/page.ts'
+import { paragraphBlock } from '../../lesson/prose.ts'
 import type { LabRunner } from '../../loading/lab-runner.ts'
 import { labOf } from '../../loading/lab-runner.ts'
 import type { LessonSource } from '../../loading/lesson-source.ts'
@@ -11,7 +12,7 @@ import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
 import { type MigratedLab, migrateLab } from '../lab/migrate-lab.ts'
 import { MigrationLog, type MigrationNote } from '../migration-log.ts'
 import { migrateMisconceptions } from './misconceptions.ts'
-import { migratePages, plainParagraph } from './pages.ts'
+import { migratePages } from './pages.ts'
 
 const legacyFrontMatterSchema = frontMatterSchema
   .omit({ teaches: true })
@@ -29,7 +30,7 @@ const migrateItems = (items: readonly Item[], log: MigrationLog, { droppedTasks 
   log.migrateList(['items'], items, (item, path) => {
     const why = droppedTasks.get(`prediction ${item.prediction}`)
     if (why !== undefined) {
-      log.note('refused', path, `the question "${item.stem}" cannot be run: ${why}`)
+      log.note('dropped', path, `the question "${item.stem}" cannot be run: ${why}`)
       return []
     }
     const options = item.options?.map(({ misconception, ...option }) => ({
@@ -42,7 +43,8 @@ const migrateItems = (items: readonly Item[], log: MigrationLog, { droppedTasks 
 
 /**
  * Moves the texts of a legacy lesson's predictions to where the current format keeps them:
- * - The text of a quiz question about a prediction (`stem`) goes into the prediction's own question (`ask`).
+ * - The text of a quiz question about a prediction (`stem`) replaces the prediction's own question (`ask`) if it asks
+ *   something itself. Otherwise it is put before `ask`.
  * - The explanations of the options go into the expandable "More" section of the page that reveals the answer.
  *
  * It also clears the misconceptions of the correct option, because only a wrong answer can stem from a misconception.
@@ -55,26 +57,27 @@ const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson 
     const options = prediction.options.map((option, index) =>
       index === truths[at] ? { ...option, misconceptions: [] } : option,
     )
-    return { ...prediction, options, ask: stem.includes('?') ? stem : `${stem} ${prediction.ask}`.trim() }
+    const stemIsQuestion = stem.includes('?')
+    return { ...prediction, options, ask: stemIsQuestion ? stem : `${stem} ${prediction.ask}`.trim() }
   })
   const pages = lesson.pages.map(page => {
     const { task } = page
     const answered = predictions.find(({ id }) => task.kind === 'answer' && task.prediction === id)
-    const reasons = answered?.options.map(({ say, why }) => plainParagraph(`"${say}" ${why}`)) ?? []
+    const reasons = answered?.options.map(({ say, why }) => paragraphBlock(`"${say}" ${why}`)) ?? []
     return { ...page, more: [...page.more, ...reasons] }
   })
   return { ...lesson, pages, lab: { ...lesson.lab, predictions } }
 }
 
 /**
- * Wraps `labRunner.measure` so that a legacy lesson still loads if one of its lab's `claims` was dropped or has become
+ * Wraps `statisticOfClaim` so that a legacy lesson still loads if one of its lab's `claims` was dropped or has become
  * false. For such a claim, the wrapper returns "(not measured)" and adds an explanation for the learner to `remarks`.
  */
 const measureClaimOrPlaceholder =
-  (labRunner: LabRunner, { legacyLab }: MigratedLab, remarks: Set<string>) =>
+  (labValidator: LabRunner, { legacyLab }: MigratedLab, remarks: Set<string>) =>
   (lab: LabDefinition, claimId: string, statistic: string): number | string => {
     try {
-      return labRunner.measure(lab, claimId, statistic)
+      return labValidator.measure(lab, claimId, statistic)
     } catch (error) {
       const isKnown =
         legacyLab.claims.some(({ id }) => id === claimId) && /^(value|hits|seeds|percent|low|high)\b/.test(statistic)
@@ -94,7 +97,7 @@ const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
     "This lesson is written in netsplit's first format. Long questions need a terminal larger than 80x24.",
     ...remarks,
   ]
-  return { ...page, more: [...page.more, ...texts.map(plainParagraph)] }
+  return { ...page, more: [...page.more, ...texts.map(text => paragraphBlock(text))] }
 }
 
 /**
@@ -106,7 +109,7 @@ export const migrateLesson = (
   frontMatterYaml: YamlFile,
   labFile: YamlFile,
   quiz: YamlFile,
-  labRunner: LabRunner,
+  labValidator: LabRunner,
 ): LessonSource => {
   const { covers, ...written } = validateYaml(frontMatterYaml, legacyFrontMatterSchema)
   const frontMatter: FrontMatter = { ...written, teaches: [] }
@@ -123,7 +126,7 @@ export const migrateLesson = (
     frontMatter,
     lab,
     quiz: migrated,
-    measureClaim: measureClaimOrPlaceholder(labRunner, lab, remarks),
+    measureClaim: measureClaimOrPlaceholder(labValidator, lab, remarks),
     parsePages: (text, file, line) => migratePages(text, file, line, lab),
     settingPrefix: () => '> lab:',
     finishMigration: lesson =>

@@ -69,6 +69,10 @@ export const migrateMisconceptions = (
 ): readonly string[] =>
   numbers.flatMap(number => {
     if (Object.hasOwn(NAMES, number)) return NAMES[number] ?? []
-    log.note('display', path, `the misconception ${number} has no name today, so the review does not explain it`)
+    log.note(
+      'display-changed',
+      path,
+      `the misconception ${number} has no name today, so the review does not explain it`,
+    )
     return []
   })

@@ -1,7 +1,7 @@
 import { sum } from '../../../kernel/sum.ts'
 import { parseMarkdown } from '../../lesson/markdown.ts'
 import type { Page, PageTask, ViewName } from '../../lesson/page.ts'
-import type { Block } from '../../lesson/prose.ts'
+import { type Block, paragraphBlock } from '../../lesson/prose.ts'
 import { ContentError } from '../../loading/content-error.ts'
 import type { LegacyLab } from '../lab/lab-schema.ts'
 import { migrateScript, parseLegacyScript } from '../lab/language.ts'
@@ -59,8 +59,6 @@ const idOf = ({ kind, taskIds, title }: LegacyPage): string => {
   return [kind, ...taskIds, slug.replace(/^-|-$/g, '').slice(0, 48)].join('-')
 }
 
-export const plainParagraph = (text: string): Block => ({ kind: 'paragraph', text: [{ text }] })
-
 const setupOf = (knobs: object = {}): string =>
   Object.entries(knobs)
     .map(pair => pair.join('='))
@@ -108,7 +106,10 @@ const migratePredictionTask = (
       kind === 'predict'
         ? [ask, ...options.map(({ say }) => say)]
         : options.map(option => `${option.say} ${option.why}`)
-    return { task: READ, blocks: [...texts, `This prediction cannot be run: ${why}.`].map(plainParagraph) }
+    return {
+      task: READ,
+      blocks: [...texts, `This prediction cannot be run: ${why}.`].map(text => paragraphBlock(text)),
+    }
   }
   if (kind === 'observe') {
     const screenRows = 1 + Math.max(0, ...options.map(({ say }) => wrappedRowCount(`You said: ${say}`, 2)))
@@ -117,7 +118,7 @@ const migratePredictionTask = (
   const screenRows = sum(options.map(({ say }) => 1 + wrappedRowCount(say, 3)))
   return {
     task: { kind: 'predict', prediction: id },
-    blocks: [plainParagraph(ask)],
+    blocks: [paragraphBlock(ask)],
     screenRows,
     knobSettings: setupOf(run?.knobs),
   }
@@ -147,7 +148,7 @@ const migrateGoalTask = ({ taskIds }: LegacyPage, { legacyLab, droppedTasks }: M
     task: ids.length === 0 ? READ : { kind: 'goal', goals: ids },
     blocks: goals
       .filter(goal => !runnable.includes(goal))
-      .map(({ id, say }) => plainParagraph(`The goal "${say}" cannot be run: ${droppedTasks.get(`goal ${id}`)}.`)),
+      .map(({ id, say }) => paragraphBlock(`The goal "${say}" cannot be run: ${droppedTasks.get(`goal ${id}`)}.`)),
     screenRows: sum(runnable.map(({ say }) => 1 + wrappedRowCount(say, 2))),
     knobSettings: setupOf(runnable[0]?.knobs),
     keyboardKeyCandidates: runnable.flatMap(goal => keyboardKeyCandidatesOf(goal, legacyLab)),
@@ -194,7 +195,7 @@ const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'n
     {},
     parseLegacyScript(setup?.replace(SETTING, 'set($1=$2)') ?? ''),
   )
-  const setupWarning = why === undefined ? [] : [plainParagraph(`The lab cannot be set up for this page: ${why}.`)]
+  const setupWarning = why === undefined ? [] : [paragraphBlock(`The lab cannot be set up for this page: ${why}.`)]
   const keys = keyboardKeysToOffer(page, migrated, lab)
   const taskOn = migrated.task.kind === 'answer' || migrated.task.kind === 'read' ? 'first' : 'last'
   const blocks = [...page.blocks, ...setupWarning, ...(migrated.blocks ?? [])]
