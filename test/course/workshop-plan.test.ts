@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { corePagesOf } from '../../src/course/lesson/core-pages.ts'
+import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { agendaOf, totalMinutes } from '../../src/course/workshop/activities.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { pageTimes } from '../../src/course/workshop/page-times.ts'
 import { planWorkshop } from '../../src/course/workshop/plan.ts'
 import { shortenLesson } from '../../src/course/workshop/selection.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
+
+const isShortened = (lesson?: Lesson): boolean => lesson?.isShortened === true
 
 const { index } = bundledCourse
 const plan = (name, minutes) => planWorkshop(resolveChosenCourse(name, bundledCourse), index, minutes, [])
@@ -40,12 +43,12 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   it('leave out nothing that fits the spare time', () => {
     for (const { minutes, slots, leftOut, spareMinutes } of plans) {
       // The problems of a lesson wait until the plan has the whole of it.
-      const whole = slots.flatMap(({ lesson }) => (lesson && !lesson.isShortened ? lesson.id : []))
+      const whole = slots.flatMap(({ lesson }) => (lesson && !isShortened(lesson) ? lesson.id : []))
       const [first] = leftOut.filter(
         one => one.kind === 'lesson' || whole.includes(one.lesson?.id ?? one.afterLessonId),
       )
       expect(first?.minutes ?? Infinity, `${minutes} minutes`).toBeGreaterThan(spareMinutes)
-      if (slots.some(({ lesson }) => lesson?.isShortened)) expect(spareMinutes, `${minutes} minutes`).toBeLessThan(10)
+      if (slots.some(({ lesson }) => isShortened(lesson))) expect(spareMinutes, `${minutes} minutes`).toBeLessThan(10)
     }
   })
 
@@ -92,7 +95,7 @@ it('only exercises for which a core has been written follow a shortened lesson',
   const afterCores = index.tracks.flatMap(({ id }) =>
     LENGTHS.flatMap(minutes =>
       plan(id, minutes).slots.flatMap(({ exercise }, _, slots) =>
-        exercise && slots.some(({ lesson }) => lesson?.isShortened && lesson.id === exercise.after) ? exercise.id : [],
+        exercise && slots.some(({ lesson }) => isShortened(lesson) && lesson.id === exercise.after) ? exercise.id : [],
       ),
     ),
   )

@@ -8,8 +8,18 @@ import type { AtlasPreset } from './system.ts'
 // The atlas puts the simulation of each real system through two experiments, one with a partition and one without. In
 // both, the clients Alice (at n1) and Bob (at n2) read and write one stored value, a price that starts at $200.
 
+interface DisplayedResponse {
+  /** For example `OK`, `no answer` or `$200, stale`. */
+  readonly gets: string
+  /**
+   * The name of a style in the theme: `bad` for a stale or lost value, and `unknown` for any request that did not
+   * succeed.
+   */
+  readonly tone: 'ok' | 'unknown' | 'bad'
+}
+
 /** A row in an experiment's table: a client's request and its response, or the closing row about lost writes. */
-export interface ExperimentResult {
+export interface ExperimentResult extends DisplayedResponse {
   /**
    * The phase of the experiment in which the request was sent:
    *
@@ -20,13 +30,6 @@ export interface ExperimentResult {
    */
   readonly phase: 'no cut' | 'cut' | 'later' | 'healed'
   readonly request: string
-  /** For example `OK`, `no answer` or `$200, stale`. */
-  readonly gets: string
-  /**
-   * The name of a style in the theme: `bad` for a stale or lost value, and `unknown` for any request that did not
-   * succeed.
-   */
-  readonly tone: 'ok' | 'unknown' | 'bad'
   /** How long the request took; null unless it succeeded. */
   readonly tookMs: number | null
   /** The simulated time to which playback jumps to show this result. */
@@ -88,7 +91,7 @@ const formatPrices = (values: readonly unknown[]): string =>
     .sort()
     .join(' and ')
 
-const describeOutcome = (op: Operation | undefined, run: Session): Pick<ExperimentResult, 'gets' | 'tone'> => {
+const displayedResponseOf = (op: Operation | undefined, run: Session): DisplayedResponse => {
   if (op === undefined) return { gets: 'not possible', tone: 'unknown' }
   if (op.outcome !== 'ok') {
     if (isRead(op)) return { gets: 'fails', tone: 'unknown' }
@@ -112,7 +115,7 @@ const requestRow = (
 ): ExperimentResult => ({
   phase,
   request: priceToWrite === undefined ? `${who} reads` : `${who} writes $${priceToWrite}`,
-  ...describeOutcome(op, run),
+  ...displayedResponseOf(op, run),
   tookMs: op?.outcome === 'ok' && op.returnedUs !== null ? Math.round((op.returnedUs - op.invokedUs) / 1000) : null,
   atUs: op?.returnedUs ?? (op?.invokedUs ?? run.lab.openAtMs * 1000) + SHOW_PENDING_AFTER_US,
 })

@@ -25,11 +25,19 @@ export interface TeachingPage {
 /** For each quiz question, by id, the page that teaches its material. */
 export type TeachingPages = { readonly [questionId: string]: TeachingPage }
 
-export interface LessonSummary {
-  /** `track/lesson`, for example `cap/cp-or-ap`. */
+/** The questions of one lesson, or those of a track's own `quiz.yaml`. */
+export interface QuestionSet {
+  /** The id of the lesson, such as `cap/cp-or-ap`, or of the track. */
   readonly id: string
-  readonly track: string
   readonly title: string
+  /** The ids of the quiz's questions (`QuizItem`s). */
+  readonly quizItems: readonly string[]
+  readonly predictions: readonly string[]
+  readonly taughtOn?: TeachingPages | undefined
+}
+
+export interface LessonSummary extends QuestionSet {
+  readonly track: string
   readonly minutes: number
   readonly pages: number
   readonly optionalPages: readonly OptionalPage[]
@@ -44,26 +52,26 @@ export interface LessonSummary {
   readonly teaches: readonly string[]
   readonly goals: readonly string[]
   readonly hasPuzzle: boolean
-  /** The ids of the quiz's questions (`QuizItem`s). */
-  readonly quizItems: readonly string[]
-  readonly predictions: readonly string[]
   readonly claims: readonly string[]
-  readonly taughtOn?: TeachingPages | undefined
+}
+
+/** What the course index says about a track's own `quiz.yaml`. */
+export interface TrackQuizSummary {
+  /** The ids of its questions. Their answers are saved under the track's id. */
+  readonly quizItems: readonly string[]
+  /**
+   * The ids of the questions that describe a failure and ask which lesson covers it. Their options are lesson titles.
+   * `pickQuizRound` gives them about half of each round.
+   */
+  readonly whichLessonQuestions: readonly string[]
+  readonly taughtOn: TeachingPages
 }
 
 /** A group of lessons on one subject, such as `cap`, in their order. */
-export interface Track {
+export interface Track extends Partial<TrackQuizSummary> {
   readonly id: string
   readonly title: string
   readonly about?: string | undefined
-  /** The ids of the questions in the track's own `quiz.yaml`. Their answers are saved under the track's id. */
-  readonly quizItems?: readonly string[]
-  /**
-   * The ids of the track's questions that describe a failure and ask which lesson covers it. Their options are lesson
-   * titles.
-   */
-  readonly whichLessonQuestions?: readonly string[]
-  readonly taughtOn?: TeachingPages
   readonly lessons: readonly LessonSummary[]
 }
 
@@ -87,9 +95,6 @@ export interface CourseIndex {
 
 export const allLessons = (course: Pick<CourseIndex, 'tracks'>): readonly LessonSummary[] =>
   course.tracks.flatMap(track => track.lessons)
-
-/** The questions of one lesson, or those of a track's own `quiz.yaml`. */
-export type QuestionSet = Pick<LessonSummary, 'id' | 'title' | 'quizItems' | 'predictions' | 'taughtOn'>
 
 /**
  * All questions of these tracks, in sets. Each track contributes the set from its own `quiz.yaml`, which may be empty,

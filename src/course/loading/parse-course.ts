@@ -5,7 +5,7 @@ import { labSchema } from '../../lab/definition/lab-schema.ts'
 import { withSystemLinks } from '../atlas/links.ts'
 import { parseAtlas } from '../atlas/parse-atlas.ts'
 import type { AtlasSystem } from '../atlas/system.ts'
-import type { CourseIndex, LessonSummary } from '../catalogue/course.ts'
+import type { CourseIndex, LessonSummary, OptionalPage } from '../catalogue/course.ts'
 import { type GlossaryEntry, glossarySchema } from '../catalogue/glossary.ts'
 import { exerciseSummary } from '../exercises/exercise.ts'
 import { exerciseFolders, readExercises } from '../exercises/read-exercise.ts'
@@ -38,7 +38,7 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   about: lesson.about,
   teaches: lesson.teaches,
   pages: mainPath(lesson.pages).length,
-  optionalPages: lesson.pages.flatMap(({ id, title, task, optional, skipped }, index) =>
+  optionalPages: lesson.pages.flatMap(({ id, title, task, optional, skipped }, index): OptionalPage | [] =>
     optional && !skipped ? { id, title, position: index + 1, isAnswer: task.kind === 'answer' } : [],
   ),
   ...(lesson.isRenumbered && { positions: lesson.pages.flatMap(({ skipped }, index) => (skipped ? [] : index + 1)) }),

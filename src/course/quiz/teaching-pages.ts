@@ -1,4 +1,4 @@
-import type { TeachingPage, TeachingPages, Track } from '../catalogue/course.ts'
+import type { TeachingPage, TeachingPages, TrackQuizSummary } from '../catalogue/course.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { predictionQuestionId } from '../review/question-history.ts'
 import type { QuizItem } from './quiz-item.ts'
@@ -39,18 +39,11 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
   ])
 }
 
-/**
- * Summarises a track's own `quiz.yaml` for the course index:
- * - `quizItems`: the ids of all its questions.
- * - `whichLessonQuestions`: the ids of the questions whose right answer is the title of the lesson that teaches them.
- *   `pickQuizRound` gives these about half of each round.
- * - `teachingPageByQuestion`: the page that explains each question that names one.
- */
 export const trackQuizSummaryOf = (
   track: string,
   items: readonly QuizItem[],
   courseLessons: readonly Lesson[],
-): Required<Pick<Track, 'quizItems' | 'whichLessonQuestions' | 'taughtOn'>> => {
+): TrackQuizSummary => {
   const lessons = courseLessons.filter(lesson => lesson.track === track)
   const linked = items.flatMap(item => {
     const lesson = lessons.find(candidate => teachingPageIdIn(item, candidate) !== undefined)

@@ -55,7 +55,7 @@ export const pageTimes = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): rea
       event.kind === 'predicted' && event.lesson === lesson.id && event.vote === 2 ? event.prediction : [],
     ),
   }))
-  return mainPath(lesson.pages).flatMap(page => {
+  return mainPath(lesson.pages).flatMap((page): TimedPage | [] => {
     if (page.skipped) return []
     const { task } = page
     const discussion = (discussed: readonly string[]): number =>

@@ -23,7 +23,8 @@ export const LEGACY_PAGE_HEADING = new RegExp(`^## (${PAGE_KINDS.join('|')})((?:
  * A page in the legacy format: a heading such as `## goal lose-data: Lose a write`, an optional line with a start
  * script (`> lab: SCRIPT`), and prose.
  */
-interface LegacyPage extends Pick<Page, 'title' | 'start' | 'blocks' | 'line'> {
+interface LegacyPage extends Pick<Page, 'title' | 'blocks' | 'line'> {
+  readonly startScript: string | null
   /** The first word of the heading, such as `goal`, `predict` or `explain`. */
   readonly kind: string
   /** The ids of the page's goals or of its prediction. */
@@ -41,12 +42,12 @@ const readPage = ([heading = '', ...lines]: readonly string[], file: string, lin
   const first = lines.findIndex(text => text.trim() !== '')
   const setup = /^> lab:(.*)$/.exec(lines[first] ?? '')?.[1]
   const text = (setup === undefined ? lines : lines.with(first, '')).join('\n')
-  const start = setup === undefined ? null : migrateScript(setup.trim())
+  const startScript = setup === undefined ? null : migrateScript(setup.trim())
   return {
     kind,
     taskIds: ids.split(' ').slice(1),
     title,
-    start,
+    startScript,
     text,
     blocks: parseMarkdown(text, file, line + 1),
     line,
@@ -189,7 +190,7 @@ const isWide = (block: Block): boolean =>
 
 const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'number'>[] => {
   const migrated = migrateTask(page, lab)
-  const setup = page.start ?? migrated.knobSettings ?? null
+  const setup = page.startScript ?? migrated.knobSettings ?? null
   const why = whyLegacyRunIsUnsupported(
     lab.migration.unsupportedInputs,
     {},
@@ -201,19 +202,21 @@ const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'n
   const blocks = [...page.blocks, ...setupWarning, ...(migrated.blocks ?? [])]
   const parts = paginateBlocks(blocks, PROSE_PANE_ROWS - wrappedRowCount(page.title), migrated.screenRows ?? 0, taskOn)
   const main = taskOn === 'first' ? 0 : parts.length - 1
-  return parts.map((part, at) => ({
-    id: at === main ? idOf(page) : `${idOf(page)}-part-${at + 1}`,
-    title: page.title,
-    task: at === main ? migrated.task : READ,
-    views: viewsOf(lab.legacyLab, migrated),
-    keys,
-    start: at === 0 && why === undefined ? setup : null,
-    at: null,
-    showsBackgroundTraffic: false,
-    blocks: part,
-    more: part.filter(isWide),
-    line: page.line,
-  }))
+  return parts.map(
+    (part, at): Omit<Page, 'number'> => ({
+      id: at === main ? idOf(page) : `${idOf(page)}-part-${at + 1}`,
+      title: page.title,
+      task: at === main ? migrated.task : READ,
+      views: viewsOf(lab.legacyLab, migrated),
+      keys,
+      start: at === 0 && why === undefined ? setup : null,
+      at: null,
+      showsBackgroundTraffic: false,
+      blocks: part,
+      more: part.filter(isWide),
+      line: page.line,
+    }),
+  )
 }
 
 /** Migrates the pages of a lesson in the legacy format. A page that is too long for the current layout is split. */
