@@ -4,7 +4,7 @@
  * expired, the edge revalidates the resource with the API (RFC 9111, section 4.3).
  *
  * Requests for something that is already being fetched wait for that one reply (request collapsing, as in Go's
- * singleflight). If the reply is lost, they and all later requests for it wait for ever, unless `retryMs` is set.
+ * singleflight). The edge never retries, so if that reply is lost, they and all later requests wait until it restarts.
  *
  * With `invalidate`, the edge marks a resource as out of date once it has forwarded a successful write of that
  * resource. The next read then revalidates it (RFC 9111, section 4.4). The edge does not hear of writes that take
@@ -17,7 +17,6 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
 
 export const edgeOptions = defineOptions({
@@ -26,11 +25,6 @@ export const edgeOptions = defineOptions({
   invalidate: booleanOption({
     default: true,
     doc: 'After forwarding a write, the edge revalidates its copies of the written page, as HTTP requires.',
-  }),
-  retryMs: numberOption({
-    min: 0,
-    default: 0,
-    doc: 'How long the edge waits before it repeats a read that the origin has not answered; 0 for never.',
   }),
   headBytes: numberOption({
     integer: true,
@@ -65,9 +59,7 @@ type EdgeMemory = {
   misses: number
 }
 type EdgeState = ProtocolState<null, EdgeMemory>
-/** `retry:<id>` repeats the unanswered request `id` to the origin. */
-type EdgeTimer = `retry:${string}`
-type Out = Outbox<ApiMessage, EdgeTimer>
+type Out = Outbox<ApiMessage, never>
 
 const cacheKeyOf = ({ key, from, count, fields, format, gzip }: ApiRequest): string =>
   JSON.stringify([key, from, count, fields, format, gzip])
@@ -79,30 +71,12 @@ const sendReply = (reply: ApiReply, { from, request }: Waiter, { config }: EdgeM
   out.send(from, isUnchanged ? { ...addressed, status: 304, bytes: config.headBytes, readNs: 0 } : addressed)
 }
 
-const armRetryTimer = ({ config }: EdgeMemory, id: string, out: Out): void => {
-  if (config.retryMs > 0) out.setTimer(`retry:${id}`, afterMs(config.retryMs))
-}
-
-/** Sends or repeats the pending read `id`. A write is never repeated, because the origin might apply it twice. */
-const sendRead = (memory: EdgeMemory, id: string, out: Out): void => {
-  const { config, fetching, cache } = memory
-  const request = fetching[id]?.waiting[0]?.request
-  if (request?.kind !== 'read' || config.origin === '') return
-  // Apart from its `id`, the edge's request differs from the client's in three ways:
-  // - `cold` is off, because the connection to the origin stays open and needs no slow start.
-  // - `delta` is off, because the edge caches only complete replies and not differences.
-  // - `have` is the edge's own cached version, so that the origin can reply 304.
-  const have = cache[cacheKeyOf(request)]?.reply.version ?? null
-  out.send(config.origin, { ...request, id, cold: false, delta: false, have })
-  armRetryTimer(memory, id, out)
-}
-
 /**
  * Forwards a request to the origin, unless it can share a pending fetch that no write has overtaken. `cacheKey` is
  * empty for a write, which is never shared or cached.
  */
 const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, out: Out): void => {
-  const { config, fetching } = memory
+  const { config, fetching, cache } = memory
   if (config.origin === '') return
   const pending = Object.values(fetching).find(
     candidate => candidate.cacheKey === cacheKey && cacheKey !== '' && !candidate.isOvertaken,
@@ -114,8 +88,16 @@ const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, o
   memory.originRequests += 1
   const id = `edge/${memory.originRequests}`
   fetching[id] = { cacheKey, waiting: [waiter], isOvertaken: false }
-  if (waiter.request.kind === 'write') out.send(config.origin, { ...waiter.request, id })
-  else sendRead(memory, id, out)
+  const old = cacheKey === '' ? undefined : cache[cacheKey]
+  // Apart from its `id`, the edge's request for a read differs from the client's in three ways:
+  // - `cold` is off, because the connection to the origin stays open and needs no slow start.
+  // - `delta` is off, because the edge caches only complete replies and not differences.
+  // - `have` is the edge's own cached version, so that the origin can reply 304.
+  const overrides = { id, cold: false, delta: false, have: old === undefined ? null : old.reply.version }
+  out.send(
+    config.origin,
+    waiter.request.kind === 'write' ? { ...waiter.request, id } : { ...waiter.request, ...overrides },
+  )
 }
 
 const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiRequest, now: number, out: Out): void => {
@@ -145,7 +127,6 @@ const onReply = (memory: EdgeMemory, reply: ApiReply, now: number, out: Out): vo
   if (fetched === undefined) return
   const { cacheKey, waiting, isOvertaken } = fetched
   delete memory.fetching[reply.id]
-  if (memory.config.retryMs > 0) out.cancelTimer(`retry:${reply.id}`)
   const old = memory.cache[cacheKey]
   const fullReply = reply.status === 304 && old !== undefined ? old.reply : reply
   if (reply.status === 204 && memory.config.invalidate) invalidate(memory, reply.key)
@@ -174,22 +155,19 @@ const onMessage = (memory: EdgeMemory, from: NodeId, m: ApiMessage, now: number,
   }
 }
 
-const on = ({ memory }: EdgeState, event: NodeEvent<ApiMessage, EdgeTimer, Partial<EdgeConfig>>, out: Out): void => {
+const on = ({ memory }: EdgeState, event: NodeEvent<ApiMessage, never, Partial<EdgeConfig>>, out: Out): void => {
   switch (event.type) {
     case 'message':
       onMessage(memory, event.from, event.message, event.now, out)
       break
     case 'configured':
       memory.config = edgeOptions.withDefaults(event.config)
-      for (const id of Object.keys(memory.fetching)) armRetryTimer(memory, id, out)
-      break
-    case 'timer':
-      if (memory.config.retryMs > 0) sendRead(memory, timerSuffix(event.timer), out)
       break
     case 'request':
       out.complete(event.request.id, { outcome: 'fail', reason: 'an edge is asked by clients' })
       break
     case 'started':
+    case 'timer':
     case 'synced':
       break
     default:
@@ -208,7 +186,7 @@ const view = ({ memory }: EdgeState): NodeView => ({
 })
 
 /** A cache between clients and an API, like a CDN edge. */
-export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, EdgeTimer, Partial<EdgeConfig>> = {
+export const edgeCache: Protocol<null, EdgeMemory, ApiMessage, never, Partial<EdgeConfig>> = {
   name: 'edge',
   revision: 2,
   boot: (_self, _peers, _disk, config) => ({

@@ -65,35 +65,6 @@ describe('an edge', () => {
   })
 })
 
-describe('an edge whose request to the origin is lost', () => {
-  const askDuringCut = (edgeConfig: object, kind: 'read' | 'write'): readonly string[] => {
-    const lab = withEdge(edgeConfig).cut(['edge'], ['store'])
-    const lost = lab.ask('app', kind, 'page')
-    const later = lab.run(1200).heal().ask('carol', 'read', 'page')
-    lab.run(3000)
-    return [lab.result(lost), lab.result(later), ...replies(lab)]
-  }
-
-  test('repeats a read every retryMs until it is answered', () => {
-    expect(askDuringCut({ retryMs: 500 }, 'read')).toEqual(['ok', 'ok', '200 5.0 kB'])
-  })
-
-  test('does not repeat a write, which the origin might apply twice', () => {
-    expect(askDuringCut({ retryMs: 500 }, 'write')).toEqual(['unknown', 'ok', '200 5.0 kB'])
-  })
-
-  test('lets later reads wait in vain without retryMs', () => {
-    expect(askDuringCut({}, 'read')).toEqual(['unknown', 'unknown'])
-  })
-
-  test('repeats a waiting read once retryMs is turned on', () => {
-    const lab = withEdge({}).cut(['edge'], ['store'])
-    const read = lab.ask('app', 'read', 'page')
-    lab.run(100).heal().configure('edge', { retryMs: 500 }).run(600)
-    expect(lab.result(read)).toBe('ok')
-  })
-})
-
 describe('a write that passes through a cache (RFC 9111, section 4.4)', () => {
   const resultOf = (lab: Laboratory, ...request: Parameters<Laboratory['ask']>): string => {
     const op = lab.ask(...request)
