@@ -56,11 +56,22 @@ describe('lesson new', () => {
     ['a list of lines', '      - a   # the first\n      - "b"\n\n# The end.\n', '"b"\n', '"b"\n      - c\n'],
     ['a list without a last line break', '      - a', '- a', '- a\n      - c\n'],
     ['brackets over several lines', '      [ a,\n        b, ]\n', 'b,', 'b, c,'],
+    ['brackets with a line for each lesson', '      [\n        a,\n        b,\n      ]\n', 'b,', 'b,\n        c,'],
   ])('enters it in %s', async (_, lessons, from, to) => {
     const begun = `tracks:\n  - id:    one\n    title: 'One'\n    lessons:\n${lessons}`
     writeFileSync(join(folder, 'course.yaml'), begun)
     expect((await lesson('new', 'c')).err).toBe('')
     expect(readFileSync(join(folder, 'course.yaml'), 'utf8')).toBe(begun.replace(from, to))
+  })
+
+  test.each([
+    ['moves the list to a line of its own', 103, (name: string) => `      [a, ${name}]\n`],
+    ['gives each lesson a line', 110, (name: string) => `      [\n        a,\n        ${name},\n      ]\n`],
+  ])('%s if a line would exceed 120 columns', async (_, length, listWith) => {
+    const [head, name] = ['tracks:\n  - id: one\n    title: One\n    lessons:', 'x'.repeat(length)]
+    writeFileSync(join(folder, 'course.yaml'), `${head} [a]\n`)
+    expect((await lesson('new', name)).err).toBe('')
+    expect(readFileSync(join(folder, 'course.yaml'), 'utf8')).toBe(`${head}\n${listWith(name)}`)
   })
 
   test('never overwrites anything', async () => {

@@ -6,6 +6,9 @@ import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 
 const DEFAULT_TRACK = 'my-lessons'
 
+/** The `lineWidth` of biome.json, so that netsplit's own course.yaml stays formatted. */
+const MAX_LINE_LENGTH = 120
+
 const COURSE_FILE_HEADER =
   '# The tracks and the order of their lessons. The lesson b of the track a is the folder a/b.\ntracks:\n'
 
@@ -34,12 +37,35 @@ const trackEntry = (track: string, lesson: string): Entry => {
 const blockOf = ({ lines }: Entry, indent: string): string =>
   lines.map((line, index) => `${indent}${index === 0 ? '- ' : '  '}${line}\n`).join('')
 
+const lineStartAt = (text: string, offset: number): number => text.lastIndexOf('\n', offset - 1) + 1
+
+/** Appends an item to a list in brackets, and breaks its line as Biome does if that gets too long. */
+const appendToFlowList = (text: string, list: YAMLSeq, item: string): string => {
+  const [start = 0, end = 0] = list.range ?? []
+  const ranges = list.items.map(node => (node as Node).range ?? [])
+  const [lastStart = start, lastEnd = start] = ranges.at(-1) ?? []
+  const beforeLast = text.slice(lineStartAt(text, lastStart), lastStart)
+  const hasLinePerItem = /^\[\s*\n/.test(text.slice(start)) && beforeLast.trim() === ''
+  const appended = `${text.slice(0, lastEnd)},${hasLinePerItem ? `\n${beforeLast}` : ' '}${item}${text.slice(lastEnd)}`
+
+  const lineStart = lineStartAt(text, start)
+  const [head, margin, key] = /^( *)(lessons: )?$/.exec(text.slice(lineStart, start)) ?? []
+  const items = [...ranges.map(([from, to]) => text.slice(from, to)), item]
+  const inline = `[${items.join(', ')}]`
+  const fitsAfter = (prefix: string): boolean => prefix.length + inline.length <= MAX_LINE_LENGTH
+  if (head === undefined || text.slice(start, end).includes('\n') || fitsAfter(head)) return appended
+  const indent = key === undefined ? head : `${margin}  `
+  const lines = fitsAfter(indent) ? [inline] : ['[', ...items.map(each => `  ${each},`), ']']
+  const keyLine = key === undefined ? '' : `${head.trimEnd()}\n`
+  return text.slice(0, lineStart) + keyLine + lines.map(line => indent + line).join('\n') + text.slice(end)
+}
+
 /** Appends an entry to a non-empty YAML list, in the list's own style. All other text is left unchanged. */
 const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
+  if (list.flow) return appendToFlowList(text, list, entry.inline)
   const [start = 0] = list.range ?? []
   const last = list.items.at(-1) as Node
   const end = last.range?.[1] ?? start
-  if (list.flow) return `${text.slice(0, end)}, ${entry.inline}${text.slice(end)}`
   const indent = text.slice(text.lastIndexOf('\n', start) + 1, start)
   const lineEnd = text.indexOf('\n', end - 1)
   if (lineEnd < 0) return `${text}\n${blockOf(entry, indent)}`
