@@ -1,5 +1,5 @@
 import { judge } from '../src/exercise/judge/judge.ts'
-import { foldedStoryOf } from '../src/exercise/replay/folded-story.ts'
+import { summaryRowsOf } from '../src/exercise/replay/summary-rows.ts'
 import { firstFailure, runnerOf, STAGES } from '../test/exercise/raft/trial.ts'
 import { BUGS, CAUGHT_BUGS, ours, rightRafts, TIMERS } from '../test/exercise/raft/variants.ts'
 
@@ -50,7 +50,7 @@ const stories = async ([seed = 1]: readonly number[]): Promise<void> => {
   for (const { stage, edits } of CAUGHT_BUGS)
     for await (const { replays } of judge(runnerOf(stage, ours('fast', edits)), { seed, runs: RUNS })) {
       if (replays?.[0] === undefined) continue
-      lengths.push(foldedStoryOf(replays[0]).length)
+      lengths.push(summaryRowsOf(replays[0]).length)
       break
     }
   const line = `folded stories: median ${median(lengths)} lines, longest ${Math.max(...lengths)}`

@@ -1,12 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { parseCourse } from '../../src/course/loading/parse-course.ts'
+import { loadCourseFolder } from '../../src/course/loading/load-course-folder.ts'
 import { parseYamlFile } from '../../src/course/loading/yaml-file.ts'
 import { conceptIndex } from './concept-index.ts'
 import { labsDocument } from './labs-document.ts'
 import { syllabus } from './syllabus.ts'
 
 /** What the documents need of a lesson has nothing to do with its runs, so none is made. */
-const unproved = { check: () => {}, measure: () => 0 }
+const unproved = { validate: () => {}, statisticOfClaim: () => 0 }
 
 /** The documents that are made from the source. A test says when one of them is out of date. */
 export const documents: { readonly [file: string]: () => string } = {
@@ -14,7 +14,7 @@ export const documents: { readonly [file: string]: () => string } = {
   'docs/panels.md': () => labsDocument(readFileSync('docs/panels.md', 'utf8')),
   'docs/protocols.md': () => labsDocument(readFileSync('docs/protocols.md', 'utf8')),
   'docs/syllabus.md': () => {
-    const course = parseCourse('lessons', unproved)
+    const course = loadCourseFolder('lessons', unproved)
     const concepts = parseYamlFile('docs/concepts.yaml', readFileSync('docs/concepts.yaml', 'utf8'))
     return syllabus(course, conceptIndex(concepts, course))
   },

@@ -3,7 +3,7 @@ import { allDetectors } from '../../src/check/findings/detectors.ts'
 import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTINGS } from '../../src/course/lesson/page.ts'
-import { createLabRunner, labOf } from '../../src/course/loading/lab-runner.ts'
+import { createLabValidator, labOf } from '../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../src/course/loading/load-lab.ts'
 import { quizItemSchema } from '../../src/course/quiz/quiz-item.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
@@ -132,7 +132,7 @@ const protocolSection = ({ protocol, summary, kind, options }: RegisteredProtoco
 /** What happens when the first goal of the document's lab is solved. */
 const storyOfLab = (document: string): string => {
   const text = /^```yaml.*?\n(.*?)^```/ms.exec(document)?.[1] ?? ''
-  const lab = labOf(loadLab({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabRunner()))
+  const lab = labOf(loadLab({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabValidator()))
   const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { collectsDisplayData: true })
   return `\`\`\`\n${formatRunStory({ story }, true)}\`\`\``
 }

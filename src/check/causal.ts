@@ -12,7 +12,7 @@ import {
   findConvergenceViolation,
 } from './causality/patterns.ts'
 import { resolveReadsFrom } from './causality/reads-from.ts'
-import { formatValue, toDisplayName, toShortText } from './format.ts'
+import { formatValue, sanitizeAndElide, toDisplayName } from './format.ts'
 import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import type { ConsistencyModel, Verdict, ViolationEvidence } from './verdict.ts'
@@ -70,15 +70,15 @@ export const deriveCausality = (
   )
   if ('ambiguous' in sources) {
     const { key, value } = sources.ambiguous
-    const where = key === '' ? 'the register' : toShortText(key)
-    const why = `reads can only be matched to writes if every written value is unique, but ${toShortText(value)} was written to ${where} more than once`
+    const where = key === '' ? 'the register' : sanitizeAndElide(key)
+    const why = `reads can only be matched to writes if every written value is unique, but ${sanitizeAndElide(value)} was written to ${where} more than once`
     return { why, thinAirRead: sources.thinAirRead }
   }
   return causalityOf(accesses, sources)
 }
 
 const describeAccess = ({ type, key, value, op }: Access): string =>
-  `${toDisplayName(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${toShortText(key)}=`}${formatValue(JSON.parse(value))}`
+  `${toDisplayName(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatValue(JSON.parse(value))}`
 
 const explainPattern = ({ name, accesses }: BadPattern): string => {
   const [first, second, third] = accesses

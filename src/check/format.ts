@@ -34,11 +34,11 @@ const MAX_TEXT_LENGTH = 60
  * Makes untrusted data, such as a key or a file name, safe to show on one line. Control characters, line breaks and
  * invisible formatting become `·`. For prose, use `sanitize` in `tui/`, which keeps newlines and removes controls.
  */
-export const toPrintable = (text: string): string => text.replace(unprintable, '\u00b7')
+export const replaceUnprintable = (text: string): string => text.replace(unprintable, '\u00b7')
 
 /** Applies `replaceUnprintable`, and cuts out the middle of a long text. */
-export const toShortText = (text: string): string => {
-  const safe = toPrintable(text)
+export const sanitizeAndElide = (text: string): string => {
+  const safe = replaceUnprintable(text)
   return safe.length <= MAX_TEXT_LENGTH ? safe : `${safe.slice(0, MAX_TEXT_LENGTH - 12)}\u2026${safe.slice(-11)}`
 }
 
@@ -49,14 +49,14 @@ export const toShortText = (text: string): string => {
 export const formatValue = (value: Json | undefined): string => {
   if (value === null || value === undefined) return 'nil'
   if (typeof value === 'string')
-    return toShortText(/^(?:[\w.:-]+|".*"|#\{.*\})$/.test(value) ? value : JSON.stringify(value))
-  return toShortText(canonicalJson(value))
+    return sanitizeAndElide(/^(?:[\w.:-]+|".*"|#\{.*\})$/.test(value) ? value : JSON.stringify(value))
+  return sanitizeAndElide(canonicalJson(value))
 }
 
 /** Formats the name of a client or node for the start of a sentence: `Alice`, `Process 3`, `n4`. */
 export const toDisplayName = (client: string): string => {
   if (/^\d+$/.test(client)) return `Process ${client}`
-  const safe = toShortText(client)
+  const safe = sanitizeAndElide(client)
   // A name like alice is capitalised, but an id like n4 keeps the spelling that it has on the map.
   return /\d/.test(safe) ? safe : safe.charAt(0).toUpperCase() + safe.slice(1)
 }
@@ -87,7 +87,7 @@ export const describeOperation = (op: Operation): string => {
     }
     case 'txn':
       return `${isIndeterminate ? 'asked for' : 'committed'} a transaction (${transactionAccessesOf(op)
-        .map(({ f, key, value }) => `${f === 'w' ? 'write' : 'read'} ${toShortText(key)}=${formatValue(value)}`)
+        .map(({ f, key, value }) => `${f === 'w' ? 'write' : 'read'} ${sanitizeAndElide(key)}=${formatValue(value)}`)
         .join(', ')})`
   }
 }

@@ -1,6 +1,6 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
-import { type TimeFormat, toShortText } from './format.ts'
+import { sanitizeAndElide, type TimeFormat } from './format.ts'
 import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import { createViolationEvidence, findCounterexample } from './linearization/counterexample.ts'
 import { checkByReplay, type DirectCheckResult } from './linearization/replay.ts'
@@ -93,7 +93,7 @@ function* violationVerdict(
   })
   const withoutCounterexample = (explanation: string) => verdict({ ops: [], key, clash: [], explanation })
   if (evidence === false) return withoutCounterexample('')
-  const where = key === '' ? '' : ` of key ${toShortText(key)}`
+  const where = key === '' ? '' : ` of key ${sanitizeAndElide(key)}`
   const certain = `No order of the operations${where} explains every answer`
   const partialVerdict = (why: string) =>
     withoutCounterexample(`${certain}. It is not known which of them conflict: ${why}.`)

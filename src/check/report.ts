@@ -4,10 +4,10 @@ import { formatCount } from '../kernel/plural.ts'
 import {
   lineNumberFormat,
   recordNumberFormat,
+  replaceUnprintable,
+  sanitizeAndElide,
   secondsFormat,
   type TimeFormat,
-  toPrintable,
-  toShortText,
 } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
 import { formatIgnoredCounts, type IgnoredCounts } from './ignored-counts.ts'
@@ -57,13 +57,13 @@ const MAX_LISTED_ITEMS = 12
 /** The first items of a list, and how many more there are. */
 const formatList = (items: readonly string[]): string => {
   const more = items.length > MAX_LISTED_ITEMS ? ` and ${items.length - MAX_LISTED_ITEMS} more` : ''
-  return `${items.slice(0, MAX_LISTED_ITEMS).map(toShortText).join(', ')}${more}`
+  return `${items.slice(0, MAX_LISTED_ITEMS).map(sanitizeAndElide).join(', ')}${more}`
 }
 
 const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
 
 const undecidedLine = ({ key, operations, explained, untilUs }: UndecidedObject, timeFormat: TimeFormat): string => {
-  const name = key === '' ? 'Undecided' : `Key ${toShortText(key)} is undecided`
+  const name = key === '' ? 'Undecided' : `Key ${sanitizeAndElide(key)} is undecided`
   if (untilUs === null)
     return `  ${name}: no order is known yet that explains any of its ${formatCount(operations, 'operation')}.`
   return `  ${name}: some order explains ${explained} of its ${formatCount(operations, 'operation')}, the last of them answered ${timeFormat.at(untilUs)}.`
@@ -128,7 +128,7 @@ const verdictLines = (verdict: Verdict, { times }: CheckReport): readonly string
 export const formatReportText = (report: CheckReport): readonly string[] => {
   const { file, operations, keys, model, verdicts, variants } = report
   const count = `${formatCount(operations, 'operation')}${keys === 1 ? '' : `, ${keys} keys`}`
-  const heading = `${toPrintable(file)}: ${count}, model ${model}`
+  const heading = `${replaceUnprintable(file)}: ${count}, model ${model}`
   const variantLines =
     variants === undefined ? [] : [`  causal convergence (CCv): ${variants.CCv}; causal memory (CM): ${variants.CM}`]
   const vacuous =

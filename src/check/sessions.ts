@@ -4,7 +4,7 @@ import type { History } from '../kernel/operation.ts'
 import { badPatternEvidence, deriveCausality } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
-import { formatValue, toDisplayName, toShortText } from './format.ts'
+import { formatValue, sanitizeAndElide, toDisplayName } from './format.ts'
 import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import type { ObjectModel } from './model.ts'
 import type { ConsistencyModel, Verdict } from './verdict.ts'
@@ -31,7 +31,7 @@ interface Violation {
 }
 
 const formatAccess = ({ key, value: text }: Access): string =>
-  `${key === '' ? '' : `${toShortText(key)}=`}${formatValue(JSON.parse(text))}`
+  `${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatValue(JSON.parse(text))}`
 
 const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requiredBy }: Violation): string => {
   const reader = toDisplayName(read.op.client)

@@ -2,7 +2,7 @@ import type { RequestId } from '../kernel/ids.ts'
 import type { Operation } from '../kernel/operation.ts'
 
 /** The consistency models that can be checked, each with its meaning in one line. */
-export const CONSISTENCIES = {
+export const CONSISTENCY_MODEL_DESCRIPTIONS = {
   linearizable: 'every operation seems to happen at one moment between its call and its answer',
   sequential: "one order of all operations explains every answer and keeps each client's own order",
   causal: 'nobody sees an effect without its cause',
@@ -12,7 +12,7 @@ export const CONSISTENCIES = {
   'writes-follow-reads': 'nobody sees a write without the value that its client had read before',
 } as const
 
-export type ConsistencyModel = keyof typeof CONSISTENCIES
+export type ConsistencyModel = keyof typeof CONSISTENCY_MODEL_DESCRIPTIONS
 
 /** The counterexample for a violation, with an explanation that a learner can follow. */
 export interface ViolationEvidence {

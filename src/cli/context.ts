@@ -1,8 +1,8 @@
 import { statSync } from 'node:fs'
 import type { Arguments, InferredOptionTypes } from 'yargs'
 import { contentFolder } from '../course/loading/content-folder.ts'
+import type { CourseWatcher } from '../course/loading/course-watcher.ts'
 import { type Course, openCompiledCourse } from '../course/loading/load.ts'
-import type { CourseWatcher } from '../course/loading/watch-lessons.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import { capabilitiesOfProcess } from '../tui/terminal/capabilities.ts'
 import type { AppStart } from '../tutor/start-app.ts'
@@ -108,9 +108,9 @@ const openCourse = async (folder: string | null, onProgress: (text: string) => v
  */
 const createCourseWatcher = async (folder: string | null, course: Course): Promise<CourseWatcher | undefined> => {
   if (folder === null) return undefined
-  const [{ readUserCourse }, { watchLessons }] = await Promise.all([
+  const [{ readUserCourse }, { courseFolderWatcher: watchLessons }] = await Promise.all([
     import('../course/loading/read-lessons.ts'),
-    import('../course/loading/watch-lessons.ts'),
+    import('../course/loading/course-watcher.ts'),
   ])
   return watchLessons(folder, course, () => readUserCourse(folder, openCompiledCourse(contentFolder)))
 }

@@ -45,7 +45,7 @@ export const readProgressExports = async (
   for (const file of files) {
     try {
       const text = await readInput(file, maxBytes, io)
-      const { records, damaged: damagedLineCount } = parseProgressFile(text)
+      const { records, unreportedDamagedLineCount: damagedLineCount } = parseProgressFile(text)
       const events = liveEvents(records)
       if (events.length > 0) found.push({ file, events, damagedLineCount })
       else if (damagedLineCount === 0)

@@ -1,10 +1,10 @@
-import { openLab } from '../course/labs/open-lab.ts'
+import { labByNameOrPath } from '../course/labs/lab-by-name-or-path.ts'
 import { resolveRunCode } from '../course/labs/resolve-run-code.ts'
 import { migrationNotices } from '../course/migrations/notices.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { parseKnobSettings } from '../lab/language/knob-text.ts'
 import { parseScript } from '../lab/language/script-text.ts'
-import type { RunCode } from '../lab/session/run-code.ts'
+import type { ParsedRunCode } from '../lab/session/run-code.ts'
 import type { CommandContext } from './context.ts'
 import { isRunCode, requireLab } from './names.ts'
 import { parseSeed } from './options.ts'
@@ -23,7 +23,7 @@ export interface RunArguments {
 }
 
 /** A lab with everything that determines one run of it. `endUs` is null for the lab's default end. */
-export type ResolvedRun = Pick<RunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & { readonly lab: Lab }
+export type ResolvedRun = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & { readonly lab: Lab }
 
 /**
  * Resolves a run code, or a lab with `--seed`, `--set` and `--do`, to a run. Throws UsageError if a run code comes with
@@ -41,7 +41,7 @@ export const resolveRunArguments = async (args: RunArguments, context: CommandCo
     return run
   }
   await requireLab(args.what, course)
-  const lab = await openLab(course, args.what)
+  const lab = await labByNameOrPath(course, args.what)
   for (const notice of migrationNotices(lab)) context.warn(notice)
   const commands = parseScript(args.do ?? '', lab.names)
   return { lab, seed: seed ?? lab.seed, settings: parseKnobSettings(args.set ?? '', lab.names), commands, endUs: null }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { protectCodeSpaces, restoreCodeSpaces } from '../course/exercises/code-marks.ts'
-import { type Exercise, exerciseFileName } from '../course/exercises/exercise.ts'
+import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { LEGACY_STARTER_VERSIONS } from '../course/migrations/starter-versions.ts'
 
@@ -20,7 +20,7 @@ const wrapAsComment = (paragraph: string): string =>
 
 /** The sentence that ends the header comment. `hasOutdatedTask` uses it to tell that netsplit wrote the header. */
 const lastSentenceOf = (exercise: Exercise): string =>
-  `The other machines are in ${exerciseFileName(exercise)}.machines.ts.`
+  `The other machines are in ${exerciseFileStem(exercise)}.machines.ts.`
 
 const taskLines = (exercise: Exercise): readonly string[] => [
   ...exercise.task.split('\n'),

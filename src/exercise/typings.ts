@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { type Exercise, exerciseFileName } from '../course/exercises/exercise.ts'
+import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeTextOrThrow, readUserFile } from '../files/read-file.ts'
 
@@ -75,4 +75,4 @@ export const adaptForWorkspace = (fileName: string, { text }: TextFile): string 
  * checking is off, in case the folder lies inside a TypeScript project with stricter settings.
  */
 export const otherMachinesSource = (exercise: Exercise): string =>
-  `// @ts-nocheck\n${adaptForWorkspace(exerciseFileName(exercise), exercise.files.machines)}`
+  `// @ts-nocheck\n${adaptForWorkspace(exerciseFileStem(exercise), exercise.files.machines)}`

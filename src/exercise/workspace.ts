@@ -1,6 +1,6 @@
 import { constants, copyFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join, parse } from 'node:path'
-import { type Exercise, exerciseFileName } from '../course/exercises/exercise.ts'
+import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts'
 import { ContentError } from '../course/loading/content-error.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeText } from '../files/decode-text.ts'
@@ -16,14 +16,14 @@ const GENERATED_NOTICE = 'Written by netsplit for you to read. Changes have no e
 
 /** The initial text of the learner's file: the instructions as a comment, followed by the starter code. */
 export const starterText = (exercise: Exercise): string =>
-  withTaskComment(exercise, adaptForWorkspace(exerciseFileName(exercise), exercise.files.starter))
+  withTaskComment(exercise, adaptForWorkspace(exerciseFileStem(exercise), exercise.files.starter))
 
 /**
  * The path of an exercise's solution file in a folder, whether or not it exists yet. It is the `.ts` file, unless only
  * a `.js` file exists.
  */
 export const solutionFile = (exercise: Exercise, folder: string): string => {
-  const base = join(folder, exerciseFileName(exercise))
+  const base = join(folder, exerciseFileStem(exercise))
   const defaultFile = `${base}.ts`
   return [defaultFile, `${base}.js`].find(existsSync) ?? defaultFile
 }
@@ -102,7 +102,7 @@ const explainingWriteErrors = <Result>(file: string, write: () => Result): Resul
  */
 export const prepareWorkspace = (exercise: Exercise, folder: string): string => {
   const { files } = exercise
-  const name = exerciseFileName(exercise)
+  const name = exerciseFileStem(exercise)
   const file = solutionFile(exercise, folder)
   return explainingWriteErrors(folder, () => {
     mkdirSync(folder, { recursive: true })

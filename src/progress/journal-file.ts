@@ -42,10 +42,14 @@ export class JournalFile {
   // reported, so that the learner is not warned about them again.
   #needsDamageMarker: boolean
 
-  constructor(path: string, { records, damaged }: Journal, fileSystem: JournalFileSystem = { mkdir, open }) {
+  constructor(
+    path: string,
+    { records, unreportedDamagedLineCount }: Journal,
+    fileSystem: JournalFileSystem = { mkdir, open },
+  ) {
     this.#path = path
     this.#fileSystem = fileSystem
-    this.#needsDamageMarker = damaged > 0
+    this.#needsDamageMarker = unreportedDamagedLineCount > 0
     this.#addRecords(records)
   }
 

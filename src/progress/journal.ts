@@ -16,7 +16,7 @@ export interface Journal {
   /** The progress events, including those that a reset has discarded, and the `reset` records themselves. */
   readonly records: readonly StoredEvent[]
   /** Lines above a `damage-known` record are not counted, although they too are skipped. */
-  readonly damaged: number
+  readonly unreportedDamagedLineCount: number
 }
 
 export const parseJournal = (text: string): Journal => {
@@ -31,7 +31,7 @@ export const parseJournal = (text: string): Journal => {
     else if (record.kind === 'damage-known') unreportedCount = 0
     else records.push(record)
   }
-  return { records, damaged: unreportedCount }
+  return { records, unreportedDamagedLineCount: unreportedCount }
 }
 
 /**
@@ -42,7 +42,7 @@ export const parseProgressFile = (text: string): Journal => {
   try {
     const value = JSON.parse(text)
     if (Array.isArray(value.events))
-      return { records: value.events.filter(isJournalRecord).map(withUtcTime), damaged: 0 }
+      return { records: value.events.filter(isJournalRecord).map(withUtcTime), unreportedDamagedLineCount: 0 }
     // `jq --slurp` and PowerShell's ConvertTo-Json turn an export into an array.
     if (Array.isArray(value)) return parseJournal(formatJournal(value))
   } catch {

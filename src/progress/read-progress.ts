@@ -36,7 +36,7 @@ export const readProgress = (directory: string): StoredProgress => {
   const records = [...old.records, ...journal.records]
   return {
     records,
-    damaged: old.damaged + journal.damaged,
+    unreportedDamagedLineCount: old.unreportedDamagedLineCount + journal.unreportedDamagedLineCount,
     events: liveEvents(records),
     notice: journal.notice ?? old.notice,
     hasLegacyFile: old.exists,
@@ -52,11 +52,15 @@ const readRecords = (path: string, parse: (text: string) => Journal): ReadResult
   try {
     const bytes = readUserFile(path, MAX_JOURNAL_BYTES)
     const journal = parse(bytes === null ? '' : decodeText(bytes).text)
-    const skipped = journal.damaged === 1 ? 'one damaged line' : `${journal.damaged} damaged lines`
-    const notice = journal.damaged === 0 ? null : `${path} has ${skipped}; everything else in it is used.`
+    const skipped =
+      journal.unreportedDamagedLineCount === 1
+        ? 'one damaged line'
+        : `${journal.unreportedDamagedLineCount} damaged lines`
+    const notice =
+      journal.unreportedDamagedLineCount === 0 ? null : `${path} has ${skipped}; everything else in it is used.`
     return { ...journal, notice, exists: bytes !== null }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error
-    return { records: [], damaged: 0, notice: `${path} ${error.message}.`, exists: false }
+    return { records: [], unreportedDamagedLineCount: 0, notice: `${path} ${error.message}.`, exists: false }
   }
 }

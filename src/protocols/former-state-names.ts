@@ -2,7 +2,7 @@
  * Fields of the protocols' states, each with the names that it had in earlier releases. Labs and run codes name such
  * fields in `corrupt` and `flip` faults, so a field that is renamed needs an entry here.
  */
-export const FORMER_STATE_NAMES: { readonly [field: string]: readonly string[] } = {
+export const FORMER_STATE_FIELD_NAMES: { readonly [field: string]: readonly string[] } = {
   accepted: ['taken'],
   acceptedRoots: ['accepts'],
   activeJob: ['work'],
@@ -208,7 +208,7 @@ export const FORMER_STATE_NAMES: { readonly [field: string]: readonly string[] }
 type StatePath = readonly (string | number)[]
 
 const wasCalled = (field: string, name: string | number): boolean =>
-  Object.hasOwn(FORMER_STATE_NAMES, field) && FORMER_STATE_NAMES[field]!.includes(String(name))
+  Object.hasOwn(FORMER_STATE_FIELD_NAMES, field) && FORMER_STATE_FIELD_NAMES[field]!.includes(String(name))
 
 /**
  * Replaces the former names of fields in a path into a node's state with their current names. An unknown field and the

@@ -2,25 +2,25 @@ import { assertNever } from '../kernel/assert-never.ts'
 import type { NodeId } from '../kernel/ids.ts'
 import { copyJson } from '../kernel/json.ts'
 import type { TraceCause } from '../kernel/trace.ts'
-import { monotonicClockUs, simulationTimeOf } from './clock.ts'
+import { monotonicClockUs, monotonicToSimulationUs } from './clock.ts'
 import { addToInbox } from './deliver.ts'
 import { performLinkAction } from './link-actions.ts'
 import { performMessageAction } from './message-actions.ts'
 import { crashNode, handleNodeEvent, mustWaitInInbox, pauseNode, resumeNode } from './node.ts'
 import { openOperation } from './operations.ts'
-import type { RefusedAction, SimAction } from './spec.ts'
+import type { ActionRefusal, SimAction } from './spec.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import { resumeTimers, suspendTimers } from './timers.ts'
 
 type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly act: Kind }>
 
-const refuse = (refused: string): RefusedAction => ({ refused })
+const refuse = (refused: string): ActionRefusal => ({ refused })
 
 /**
  * Performs an action, such as a fault or a client request, and describes it for the trace. A refused action leaves the
  * world unchanged. `applyAction` wraps this in a simulation step for outside callers.
  */
-export const performActionInStep = (step: StepContext, action: SimAction): TraceCause | RefusedAction => {
+export const performActionInStep = (step: StepContext, action: SimAction): TraceCause | ActionRefusal => {
   switch (action.act) {
     case 'cut':
     case 'heal':
@@ -41,7 +41,7 @@ export const performActionInStep = (step: StepContext, action: SimAction): Trace
 
 type NodeAction = Exclude<SimAction, { readonly act: 'cut' | 'heal' | 'link' | 'message' | 'address' | 'request' }>
 
-const performNodeAction = (step: StepContext, action: NodeAction): TraceCause | RefusedAction => {
+const performNodeAction = (step: StepContext, action: NodeAction): TraceCause | ActionRefusal => {
   const { status } = nodeStateOf(step, action.node)
   switch (action.act) {
     case 'crash':
@@ -87,7 +87,7 @@ const causeOf = (action: { readonly act: string; readonly node: NodeId }, label:
   messages: [],
 })
 
-const restart = (step: StepContext, action: ActionOfKind<'restart'>): TraceCause | RefusedAction => {
+const restart = (step: StepContext, action: ActionOfKind<'restart'>): TraceCause | ActionRefusal => {
   const id = action.node
   if (nodeStateOf(step, id).status !== 'down')
     return refuse(`${id} is running and cannot be restarted; crash it first.`)
@@ -110,7 +110,7 @@ const omit = (step: StepContext, action: ActionOfKind<'omit'>): TraceCause => {
  * Makes a node's clock jump, changes its rate, or both. A jump (`stepUs`) moves only the wall clock, whereas a new rate
  * also changes when pending timers fire.
  */
-const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCause | RefusedAction => {
+const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCause | ActionRefusal => {
   const { ratePpm, stepUs = 0 } = action
   if (ratePpm !== undefined && ratePpm <= -1e6)
     return refuse('A clock cannot stand still or run backwards: its rate is above -1000000 ppm.')
@@ -121,7 +121,7 @@ const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCau
     clock.monotonicUs = monotonicClockUs(clock, step.world.nowUs)
     clock.simulationUs = step.world.nowUs
     clock.ratePpm = ratePpm
-    for (const timer of node.timers) timer.firesUs = simulationTimeOf(clock, timer.dueUs)
+    for (const timer of node.timers) timer.firesUs = monotonicToSimulationUs(clock, timer.dueUs)
     if (node.status === 'up') {
       suspendTimers(step, action.node)
       resumeTimers(step, action.node)
@@ -141,7 +141,7 @@ const adjustClock = (step: StepContext, action: ActionOfKind<'clock'>): TraceCau
 const resolvePath = (
   step: StepContext,
   action: ActionOfKind<'corrupt' | 'flip'>,
-): { readonly parent: Record<string | number, unknown>; readonly field: string | number } | RefusedAction => {
+): { readonly parent: Record<string | number, unknown>; readonly field: string | number } | ActionRefusal => {
   const field = action.path.at(-1)
   let current: unknown = nodeStateOf(step, action.node).state
   if (current === null) return refuse(`${action.node} is down: there is no memory to corrupt.`)
@@ -151,7 +151,7 @@ const resolvePath = (
   return { parent: current as Record<string | number, unknown>, field }
 }
 
-const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause | RefusedAction => {
+const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause | ActionRefusal => {
   const target = resolvePath(step, action)
   if ('refused' in target) return target
   target.parent[target.field] = copyJson(action.value)
@@ -162,7 +162,7 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
 const MAX_FLIPPABLE_BIT = 51
 
 /** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */
-const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | RefusedAction => {
+const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | ActionRefusal => {
   const target = resolvePath(step, action)
   if ('refused' in target) return target
   const { parent, field } = target
@@ -188,7 +188,7 @@ const mutableField = (parent: unknown, name: string | number): unknown => {
   return fields[name]
 }
 
-const turnByzantine = (step: StepContext, action: ActionOfKind<'byzantine'>): TraceCause | RefusedAction => {
+const turnByzantine = (step: StepContext, action: ActionOfKind<'byzantine'>): TraceCause | ActionRefusal => {
   const node = nodeStateOf(step, action.node)
   if (action.strategy === null) {
     if (node.byzantine === undefined) return refuse(`${action.node} is honest already.`)
@@ -218,7 +218,7 @@ const configure = (step: StepContext, action: ActionOfKind<'configure'>): TraceC
   return causeOf(action, `${action.node} is configured anew`)
 }
 
-const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): TraceCause | RefusedAction => {
+const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): TraceCause | ActionRefusal => {
   const id = action.node
   if (!step.compiledSpec.nodes.has(id)) return refuse(`There is no node ${id} in this run.`)
   const node = nodeStateOf(step, id)
@@ -229,7 +229,7 @@ const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): Trac
   return { type: 'invoke', node: id, request: copyJson(request) }
 }
 
-const setAddress = (step: StepContext, action: ActionOfKind<'address'>): TraceCause | RefusedAction => {
+const setAddress = (step: StepContext, action: ActionOfKind<'address'>): TraceCause | ActionRefusal => {
   if (action.node !== null && !step.compiledSpec.nodes.has(action.node))
     return refuse(`There is no node ${action.node} in this run.`)
   step.world.addresses[action.address] = action.node

@@ -22,7 +22,7 @@ export const wallClockUs = (clock: ClockState, atUs: number): number => monotoni
  * CLOCK_MONOTONIC), timers run on the monotonic clock. They are therefore affected by drift, but not by a jump of the
  * wall clock.
  */
-export const simulationTimeOf = (clock: ClockState, dueUs: number): number => {
+export const monotonicToSimulationUs = (clock: ClockState, dueUs: number): number => {
   const elapsedUs = dueUs - clock.monotonicUs
   return clock.simulationUs + (clock.ratePpm === 0 ? elapsedUs : Math.ceil(elapsedUs / rateFactor(clock)))
 }

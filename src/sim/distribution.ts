@@ -8,7 +8,7 @@ import type { Distribution } from './spec.ts'
  *
  * Powers are computed as `exp(a * log(b))`, because the last bit of `**` differs between versions of V8.
  */
-export const sampleFromUniformMs = (distribution: Distribution, u: number): number => {
+export const sampleDistributionMs = (distribution: Distribution, u: number): number => {
   if (typeof distribution === 'number') return distribution
   if ('constant' in distribution) return distribution.constant
   if ('uniform' in distribution) {
@@ -36,12 +36,12 @@ const MIXTURE_QUANTILE_SAMPLES = 1000
  */
 export const distributionQuantileMs = (distribution: Distribution, p: number): number => {
   if (typeof distribution === 'number') return distribution
-  if ('exponential' in distribution || 'pareto' in distribution) return sampleFromUniformMs(distribution, 1 - p)
+  if ('exponential' in distribution || 'pareto' in distribution) return sampleDistributionMs(distribution, 1 - p)
   if ('empirical' in distribution)
-    return sampleFromUniformMs({ empirical: distribution.empirical.toSorted((a, b) => a - b) }, p)
-  if (!('mixture' in distribution)) return sampleFromUniformMs(distribution, p)
+    return sampleDistributionMs({ empirical: distribution.empirical.toSorted((a, b) => a - b) }, p)
+  if (!('mixture' in distribution)) return sampleDistributionMs(distribution, p)
   const empirical = Array.from({ length: MIXTURE_QUANTILE_SAMPLES }, (_, index) =>
-    sampleFromUniformMs(distribution, (index + 0.5) / MIXTURE_QUANTILE_SAMPLES),
+    sampleDistributionMs(distribution, (index + 0.5) / MIXTURE_QUANTILE_SAMPLES),
   )
   return distributionQuantileMs({ empirical }, p)
 }
@@ -59,7 +59,7 @@ const sampleMixtureMs = (
   for (const [index, part] of parts.entries()) {
     if (rest < part.weight || index === parts.length - 1) {
       const within = Math.min(rest / part.weight, 1 - Number.EPSILON)
-      return sampleFromUniformMs(part.of, within > 0 ? within : Number.EPSILON)
+      return sampleDistributionMs(part.of, within > 0 ? within : Number.EPSILON)
     }
     rest -= part.weight
   }
@@ -72,5 +72,8 @@ const sampleMixtureMs = (
  */
 export const sampleUs = (distribution: Distribution, minMs: number, drawUniform: () => number): number =>
   msToUs(
-    Math.max(minMs, typeof distribution === 'number' ? distribution : sampleFromUniformMs(distribution, drawUniform())),
+    Math.max(
+      minMs,
+      typeof distribution === 'number' ? distribution : sampleDistributionMs(distribution, drawUniform()),
+    ),
   )

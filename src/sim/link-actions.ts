@@ -2,20 +2,20 @@ import { assertNever } from '../kernel/assert-never.ts'
 import type { NodeId } from '../kernel/ids.ts'
 import { copyJson } from '../kernel/json.ts'
 import type { TraceCause } from '../kernel/trace.ts'
-import { linkStateOf } from './network.ts'
-import type { LinkSpec, RefusedAction, SimAction } from './spec.ts'
+import { getOrCreateLinkState } from './network.ts'
+import type { ActionRefusal, LinkSpec, SimAction } from './spec.ts'
 import type { StepContext } from './step.ts'
 
 export type DirectedLink = readonly [NodeId, NodeId]
 type LinkAction = Extract<SimAction, { readonly act: 'cut' | 'heal' | 'link' }>
 
 /** Cuts or heals directed links, or changes their properties. */
-export const performLinkAction = (step: StepContext, action: LinkAction): TraceCause | RefusedAction => {
+export const performLinkAction = (step: StepContext, action: LinkAction): TraceCause | ActionRefusal => {
   switch (action.act) {
     case 'cut': {
       const links = linksBetween(action.from, action.to, action.oneWay)
       return changeLinks(step, links, action.act, cutLabel(action), (from, to) => {
-        linkStateOf(step.world, from, to).cut = true
+        getOrCreateLinkState(step.world, from, to).cut = true
       })
     }
     case 'heal': {
@@ -26,7 +26,7 @@ export const performLinkAction = (step: StepContext, action: LinkAction): TraceC
         action.act,
         action.links === undefined ? 'every cut heals' : healLabel(links),
         (from, to) => {
-          linkStateOf(step.world, from, to).cut = false
+          getOrCreateLinkState(step.world, from, to).cut = false
         },
       )
     }
@@ -35,7 +35,7 @@ export const performLinkAction = (step: StepContext, action: LinkAction): TraceC
       if (error !== undefined) return { refused: error }
       const label = `${action.links.map(formatLink).join(', ')}: ${Object.keys(action.set).join(', ')} changed`
       return changeLinks(step, action.links, action.act, label, (from, to) => {
-        const link = linkStateOf(step.world, from, to)
+        const link = getOrCreateLinkState(step.world, from, to)
         link.overrides = { ...link.overrides, ...copyJson(action.set) }
       })
     }
@@ -50,7 +50,7 @@ const changeLinks = (
   kind: string,
   label: string,
   apply: (from: NodeId, to: NodeId) => void,
-): TraceCause | RefusedAction => {
+): TraceCause | ActionRefusal => {
   const unknownNode = links.flat().find(node => !step.compiledSpec.nodes.has(node))
   if (unknownNode !== undefined) return { refused: `There is no node ${unknownNode} in this run.` }
   if (links.length === 0)

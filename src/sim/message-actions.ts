@@ -5,7 +5,7 @@ import type { TraceCause } from '../kernel/trace.ts'
 import { garble } from './garble.ts'
 import { sendDuplicate } from './network.ts'
 import { heapRemoveAt } from './queue.ts'
-import type { RefusedAction, SimAction } from './spec.ts'
+import type { ActionRefusal, SimAction } from './spec.ts'
 import { compiledNodeOf, type StepContext, scheduleEvent } from './step.ts'
 import type { Envelope, HeldMessage } from './world.ts'
 
@@ -23,7 +23,7 @@ interface MessageHandle extends HeldMessage {
  * Holds, releases, delivers, drops, duplicates or garbles one message. Holding stops a message in mid-flight. Once
  * released, it arrives after the travel time that it had left.
  */
-export const performMessageAction = (step: StepContext, action: MessageAction): TraceCause | RefusedAction => {
+export const performMessageAction = (step: StepContext, action: MessageAction): TraceCause | ActionRefusal => {
   const found = locateMessage(step, action.message)
   if (found === undefined) return { refused: `The message ${action.message} is not under way.` }
   const { envelope, remainingUs, isHeld } = found

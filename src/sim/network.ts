@@ -11,7 +11,7 @@ import type { LinkSpec } from './spec.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import type { Envelope, LinkState, World } from './world.ts'
 
-export const linkStateOf = (world: World, from: NodeId, to: NodeId): LinkState => {
+export const getOrCreateLinkState = (world: World, from: NodeId, to: NodeId): LinkState => {
   world.links[from] ??= {}
   const known = lookup(world.links[from], to)
   if (known !== undefined) return known
@@ -42,7 +42,7 @@ const resolveAddress = (step: StepContext, address: NodeId): NodeId | null => {
 export const transmit = (step: StepContext, from: NodeId, address: NodeId, content: Json, afterUs: number): void => {
   const { world } = step
   const to = resolveAddress(step, address)
-  const link = linkStateOf(world, from, to ?? address)
+  const link = getOrCreateLinkState(world, from, to ?? address)
   const message: MessageRecord = {
     id: messageId(from, to ?? address, ++link.sent),
     from,
@@ -191,7 +191,7 @@ export const sendDuplicate = (
   transmittedUs: number,
 ): void => {
   const message = { ...original, id: `${original.id}+${copy}` as MessageId }
-  const link = linkStateOf(step.world, message.from, message.to)
+  const link = getOrCreateLinkState(step.world, message.from, message.to)
   const properties = propertiesOf(step, link, message.from, message.to)
   scheduleArrival(
     step,

@@ -7,7 +7,7 @@ import { compileSpec } from './compiled-spec.ts'
 import { dispatchEvent } from './deliver.ts'
 import { garble } from './garble.ts'
 import { heapPop, heapPush } from './queue.ts'
-import type { LinkSpec, NodeSpec, RefusedAction, SimAction, SimSpec } from './spec.ts'
+import type { ActionRefusal, LinkSpec, NodeSpec, SimAction, SimSpec } from './spec.ts'
 import { createStepContext, endStep } from './step.ts'
 import { TIMER_BUCKETS } from './timers.ts'
 import type { InFlightMessage, LinkState, NodeState, World } from './world.ts'
@@ -65,7 +65,7 @@ export const runNextEvent = (spec: SimSpec, world: World): TraceEvent | undefine
 }
 
 /** Applies an action to the run at the current time, as an event of its own. A refused action changes nothing. */
-export const applyAction = (spec: SimSpec, world: World, action: SimAction): TraceEvent | RefusedAction => {
+export const applyAction = (spec: SimSpec, world: World, action: SimAction): TraceEvent | ActionRefusal => {
   const step = createStepContext(spec, world)
   const result = performActionInStep(step, action)
   return 'refused' in result ? result : endStep(step, result)

@@ -159,7 +159,7 @@ export type SimAction =
   | { readonly act: 'address'; readonly address: string; readonly node: NodeId | null }
 
 /** The result of an action that could not be performed. Such an action changes nothing. */
-export interface RefusedAction {
+export interface ActionRefusal {
   /** The reason, as a sentence. */
   readonly refused: string
 }

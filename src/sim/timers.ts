@@ -1,6 +1,6 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { TimerRange } from '../kernel/protocol.ts'
-import { monotonicClockUs, simulationTimeOf } from './clock.ts'
+import { monotonicClockUs, monotonicToSimulationUs } from './clock.ts'
 import { heapPush, heapRemoveAll, heapRemoveAt } from './queue.ts'
 import { RANDOM_STREAMS, sampleUniform } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
@@ -37,7 +37,7 @@ export const setTimer = (step: StepContext, id: NodeId, name: string, range: Tim
   const span = maxUs - minUs
   const delayUs = span === 0 ? minUs : minUs + Math.floor(sampleForTimer(step, id, node, name) * (span + 1))
   const dueUs = monotonicClockUs(node.clock, world.nowUs) + delayUs
-  const firesUs = simulationTimeOf(node.clock, dueUs)
+  const firesUs = monotonicToSimulationUs(node.clock, dueUs)
   const seq = world.nextSeq++
   const existing = node.timers.find(timer => timer.name === name)
   if (existing === undefined) {

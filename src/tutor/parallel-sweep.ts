@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { parentPort, Worker, workerData } from 'node:worker_threads'
 import { mergeStalenessTrials, type StalenessTrials } from '../lab/staleness/trials.ts'
 import type { WarsModel } from '../lab/staleness/wars.ts'
-import { type LabRunResults, mergeRunResults, type SeedSweep } from '../lab/sweep/lab-runs.ts'
+import { mergeSeedSweepResults, type SeedSweep, type SeedSweepResults } from '../lab/sweep/lab-runs.ts'
 import { createBatchRunner, type SweepTask } from '../lab/sweep/task.ts'
 
 /**
@@ -110,9 +110,9 @@ export const sweepRuns = (
   { lab, inputs, count }: SeedSweep,
   signal: AbortSignal,
   pool = defaultPoolOptions(),
-): AsyncGenerator<LabRunResults> =>
+): AsyncGenerator<SeedSweepResults> =>
   runBatches(
-    { task: { kind: 'runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeRunResults },
+    { task: { kind: 'runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeSeedSweepResults },
     signal,
     pool,
   )

@@ -1,7 +1,7 @@
 import { generateQuizQuestion } from '../course/generated/generators.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
-import { labOf } from '../course/loading/lab-runner.ts'
+import { labOf } from '../course/loading/lab-validator.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { QuizItem } from '../course/quiz/quiz-item.ts'
 import type { QuestionSource } from '../course/quiz/quiz-topic.ts'

@@ -3,9 +3,9 @@ import { galleryDemoInputs } from '../course/catalogue/gallery.ts'
 import { findLab } from '../course/labs/labs.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
-import { labOf } from '../course/loading/lab-runner.ts'
+import type { CourseWatcher } from '../course/loading/course-watcher.ts'
+import { labOf } from '../course/loading/lab-validator.ts'
 import type { Course } from '../course/loading/load.ts'
-import type { CourseWatcher } from '../course/loading/watch-lessons.ts'
 import type { RoutePage } from '../course/route/route.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { configDirectory } from '../progress/config-directory.ts'
@@ -13,9 +13,9 @@ import type { ProgressStore } from '../progress/progress-store.ts'
 import { readProgress } from '../progress/read-progress.ts'
 import { readSettings } from '../progress/settings.ts'
 import type { AppMessage, UpdateResult } from '../tui/app/app-message.ts'
+import { loadContinuePage } from '../tui/app/load-continue-page.ts'
 import { type AppModel, createAppModel, withWorkshopRole } from '../tui/app/model.ts'
 import { openIncident } from '../tui/app/open.ts'
-import { openInitialScreen } from '../tui/app/open-home.ts'
 import { openRoute } from '../tui/app/route-transitions.ts'
 import { type AppPorts, type RunningApp, runApp } from '../tui/app/run-app.tsx'
 import { update } from '../tui/app/update.ts'
@@ -172,7 +172,7 @@ const openStartScreen = (home: AppModel, start: AppStart): UpdateResult => {
       return start.name === null ? [list, []] : update(list, { type: 'chosen', value: start.name })
     }
     case 'home':
-      return openInitialScreen(home)
+      return loadContinuePage(home)
   }
 }
 
@@ -190,9 +190,9 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
   const perform: AppPorts['perform'] = async effect => {
     switch (effect.type) {
       case 'open-lesson': {
-        const { id, shouldShow: shouldOpen = true, page, route } = effect
+        const { id, shouldShow = true, page, route } = effect
         openedLessonIds.add(id)
-        return { type: 'lesson-loaded', ...lessonWithLab(course, id), shouldOpen, page, route }
+        return { type: 'lesson-loaded', ...lessonWithLab(course, id), shouldShow, page, route }
       }
       case 'open-gallery-run':
         return { type: 'gallery-run-opened', entry: effect.entry, ...galleryDemoInputs(course, effect.entry) }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { checkLesson } from '../../src/course/loading/check-lesson.ts'
-import { createLabRunner, labOf } from '../../src/course/loading/lab-runner.ts'
+import { createLabValidator, labOf } from '../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../src/course/loading/load-lab.ts'
 import type { TextFile } from '../../src/course/loading/read-content-file.ts'
 import { COMMAND_SYNTAX } from '../../src/lab/language/command-table.ts'
@@ -36,8 +36,8 @@ test('the lab of the document can be played, and becomes a lesson in which every
     lesson: fileNamed('lesson.md'),
     quiz: fileNamed('quiz.yaml'),
   }
-  const rules = { reservedKeys, findOverflowingPages: findPageProblems }
-  const { lesson, errors } = checkLesson(files, createLabRunner(), rules)
+  const rules = { reservedKeys, findPageProblems }
+  const { lesson, errors } = checkLesson(files, createLabValidator(), rules)
   expect(errors).toEqual([])
   expect(lesson?.pages.map(({ task }) => task.kind)).toEqual(['read', 'goal', 'predict', 'answer', 'questions', 'read'])
 })
@@ -52,7 +52,9 @@ knobs: { reads: { values: { leader: {}, local: { set: { store.reads: local } } }
 workloads: { busy: { clients: [alice, bob], thinkMs: 50, mix: { write: 1 }, keys: [x] } }
 prices: { traffic: { usd: 1, per: GB, links: [n1|n2] } }
 `
-const lab = labOf(loadLab({ file: 'examples.yaml', text: examples }, { id: 'examples', title: '' }, createLabRunner()))
+const lab = labOf(
+  loadLab({ file: 'examples.yaml', text: examples }, { id: 'examples', title: '' }, createLabValidator()),
+)
 
 /** What a chapter writes as code before its first list. */
 const codeIn = (chapter: string): readonly string[] => {

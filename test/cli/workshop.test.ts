@@ -6,7 +6,7 @@ import { describeHowToReproduce, describeMistakes } from '../../src/cli/commands
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { incidentOf } from '../../src/course/incidents/incident.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
-import { labOf } from '../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../src/course/loading/lab-validator.ts'
 import { formatIncidentResult } from '../../src/tui/incident/incident-state.ts'
 import { optionOrderOf } from '../../src/tui/quiz/quiz-state.ts'
 import { temporary } from '../e2e/tutor.ts'
@@ -78,7 +78,7 @@ describe('teach', () => {
       exercise.task,
       ...Object.values(exercise.rules),
       puzzle.description,
-      ...puzzle.steps.map(({ description }) => description),
+      ...puzzle.parts.map(({ description }) => description),
     ])
       expect(handout).toContain(unwrapped(text))
     for (const text of [

@@ -29,7 +29,7 @@ describe('of the files of eeb9ce3', () => {
 describe.each(['workshop', 'workshop-ranges'])('%s.yaml', name => {
   it.each(samplesOf(`${name}-pages`))('keeps the pages and lock codes of %s (%s)', (id, release, before) => {
     const { pages } = resolveChosenCourse(released(release, `${name}.yaml`), builtCourse).lesson(id)
-    const stateOf = page => (before[page.id] === 'chosen' ? 'chosen' : (page.code ?? 'open'))
+    const stateOf = page => (before[page.id] === 'chosen' ? 'chosen' : (page.unlockCode ?? 'open'))
     const today = Object.fromEntries(pages.map(page => [page.id, page.skipped ? 'skipped' : stateOf(page)]))
     expect(today).toMatchObject(before)
   })

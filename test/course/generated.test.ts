@@ -7,19 +7,16 @@ import { linearizabilityQuestionGenerator } from '../../src/course/generated/lin
 import { phoneLogQuestionGenerator } from '../../src/course/generated/phone-log-question.ts'
 import {
   expectedReadValue,
-  generateReadQuestionSetup,
-  simulateReadQuestion,
+  generateWhatReadsSetup,
+  simulateWhatReads,
 } from '../../src/course/generated/what-reads-question.ts'
 import {
   expectedSurvivingValues,
-  generateConflictQuestionSetup,
-  simulateConflictQuestion,
+  generateWhatSurvivesSetup,
+  simulateWhatSurvives,
   survivingValuesOf,
 } from '../../src/course/generated/what-survives-question.ts'
-import {
-  generatePartitionQuestionSetup,
-  simulatePartitionQuestion,
-} from '../../src/course/generated/who-accepts-question.ts'
+import { generateWhoAcceptsSetup, simulateWhoAccepts } from '../../src/course/generated/who-accepts-question.ts'
 import { checkMisconceptions } from '../../src/course/quiz/misconceptions.ts'
 import { quizItemSchema } from '../../src/course/quiz/quiz-item.ts'
 import type { History, Operation } from '../../src/kernel/operation.ts'
@@ -81,25 +78,25 @@ describe('the answers', () => {
 
   it('of who accepts agree with counting, over many clusters', () => {
     for (const seed of seeds(150)) {
-      const situation = generatePartitionQuestionSetup(seed)
+      const situation = generateWhoAcceptsSetup(seed)
       const { coordinatorSide, nodes, scheme } = situation
-      const got = simulatePartitionQuestion(situation, seed).history[0]?.outcome === 'ok'
+      const got = simulateWhoAccepts(situation, seed).history[0]?.outcome === 'ok'
       expect({ seed, ok: got }).toEqual({ seed, ok: scheme.canAcceptWrite(coordinatorSide, nodes.length) })
     }
   })
 
   it('of what survives agree with the time stamps, and with what was read', () => {
     for (const seed of seeds(150)) {
-      const conflict = generateConflictQuestionSetup(seed)
-      const left = survivingValuesOf(simulateConflictQuestion(conflict, seed))
+      const conflict = generateWhatSurvivesSetup(seed)
+      const left = survivingValuesOf(simulateWhatSurvives(conflict, seed))
       expect({ seed, left: new Set(left) }).toEqual({ seed, left: new Set(expectedSurvivingValues(conflict)) })
     }
   })
 
   it('of what is read agree with arithmetic, over many distances', () => {
     for (const seed of seeds(150)) {
-      const distances = generateReadQuestionSetup(seed)
-      const read = simulateReadQuestion(distances, seed).history.find(op => op.client === 'bob')
+      const distances = generateWhatReadsSetup(seed)
+      const read = simulateWhatReads(distances, seed).history.find(op => op.client === 'bob')
       expect({ seed, read: read?.output }).toEqual({ seed, read: expectedReadValue(distances) })
     }
   })

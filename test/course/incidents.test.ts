@@ -6,7 +6,7 @@ import { EVIDENCE_SOURCES } from '../../src/course/incidents/evidence.ts'
 import { type Incident, incidentOf } from '../../src/course/incidents/incident.ts'
 import {
   applyOrUndoRemedy,
-  hasRecovered,
+  areRecentRequestsHealthy,
   startIncidentSimulation,
 } from '../../src/course/incidents/incident-simulation.ts'
 import type { RemedyName } from '../../src/course/incidents/shop.ts'
@@ -43,19 +43,19 @@ describe.each(INCIDENT_CAUSES.map((_, index) => incidentOf(String(index + 1))))(
 
   it('hurts customers only once its cause has begun', () => {
     expect(outage.requests.filter(({ atMs, symptoms }) => atMs < faultStartMs && symptoms.length > 0)).toEqual([])
-    expect(hasRecovered(outage)).toBe(false)
+    expect(areRecentRequestsHealthy(outage)).toBe(false)
   })
 
   // The leader's sheet, below, tries every remedy on incident 3.
   if (incident.id !== '3')
     it('goes on after a wrong remedy, and ends after the right one', () => {
       const wrong = applyOrUndoRemedy(outage, CLUES[cause.label]?.[1] ?? cause.remedy, affectedDb)
-      expect(hasRecovered(wrong)).toBe(false)
+      expect(areRecentRequestsHealthy(wrong)).toBe(false)
       const right = applyOrUndoRemedy(wrong, cause.remedy, affectedDb)
       // Remedies add up, and keys are of no use until the retries are back on.
       const needsRetries = cause.remedy === 'idempotencyKeys'
-      expect(hasRecovered(right)).toBe(!needsRetries)
-      if (needsRetries) expect(hasRecovered(applyOrUndoRemedy(right, 'noRetries', affectedDb))).toBe(true)
+      expect(areRecentRequestsHealthy(right)).toBe(!needsRetries)
+      if (needsRetries) expect(areRecentRequestsHealthy(applyOrUndoRemedy(right, 'noRetries', affectedDb))).toBe(true)
     })
 
   it('has evidence that fits no other cause, names none, and has room on the stage', () => {

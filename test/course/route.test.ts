@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { listCheckableParts } from '../../src/cli/commands/lesson/check-lessons.ts'
+import { partsToCheckWithUiRules } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { excerptOf } from '../../src/course/lesson/excerpt.ts'
 import { toExcerptPage } from '../../src/course/lesson/excerpt-page.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
@@ -27,7 +27,7 @@ const troubles = (change: object, name = 'short'): string => {
   }
   mkdirSync(join(folder, 'routes'))
   writeFileSync(join(folder, 'routes', `${name}.yaml`), JSON.stringify(route, null, 2))
-  const part = listCheckableParts(folder).find(one => one.name === `routes/${name}`)
+  const part = partsToCheckWithUiRules(folder).find(one => one.name === `routes/${name}`)
   return part!
     .check()
     .errors.map(({ message }) => message)
@@ -61,13 +61,13 @@ it('a route cannot be named after a track', () => {
 
 it('an excerpt brings the answer to a prediction, and puts an introduction above the words', () => {
   const lesson = bundledCourse.lesson('cap/cp-or-ap')
-  const excerpt = excerptOf(lesson, [{ page: 'who-gets-the-room', introduction: 'A hotel.' }])
+  const excerpt = excerptOf(lesson, [{ pageId: 'who-gets-the-room', introduction: 'A hotel.' }])
   const shown = excerpt.pages.filter(({ skipped }) => !skipped)
   expect(shown.map(({ id }) => id)).toEqual(['who-gets-the-room', 'bob-does'])
   expect(shown[0]?.blocks[0]).toMatchObject({ text: [{ text: 'A hotel.' }] })
-  expect(excerpt.isShortened).toBe(true)
+  expect(excerpt.isExcerpt).toBe(true)
   const whole = lesson.pages.flatMap(({ id, optional }) => (optional ? [] : toExcerptPage(id)))
-  expect(excerptOf(lesson, whole).isShortened).toBe(false)
+  expect(excerptOf(lesson, whole).isExcerpt).toBe(false)
 })
 
 it.each(bundledCourse.index.routes)('a workshop on the route $id has all of its stops and nothing else', route => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { createLabRunner, labOf } from '../../src/course/loading/lab-runner.ts'
+import { createLabValidator, labOf } from '../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../src/course/loading/load-lab.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
 import type { Lab } from '../../src/lab/definition/lab.ts'
@@ -17,7 +17,7 @@ const names = readdirSync(folder).map(file => basename(file, '.yaml'))
 
 const open = (name: string): Lab => {
   const file = join(folder, `${name}.yaml`)
-  return labOf(loadLab({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabRunner()))
+  return labOf(loadLab({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabValidator()))
 }
 
 interface Played {
@@ -31,7 +31,7 @@ interface Played {
 const play = (lab: Lab, script: string, played: Played = {}): RunView => {
   const { knobs = {}, seed = lab.seed, untilMs = 10_000, unjudged = false } = played
   const choice = { seed, settings: knobs, commands: parseScript(script, lab.names), untilUs: untilMs * 1000 }
-  return runLab(lab, choice, unjudged ? { findings: [], incrementalChecks: false } : {})
+  return runLab(lab, choice, unjudged ? { findings: [], tracksGoalsAndLinearizability: false } : {})
 }
 
 const seen = (run: RunView): readonly string[] => [...new Set(run.findings.map(({ name }) => name))].sort()
@@ -41,7 +41,7 @@ test('a run of each protocol is the same as before', async () => {
   const hashes = names.map(name => {
     const lab = open(name)
     const choice = { commands: parseScript('w@1000', lab.names), untilUs: 3_000_000 }
-    return `${name} ${traceHash(runLab(lab, choice, { trace: true, incrementalChecks: false, findings: [] }).trace)}`
+    return `${name} ${traceHash(runLab(lab, choice, { trace: true, tracksGoalsAndLinearizability: false, findings: [] }).trace)}`
   })
   await expect(`${hashes.join('\n')}\n`).toMatchFileSnapshot('golden/sandbox-runs.txt')
 })
@@ -179,7 +179,7 @@ describe('server', () => {
 describe('service', () => {
   const lab = open('service')
   const hang = (knobs: Played['knobs'] = {}): RunView => play(lab, 'z@1000', { knobs, untilMs: 8000 })
-  const work = (run: RunView): number => run.counters.calls.db ?? 0
+  const work = (run: RunView): number => run.counters.receivedRequests.db ?? 0
 
   test('three layers that ask again multiply the calls to a store that hangs, and a budget keeps them few', () => {
     const always = work(hang({ retries: 'two' }))

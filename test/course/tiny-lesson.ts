@@ -1,7 +1,7 @@
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
-import { createLabRunner } from '../../src/course/loading/lab-runner.ts'
+import { createLabValidator } from '../../src/course/loading/lab-validator.ts'
+import { checkSharedContentReferences } from '../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../src/course/loading/load-lesson.ts'
-import { checkSharedContentReferences } from '../../src/course/loading/parse-course.ts'
 
 /** The texts of a lesson's files. */
 export interface TinyLesson {
@@ -93,7 +93,7 @@ export const parseTiny = (files: Partial<TinyLesson> = {}, id = 'trial/tiny'): L
     lab: { file: 'lab.yaml', text: lab },
     quiz: { file: 'quiz.yaml', text: quiz },
   }
-  const parsed = loadLesson(texts, createLabRunner())
+  const parsed = loadLesson(texts, createLabValidator())
   checkSharedContentReferences(parsed, texts, tinyReferences)
   return parsed
 }

@@ -9,7 +9,7 @@ import { planWorkshop } from '../../src/course/workshop/plan.ts'
 import { shortenLesson } from '../../src/course/workshop/selection.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
-const isShortened = (lesson?: Lesson): boolean => lesson?.isShortened === true
+const isShortened = (lesson?: Lesson): boolean => lesson?.isExcerpt === true
 
 const { index } = bundledCourse
 const plan = (name, minutes) => planWorkshop(resolveChosenCourse(name, bundledCourse), index, minutes, [])
@@ -58,7 +58,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
       if (minutesToCoverAllLessons === undefined) {
         for (const lesson of main)
           expect(idsOf(taken.find(one => one.lesson.id === lesson.id))).toEqual(
-            expect.arrayContaining(corePagesOf(lesson).map(({ page }) => page)),
+            expect.arrayContaining(corePagesOf(lesson).map(({ pageId }) => pageId)),
           )
         continue
       }
@@ -110,7 +110,7 @@ it('every lesson has a core of six to nine minutes, in which the group does or p
     const pages = coreTimes(lesson)
     expect(lesson.core, id).toBeDefined()
     expect([6, 7, 8, 9], id).toContain(totalMinutes(pages))
-    expect(pages[0].position, id).toBe(1)
+    expect(pages[0].displayedNumber, id).toBe(1)
     expect(
       pages.some(({ page }) => ['goal', 'predict'].includes(page.task.kind)),
       id,
@@ -120,7 +120,7 @@ it('every lesson has a core of six to nine minutes, in which the group does or p
 
 it('a lesson without a list has a core up to its first task, and its takeaway', () => {
   const lesson = { ...bundledCourse.lesson('fallacies/reliable'), core: undefined }
-  expect(corePagesOf(lesson).map(({ page }) => page)).toEqual([
+  expect(corePagesOf(lesson).map(({ pageId }) => pageId)).toEqual([
     'one-click-three-machines',
     'the-bank-freezes',
     '27-calls-27-charges',

@@ -12,7 +12,7 @@ const storyOf = async (id, name, rule) => {
   for (let index = 0; index < runner.exercise.runs; index++) {
     const { breaches, scenario } = await runner.run(runner.generateScenario(1, index))
     if (breaches.has(rule))
-      return (await runner.reproduce(scenario, rule)).steps.flatMap(({ foldedText }) => foldedText ?? [])
+      return (await runner.reproduce(scenario, rule)).steps.flatMap(({ summaryText }) => summaryText ?? [])
   }
   return []
 }

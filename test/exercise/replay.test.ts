@@ -3,12 +3,12 @@ import { readExercise } from '../../src/course/exercises/read-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { runJudgeJob } from '../../src/exercise/process/run-job.ts'
-import { foldedStoryOf } from '../../src/exercise/replay/folded-story.ts'
 import {
   abbreviateSnapshot,
   describeVariableChanges,
   formatSnapshot,
 } from '../../src/exercise/replay/format-snapshot.ts'
+import { summaryRowsOf } from '../../src/exercise/replay/summary-rows.ts'
 import { toExerciseScenario, withKeyPressFault } from '../../src/exercise/run/scenario.ts'
 
 const register = readExercise('lessons/exercises/register')
@@ -23,7 +23,7 @@ const recorded = async (code, day = {}) => {
   return { plain, replay: await runner.inspect(plain) }
 }
 
-const storyOf = replay => foldedStoryOf(replay).map(({ text }) => text)
+const storyOf = replay => summaryRowsOf(replay).map(({ text }) => text)
 const stateAt = (replay, text, id = 'n1') => {
   const step = replay.steps.findIndex(one => one.text.includes(text))
   expect(step, text).not.toBe(-1)

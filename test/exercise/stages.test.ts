@@ -5,7 +5,7 @@ import { readExercise } from '../../src/course/exercises/read-exercise.ts'
 import { checkExercise } from '../../src/exercise/check-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
-import { foldedStoryOf } from '../../src/exercise/replay/folded-story.ts'
+import { summaryRowsOf } from '../../src/exercise/replay/summary-rows.ts'
 import { toExerciseScenario } from '../../src/exercise/run/scenario.ts'
 import { prepareWorkspace, resetToStarter } from '../../src/exercise/workspace.ts'
 import { temporary } from '../e2e/tutor.ts'
@@ -107,7 +107,7 @@ describe('a watcher', () => {
     const replay = await runner.inspect(
       await runner.record(runner.validateScenario(toExerciseScenario({ requests: [], faults }, 1))),
     )
-    return foldedStoryOf(replay).map(({ atUs, text, line }) => [atUs / 1000, text, line])
+    return summaryRowsOf(replay).map(({ atUs, text, line }) => [atUs / 1000, text, line])
   }
 
   it('ends the run at the first broken invariant, at the line that broke it', async () => {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { expect, it } from 'vitest'
-import { exerciseFileName } from '../../src/course/exercises/exercise.ts'
+import { exerciseFileStem } from '../../src/course/exercises/exercise.ts'
 import { readExercises } from '../../src/course/exercises/read-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { adaptForWorkspace } from '../../src/exercise/typings.ts'
@@ -24,7 +24,7 @@ const writeAll = folder => {
     prepareWorkspace(exercise, folder)
     writeFileSync(
       join(folder, `${exercise.id}.solution.ts`),
-      adaptForWorkspace(exerciseFileName(exercise), exercise.files.solution),
+      adaptForWorkspace(exerciseFileStem(exercise), exercise.files.solution),
     )
   }
 }
@@ -47,7 +47,7 @@ it("the starters, our solutions and the machines type-check in a learner's folde
   writeAll(folder)
   // These are as earlier versions wrote them: checked, and with imports that have no extension.
   for (const exercise of exercises) {
-    const [name, { text }] = [exerciseFileName(exercise), exercise.files.machines]
+    const [name, { text }] = [exerciseFileStem(exercise), exercise.files.machines]
     writeFileSync(join(folder, `${name}.machines.ts`), text.replace('./messages', `./${name}.messages`))
   }
   expect(typeErrors(folder)).toEqual([])

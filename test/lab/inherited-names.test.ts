@@ -33,7 +33,7 @@ describe.each(['constructor', 'toString', 'valueOf', '__proto__'])('the name %s'
     for (const text of [`${name}=local`, `reads=${name}`])
       expect(() => parseKnobSettings(text, raftLab.names)).toThrow(`"${name}" is not a`)
     expect(() => labWith({ roles: { store: { protocol: 'raft', config: { [name]: 1 } } } })).toThrow(`"${name}"`)
-    expect(raftLab.words[name]).toBeUndefined()
+    expect(raftLab.valueLabels[name]).toBeUndefined()
   })
 })
 

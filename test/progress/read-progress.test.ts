@@ -72,12 +72,12 @@ test.each(['', '\ufeff'])('events that were joined by %j and no newline are both
   ]
   expect(parseJournal(lines.map(line => JSON.stringify(line)).join(joint))).toEqual<Journal>({
     records: lines,
-    damaged: 0,
+    unreportedDamagedLineCount: 0,
   })
 })
 
 test.each(['[\n{"id": "a",\n"kind": "x"}\n]', '{"id":"a","kind":"x", }\n'])('the edited export %j is read', text => {
-  expect(parseProgressFile(text)).toEqual<Journal>({ records: [{ id: 'a', kind: 'x' }], damaged: 0 })
+  expect(parseProgressFile(text)).toEqual<Journal>({ records: [{ id: 'a', kind: 'x' }], unreportedDamagedLineCount: 0 })
 })
 
 test('events of a later version are kept, with members that this one does not know', () => {

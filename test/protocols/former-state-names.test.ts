@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { resolveLab } from '../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { FORMER_STATE_NAMES, withCurrentFieldNames } from '../../src/protocols/former-state-names.ts'
+import { FORMER_STATE_FIELD_NAMES, withCurrentFieldNames } from '../../src/protocols/former-state-names.ts'
 import { registry } from '../lab/mini-labs.ts'
 
 const stateAfter = (protocol: string, script: string) => {
@@ -35,5 +35,5 @@ test('every field that has former names is still declared by a protocol', () => 
     .map(file => readFileSync(join('src/protocols', file), 'utf8'))
     .join('\n')
   const declared = new Set(source.match(/\b\w+(?=\??:)/g))
-  expect(Object.keys(FORMER_STATE_NAMES).filter(field => !declared.has(field))).toEqual([])
+  expect(Object.keys(FORMER_STATE_FIELD_NAMES).filter(field => !declared.has(field))).toEqual([])
 })

@@ -60,7 +60,11 @@ describe.each([...protocolsByName])('%s', (name, { protocol, options, summary })
 test.each(listLabs(bundledCourse).map(({ name }) => name))('the states in the lab %s stay plain JSON', name => {
   const lab = findLab(bundledCourse, name)
   const commands = parseScript(lab.keys.map(({ letter }, at) => `${letter}@${500 + 100 * at}`).join(' '), lab.names)
-  const { spec, world } = runLab(lab, { commands, untilUs: 2_000_000 }, { findings: [], incrementalChecks: false })
+  const { spec, world } = runLab(
+    lab,
+    { commands, untilUs: 2_000_000 },
+    { findings: [], tracksGoalsAndLinearizability: false },
+  )
   expect(spec.nodes.flatMap(({ id, protocol }) => nonJsonFields(world.nodes[id]?.state, protocol.name))).toEqual([])
 })
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { distributionQuantileMs, sampleFromUniformMs, sampleUs } from '../../src/sim/distribution.ts'
+import { distributionQuantileMs, sampleDistributionMs, sampleUs } from '../../src/sim/distribution.ts'
 import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from '../../src/sim/random.ts'
 import type { Distribution } from '../../src/sim/spec.ts'
 
@@ -7,7 +7,7 @@ const samples = (distribution: Distribution, count = 40_000): number[] => {
   const subject = randomSubstreamOf('n1>n2')
   const drawn: number[] = []
   for (let k = 1; k <= count; k++)
-    drawn.push(sampleFromUniformMs(distribution, sampleUniform(11, RANDOM_STREAMS.latency, subject, k)))
+    drawn.push(sampleDistributionMs(distribution, sampleUniform(11, RANDOM_STREAMS.latency, subject, k)))
   return drawn.sort((a, b) => a - b)
 }
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length

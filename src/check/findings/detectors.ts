@@ -4,7 +4,7 @@ import { dirtyReadDetector } from './dirty-read.ts'
 import { disagreementDetector } from './disagreement.ts'
 import { convergedDetector, divergedDetector } from './diverged.ts'
 import { duplicateAppliedDetector } from './duplicate-applied.ts'
-import { type DetectorWithSkipHint, skippingSendAndTimerEvents } from './event-skipping.ts'
+import { type EventSkippingDetector, skippingSendAndTimerEvents } from './event-skipping.ts'
 import { falseSuspicionDetector } from './false-suspicion.ts'
 import { invariantBrokenDetector } from './invariant-broken.ts'
 import { lostUpdateDetector } from './lost-update.ts'
@@ -17,7 +17,7 @@ import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
 /** Detectors that are not wrapped here may define `needsAllEventsFromUs` themselves. */
-const detectorsByName: { readonly [name in FindingName]: DetectorWithSkipHint } = {
+const detectorsByName: { readonly [name in FindingName]: EventSkippingDetector } = {
   'stale-read': skippingSendAndTimerEvents(staleReadDetector),
   'new-then-old': skippingSendAndTimerEvents(newThenOldDetector),
   'acked-write-lost': ackedWriteLostDetector,
@@ -40,4 +40,4 @@ const detectorsByName: { readonly [name in FindingName]: DetectorWithSkipHint } 
  * All detectors, in the order in which findings and their definitions are listed to the user. Their state types are
  * erased, so the caller must take care to give each detector only its own state.
  */
-export const allDetectors: readonly DetectorWithSkipHint[] = Object.values(detectorsByName)
+export const allDetectors: readonly EventSkippingDetector[] = Object.values(detectorsByName)

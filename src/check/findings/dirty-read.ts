@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { describeOperation, formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
+import { describeOperation, formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { valueWrittenBy } from './run-notes.ts'
 import { createWriteOutcomeDetector } from './write-outcomes.ts'
 
@@ -45,6 +45,6 @@ export const dirtyReadDetector = createWriteOutcomeDetector({
       source === undefined
         ? ''
         : ` ${toDisplayName(source.client)} ${describeOperation(source)}, but no live replica still holds that or a value derived from it.`
-    return `${toDisplayName(client)} read ${toShortText(key)}=${formatValue(read?.output)} ${secondsFormat.at(clientOpEndedUs)}.${from}`
+    return `${toDisplayName(client)} read ${sanitizeAndElide(key)}=${formatValue(read?.output)} ${secondsFormat.at(clientOpEndedUs)}.${from}`
   },
 })

@@ -1,9 +1,9 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { FindingName } from '../finding.ts'
-import { secondsFormat, toShortText } from '../format.ts'
+import { sanitizeAndElide, secondsFormat } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
-import type { DetectorWithSkipHint } from './event-skipping.ts'
+import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
 import { committedLiveCopiesOf, copiesAgree, type ServerCopy, touchedKeys } from './replica-convergence.ts'
@@ -81,7 +81,7 @@ const hasConflict = (copies: readonly ServerCopy[], predecessors: WritePredecess
 const describeCopies = (copies: readonly ServerCopy[]): string => {
   const holders = new Map<string, NodeId[]>()
   for (const { node, value } of copies) holders.set(value, [...(holders.get(value) ?? []), node])
-  return [...holders].map(([value, nodes]) => `${toShortText(value)} on ${nodes.join(', ')}`).join('; ')
+  return [...holders].map(([value, nodes]) => `${sanitizeAndElide(value)} on ${nodes.join(', ')}`).join('; ')
 }
 
 const createFinding = (
@@ -100,8 +100,8 @@ const createFinding = (
   final: true,
   evidence:
     name === 'diverged'
-      ? `The copies of ${toShortText(key)} differ ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`
-      : `All live copies of ${toShortText(key)} are equal again ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`,
+      ? `The copies of ${sanitizeAndElide(key)} differ ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`
+      : `All live copies of ${sanitizeAndElide(key)} are equal again ${secondsFormat.at(context.nowUs)}: ${describeCopies(copies)}.`,
 })
 
 /**
@@ -207,7 +207,7 @@ const initial: DivergenceState = {
  * Detects servers that are up and hold different values for a key. A difference does not count if it is only due to an
  * update that is still in flight.
  */
-export const divergedDetector: DetectorWithSkipHint<DivergenceState> = {
+export const divergedDetector: EventSkippingDetector<DivergenceState> = {
   name: 'diverged',
   definition:
     'Live servers hold different values for a key, and not just because an update is in flight: they accepted concurrent writes, or one stayed behind for the whole settling time, with no faults and no messages in flight.',
@@ -218,7 +218,7 @@ export const divergedDetector: DetectorWithSkipHint<DivergenceState> = {
 }
 
 /** Detects that the servers that are up agree again after a divergence, with nothing in flight to change that. */
-export const convergedDetector: DetectorWithSkipHint<DivergenceState> = {
+export const convergedDetector: EventSkippingDetector<DivergenceState> = {
   name: 'converged',
   definition:
     'After a divergence, all live servers hold the same values again, no fault is active and no message in flight could change them.',

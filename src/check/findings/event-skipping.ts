@@ -10,7 +10,7 @@ export const onlySendsAndSetsTimers = ({ cause, effects }: TraceEvent): boolean 
   effects.every(({ type }) => type === 'sent' || type === 'timer-set')
 
 /** A detector that can tell the run which events it does not need to see, which saves time. */
-export interface DetectorWithSkipHint<State = unknown> extends Detector<State> {
+export interface EventSkippingDetector<State = unknown> extends Detector<State> {
   /**
    * The simulation time from which `observe` must be called for every event. The default is 0.
    *
@@ -24,7 +24,7 @@ export interface DetectorWithSkipHint<State = unknown> extends Detector<State> {
  * Lets the run skip, for this detector, every event in which a node only sends messages and sets timers. This suits a
  * detector that reads only operations, faults and notes (`Outbox.note`).
  */
-export const skippingSendAndTimerEvents = (detector: Detector): DetectorWithSkipHint => ({
+export const skippingSendAndTimerEvents = (detector: Detector): EventSkippingDetector => ({
   ...detector,
   needsAllEventsFromUs: () => Infinity,
 })

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
+import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import type { MinimumSumInvariant, RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type AppliedWriteReport, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
@@ -44,7 +44,7 @@ const createFinding = (
     ops: [change.op],
     final: true,
     evidence:
-      `${toDisplayName(change.node)} had ${rule.keys.map(toShortText).join(' + ')} = ${formatValue(sum)} ${secondsFormat.at(context.nowUs)}, ` +
+      `${toDisplayName(change.node)} had ${rule.keys.map(sanitizeAndElide).join(' + ')} = ${formatValue(sum)} ${secondsFormat.at(context.nowUs)}, ` +
       `but it must be at least ${formatValue(rule.atLeast)}.`,
   }
   return finding

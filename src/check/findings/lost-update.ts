@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
+import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { casInput, isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
 import { transactionAccessesOf } from '../transaction.ts'
@@ -76,7 +76,7 @@ const detect = (
     ops: [conflicting.op.id, op.id],
     final: true,
     evidence:
-      `${toDisplayName(conflicting.op.client)} and ${toDisplayName(op.client)} both built on ${toShortText(key)}=${formatValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
+      `${toDisplayName(conflicting.op.client)} and ${toDisplayName(op.client)} both built on ${sanitizeAndElide(key)}=${formatValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
       `(${secondsFormat.at(conflicting.op.returnedUs ?? 0)} and ${secondsFormat.at(op.returnedUs ?? 0)}): one of the two is lost.`,
   }
 }

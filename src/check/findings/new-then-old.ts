@@ -2,7 +2,7 @@ import type { RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
+import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
@@ -142,7 +142,7 @@ const detect = (state: NewThenOldState, read: Operation, context: RunContext, at
     ops: [earlierRead.id, read.id],
     final: true,
     evidence:
-      `${toDisplayName(earlierRead.client)} read ${toShortText(read.key)}=${formatValue(earlierRead.output)} ${secondsFormat.at(earlierRead.returnedUs ?? 0)}. ` +
+      `${toDisplayName(earlierRead.client)} read ${sanitizeAndElide(read.key)}=${formatValue(earlierRead.output)} ${secondsFormat.at(earlierRead.returnedUs ?? 0)}. ` +
       `${toDisplayName(read.client)} asked after that, ${secondsFormat.at(read.invokedUs)}, and read the older ${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}.`,
   }
 }

@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Detector } from '../finding.ts'
-import { secondsFormat, toDisplayName, toShortText } from '../format.ts'
+import { sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
@@ -66,7 +66,7 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
         key,
         ops: [before.highestOp, op],
         final: true,
-        evidence: `${toDisplayName(node)} carried out ${toShortText(op)} ${secondsFormat.at(event.atUs)}, after ${toShortText(before.highestOp)}, which ${toDisplayName(client)} had sent later.`,
+        evidence: `${toDisplayName(node)} carried out ${sanitizeAndElide(op)} ${secondsFormat.at(event.atUs)}, after ${sanitizeAndElide(before.highestOp)}, which ${toDisplayName(client)} had sent later.`,
       })
     }
     return appliedByServerAndClient === state.appliedByServerAndClient && findings === state.findings

@@ -2,10 +2,10 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Finding } from '../finding.ts'
-import { secondsFormat, toDisplayName, toShortText } from '../format.ts'
+import { sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
-import type { DetectorWithSkipHint } from './event-skipping.ts'
+import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 
@@ -78,7 +78,7 @@ const currentServerOf = (client: NodeId, context: RunContext): NodeId | undefine
 }
 
 const describeRequest = (op: Operation): string =>
-  `${op.kind === 'txn' ? 'transaction' : op.kind} of ${toShortText(op.key)}`
+  `${op.kind === 'txn' ? 'transaction' : op.kind} of ${sanitizeAndElide(op.key)}`
 
 /**
  * The servers that were unavailable, in the sense of the CAP theorem, for an operation that failed or got no response.
@@ -120,7 +120,7 @@ const detect = (
   const gaveUpUs = op.gaveUpUs ?? null
   const how =
     op.outcome === 'fail'
-      ? `was refused ${secondsFormat.at(op.returnedUs ?? context.nowUs)}${op.reason === undefined ? '' : ` (${toShortText(op.reason)})`}`
+      ? `was refused ${secondsFormat.at(op.returnedUs ?? context.nowUs)}${op.reason === undefined ? '' : ` (${sanitizeAndElide(op.reason)})`}`
       : gaveUpUs !== null || !context.ended
         ? `got no answer before ${toDisplayName(op.client)} gave up ${secondsFormat.at(gaveUpUs ?? context.nowUs)}`
         : `had no answer at the end of the run, ${secondsFormat.at(context.nowUs)}`
@@ -147,7 +147,7 @@ const without = (openRequests: AvailabilityState['openRequests'], id: RequestId)
  * Detects a violation of availability in the sense of the CAP theorem: a server that was up throughout did not serve a
  * request. Refusing means an error reply, or no reply before the client gives up.
  */
-export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> = {
+export const refusedAtLiveNodeDetector: EventSkippingDetector<AvailabilityState> = {
   name: 'refused-at-live-node',
   definition:
     'A request reached a server that was up the whole time, but was refused, or still had no answer when the client gave up.',
@@ -172,7 +172,7 @@ export const refusedAtLiveNodeDetector: DetectorWithSkipHint<AvailabilityState> 
       const finding = detect(op, request, current, context, event.index)
       if (finding !== undefined) findings = appendFinding(findings, finding)
     }
-    if (context.ended && !context.isCutOff && !hasSeenEndOfRun) {
+    if (context.ended && !context.endedWithEventsPending && !hasSeenEndOfRun) {
       hasSeenEndOfRun = true
       for (const [id, request] of openRequests) {
         const op = context.history.findLast(candidate => candidate.id === id)

@@ -1,7 +1,7 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, secondsFormat, toDisplayName, toShortText } from '../format.ts'
+import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
@@ -66,7 +66,7 @@ const detect = (read: Operation, overwriter: Operation, context: RunContext, atI
     ops: [read.id, overwriter.id, ...(source === undefined ? [] : [source.id])],
     final: true,
     evidence:
-      `${toDisplayName(read.client)} read ${toShortText(read.key)}=${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
+      `${toDisplayName(read.client)} read ${sanitizeAndElide(read.key)}=${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
       `${toDisplayName(overwriter.client)}'s write of ${formatValue(JSON.parse(valueWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${secondsFormat.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
   }
 }

@@ -3,7 +3,7 @@ import type { Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Finding, FindingName } from '../finding.ts'
 import type { RunContext } from '../run-context.ts'
-import type { DetectorWithSkipHint } from './event-skipping.ts'
+import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 import {
@@ -163,7 +163,7 @@ const checkTrackedWrites = (
     )
     if (!isFinding) continue
     // Report nothing new if the run ended before the replicas came to rest, because the write's fate was still open.
-    if (reported === undefined && context.isCutOff && !isQuiescent(context)) continue
+    if (reported === undefined && context.endedWithEventsPending && !isQuiescent(context)) continue
     const base = reported ?? createFinding(options, write, context, atIndex, isFinal)
     const finding = base.final === isFinal ? base : { ...base, final: isFinal }
     if (!finding.final) tentative = [...tentative, finding]
@@ -188,7 +188,7 @@ const newlyTrackedWrites = (
   context: RunContext,
 ): readonly TrackedWriteState[] => {
   const completed = completedOperationsOf(event, context)
-  const includesPending = context.ended && !state.ended && !context.isCutOff
+  const includesPending = context.ended && !state.ended && !context.endedWithEventsPending
   const ops = includesPending ? [...completed, ...context.history.filter(op => op.returnedUs === null)] : completed
   if (ops.length === 0) return []
   return ops
@@ -207,7 +207,7 @@ const newlyTrackedWrites = (
  */
 export const createWriteOutcomeDetector = (
   options: WriteOutcomeDetectorOptions,
-): DetectorWithSkipHint<WriteOutcomeDetectorState> => ({
+): EventSkippingDetector<WriteOutcomeDetectorState> => ({
   name: options.name,
   definition: options.definition,
   initial: {

@@ -103,7 +103,7 @@ export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, cont
  */
 export const settledAtUs = (state: WriteSurvival, clientOpEndedUs: number, context: RunContext): number | undefined => {
   if (state.faultFreeSinceUs === null || context.faulty) return undefined
-  return context.ended && !context.isCutOff
+  return context.ended && !context.endedWithEventsPending
     ? Math.min(context.nowUs, clientOpEndedUs)
     : Math.max(state.faultFreeSinceUs, clientOpEndedUs) + context.settlingUs
 }

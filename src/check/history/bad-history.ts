@@ -1,4 +1,4 @@
-import { toPrintable } from '../format.ts'
+import { replaceUnprintable } from '../format.ts'
 
 /**
  * A history file that cannot be parsed or checked. The message is `file:line: reason`, or `file: reason` without a
@@ -13,7 +13,7 @@ export class BadHistory extends Error {
   readonly reason: string
 
   constructor(file: string, line: number | undefined, reason: string) {
-    super(`${toPrintable(file)}${line === undefined ? '' : `:${line}`}: ${reason}`)
+    super(`${replaceUnprintable(file)}${line === undefined ? '' : `:${line}`}: ${reason}`)
     this.file = file
     this.line = line
     this.reason = reason

@@ -1,4 +1,4 @@
-import { toShortText } from '../format.ts'
+import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 
 /** A value of EDN, Clojure's data notation, with the line on which it starts. A vector is read as a `list`. */
@@ -97,7 +97,7 @@ export class EdnReader {
         this.#fail(
           rest.startsWith('"')
             ? 'a string is not closed'
-            : `cannot read ${toShortText(rest)} as ${this.#syntax.toUpperCase()}`,
+            : `cannot read ${sanitizeAndElide(rest)} as ${this.#syntax.toUpperCase()}`,
         )
       }
       const line = this.#line

@@ -1,4 +1,4 @@
-import { toShortText } from '../format.ts'
+import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { stripTags } from './edn.ts'
 import { ednText, ednToName } from './edn-json.ts'
@@ -31,7 +31,7 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
   const response = okCompletionOf(pair)
   const end = response && splitTuple(response, independent, file)
   if (end?.key !== undefined && (invocation.key === undefined || ednText(end.key) !== ednText(invocation.key))) {
-    const called = `process ${toShortText(ednText(invocation.process))} called ${invocation.f} at line ${invocation.line}`
+    const called = `process ${sanitizeAndElide(ednText(invocation.process))} called ${invocation.f} at line ${invocation.line}`
     throw new BadHistory(file, end.line, `${called}, but this answers ${end.f} of another key`)
   }
   return { ...pair, invocation, completion: end ?? pair.completion }

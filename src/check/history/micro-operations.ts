@@ -1,4 +1,4 @@
-import { toShortText } from '../format.ts'
+import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn } from './edn.ts'
 import { ednText } from './edn-json.ts'
@@ -46,7 +46,7 @@ export const markTransactions = (pairs: readonly EntryPair[]): readonly EntryPai
 
 const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: string): readonly MicroOperation[] => {
   const rejectMalformed = (found: Edn): never => {
-    const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${toShortText(ednText(found))}`
+    const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${sanitizeAndElide(ednText(found))}`
     throw new BadHistory(file, line, reason)
   }
   return (listItemsOf(list) ?? rejectMalformed(list)).map(step => {
@@ -54,7 +54,11 @@ const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: strin
     if (name === undefined || key === undefined) return rejectMalformed(step)
     const f = keywordNameOf(name)
     if (!isReadStep(f) && !isWriteStep(f))
-      throw new BadHistory(file, line, `a transaction may read (:r) and write (:w) registers, not :${toShortText(f)}`)
+      throw new BadHistory(
+        file,
+        line,
+        `a transaction may read (:r) and write (:w) registers, not :${sanitizeAndElide(f)}`,
+      )
     if (more.length > 0 || (value === undefined && (isWriteStep(f) || type === 'ok'))) return rejectMalformed(step)
     return { f, key, value: value ?? EDN_NIL }
   })

@@ -1,6 +1,6 @@
 import type { OperationKind } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
-import { toShortText } from '../format.ts'
+import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { ednText, ednToName } from './edn-json.ts'
 import { isDefaultNemesisProcess, type JepsenEntry } from './entry.ts'
@@ -67,21 +67,24 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
       unmatchedInfoCount += 1
       continue
     }
-    if (!types.includes(type)) fail(`unknown type "${toShortText(type)}"; use one of ${types.join(', ')}`)
-    const kind = kindOf(entry) ?? fail(`unknown operation "${toShortText(f)}"; use one of ${recordedKinds.join(', ')}`)
+    if (!types.includes(type)) fail(`unknown type "${sanitizeAndElide(type)}"; use one of ${types.join(', ')}`)
+    const kind =
+      kindOf(entry) ?? fail(`unknown operation "${sanitizeAndElide(f)}"; use one of ${recordedKinds.join(', ')}`)
     const now = byLine ? line : order + 1
     if (type === 'invoke') {
       if (running)
-        fail(`process ${toShortText(process)} calls again while its call at line ${running.invocation.line} is open`)
+        fail(
+          `process ${sanitizeAndElide(process)} calls again while its call at line ${running.invocation.line} is open`,
+        )
       open.set(process, at)
       pairs.push({ kind, invocation: entry, invokedAt: now })
     } else if (running === undefined) {
       fail(
-        `process ${toShortText(process)} returns from ${f} without an open call: it returned before it was called, or twice`,
+        `process ${sanitizeAndElide(process)} returns from ${f} without an open call: it returned before it was called, or twice`,
       )
     } else if (running.kind !== kind) {
       fail(
-        `process ${toShortText(process)} called ${running.kind} at line ${running.invocation.line}, but this answers ${f}`,
+        `process ${sanitizeAndElide(process)} called ${running.kind} at line ${running.invocation.line}, but this answers ${f}`,
       )
     } else {
       open.delete(process)

@@ -1,4 +1,4 @@
-import { toShortText } from '../format.ts'
+import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { type Edn, EdnReader, type EdnSyntax, stripTags } from './edn.ts'
 import { ednToName } from './edn-json.ts'
@@ -36,7 +36,7 @@ const entryOf = (fields: Fields, line: number, file: string): JepsenEntry => {
     f: keywordNameOf(requireField('f')),
     key: fields.get('key'),
     value: fields.get('value'),
-    error: isNonNil(error) ? toShortText(ednToName(error)) : undefined,
+    error: isNonNil(error) ? sanitizeAndElide(ednToName(error)) : undefined,
   }
 }
 

@@ -1,4 +1,4 @@
-import { toShortText } from '../format.ts'
+import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { type Edn, EdnReader, parseEdnAtom } from './edn.ts'
 import { ednToName } from './edn-json.ts'
@@ -44,11 +44,11 @@ export const looksLikeHistoryTxt = (text: string): boolean =>
 const errorOf = (f: string, text: string, file: string): string | undefined => {
   try {
     const [value, after, ...more] = new EdnReader(text, file).values()
-    if (more.length > 0) return toShortText(text.slice(text.indexOf('\t') + 1))
+    if (more.length > 0) return sanitizeAndElide(text.slice(text.indexOf('\t') + 1))
     const error = after ?? (f === 'cas' && value?.is !== 'list' && value?.is !== 'tagged' ? value : undefined)
-    return isNonNil(error) ? toShortText(ednToName(error)) : undefined
+    return isNonNil(error) ? sanitizeAndElide(ednToName(error)) : undefined
   } catch {
-    return toShortText(text)
+    return sanitizeAndElide(text)
   }
 }
 
@@ -58,7 +58,7 @@ const firstValue = (text: string, line: number, file: string): Edn | undefined =
     return value
   } catch (error) {
     if (!(error instanceof BadHistory)) throw error
-    throw new BadHistory(file, line, `cannot read the value ${toShortText(text)}; complete or remove the line`)
+    throw new BadHistory(file, line, `cannot read the value ${sanitizeAndElide(text)}; complete or remove the line`)
   }
 }
 
@@ -67,7 +67,7 @@ const entryOf = (row: string, line: number, file: string): JepsenEntry => {
   const process = parseEdnAtom(name, line)
   if (isDefaultNemesisProcess(process)) return { line, process, type: 'info', f }
   if (type === undefined || (type === 'ok' && (f === 'read' || f === 'get') && rest === '')) {
-    const found = toShortText(row.replace(/\s+/g, ' '))
+    const found = sanitizeAndElide(row.replace(/\s+/g, ' '))
     throw new BadHistory(file, line, `"${found}" is not an operation like "0 :ok :read 1"; complete or remove the line`)
   }
   // Ignore the value of an :info, because older logs put the error (`:timed-out`) there.

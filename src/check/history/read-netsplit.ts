@@ -2,7 +2,7 @@ import { nodeId, type RequestId } from '../../kernel/ids.ts'
 import type { Json, JsonObject } from '../../kernel/json.ts'
 import type { History, Operation, Outcome } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
-import { formatValue, toShortText } from '../format.ts'
+import { formatValue, sanitizeAndElide } from '../format.ts'
 import { type ModelName, objectModels } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
 
@@ -20,7 +20,7 @@ const parse = (text: string, file: string): Json => {
     throw new BadHistory(
       file,
       line,
-      `not valid JSON: ${toShortText(message.replace(/ in JSON at position.*$| \(line.*$/, ''))}`,
+      `not valid JSON: ${sanitizeAndElide(message.replace(/ in JSON at position.*$| \(line.*$/, ''))}`,
     )
   }
 }
@@ -120,7 +120,7 @@ export const readNetsplitHistory = (
       throw new BadHistory(
         file,
         line,
-        `operation ${index + 1}${typeof id === 'string' ? ` (${toShortText(id)})` : ''}: ${reason}`,
+        `operation ${index + 1}${typeof id === 'string' ? ` (${sanitizeAndElide(id)})` : ''}: ${reason}`,
       )
     }
     const op = operationOf(value, fail)

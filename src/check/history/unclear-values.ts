@@ -1,4 +1,4 @@
-import { toShortText } from '../format.ts'
+import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { ednText } from './edn-json.ts'
@@ -49,11 +49,11 @@ export const rejectUnclearValues = (
     // invocations.
     const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && ednText(argument) !== ednText(value)) {
-      const reason = `this ${kind} is called with ${toShortText(ednText(argument))}; call it with nil, or as a transaction [[:r key nil]]`
+      const reason = `this ${kind} is called with ${sanitizeAndElide(ednText(argument))}; call it with nil, or as a transaction [[:r key nil]]`
       throw new BadHistory(file, invocation.line, reason)
     }
     if (kind === 'add' && isNonNil(invocation.value) && ednText(argument) !== ednText(value)) {
-      const reason = `this add is called with ${toShortText(ednText(argument))} but returns another value; record what was added in both entries`
+      const reason = `this add is called with ${sanitizeAndElide(ednText(argument))} but returns another value; record what was added in both entries`
       throw new BadHistory(file, line, reason)
     }
     if (isRead && transactional && (invocation.key === undefined || keyed)) {
@@ -64,7 +64,7 @@ export const rejectUnclearValues = (
     if (!appendedObjects.has(object)) continue
     if (kind !== 'append' && !types.has(object)) types.set(object, value.is)
     if (partsOf(value) !== undefined || (kind !== 'append' && types.get(object) !== value.is)) {
-      const reason = `append joins strings, but this key also holds other values (here ${toShortText(ednText(value))}); record them all as strings`
+      const reason = `append joins strings, but this key also holds other values (here ${sanitizeAndElide(ednText(value))}); record them all as strings`
       throw new BadHistory(file, line, reason)
     }
   }

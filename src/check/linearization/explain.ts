@@ -5,10 +5,10 @@ import { explainAbortedRead } from '../aborted-read.ts'
 import {
   describeOperation,
   formatValue,
+  sanitizeAndElide,
   secondsFormat,
   type TimeFormat,
   toDisplayName,
-  toShortText,
 } from '../format.ts'
 import { casInput, isCasMismatch, type ObjectState } from '../model.ts'
 import type { Subhistory } from '../subhistory.ts'
@@ -120,7 +120,7 @@ export const explainConflict = (
   subhistory: Subhistory,
   timeFormat: TimeFormat = secondsFormat,
 ): string => {
-  const where = subhistory.key === '' ? '' : ` (key ${toShortText(subhistory.key)})`
+  const where = subhistory.key === '' ? '' : ` (key ${sanitizeAndElide(subhistory.key)})`
   const when = culprit.returnedUs === null ? '' : ` ${timeFormat.at(culprit.returnedUs)}`
   const opening = `${toDisplayName(culprit.client)} ${describeOperation(culprit)}${where}${when}, asked ${timeFormat.at(culprit.invokedUs)}.`
   const overwriter = overwriterOf(culprit, prefix, subhistory)

@@ -1,7 +1,7 @@
 import { allLessons } from '../../course/catalogue/course.ts'
 import { findPage, formatPageChoices, type Lesson } from '../../course/lesson/lesson.ts'
+import { type CourseWatcher, courseFolderWatcher } from '../../course/loading/course-watcher.ts'
 import type { Course } from '../../course/loading/load.ts'
-import { type CourseWatcher, watchLessons } from '../../course/loading/watch-lessons.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { ChosenCourse } from '../../course/workshop/chosen-course.ts'
 import type { AppStart } from '../../tutor/start-app.ts'
@@ -89,7 +89,7 @@ export const resolveLearnTarget = async (
   return {
     course: chosen,
     start: startInCourse(chosen, request),
-    watcher: watchLessons(contentPathOf(name), chosen, read),
+    watcher: courseFolderWatcher(contentPathOf(name), chosen, read),
   }
 }
 

@@ -105,7 +105,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
  */
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
-    const { listCheckableParts } = await import('./lesson/check-lessons.ts')
+    const { partsToCheckWithUiRules: listCheckableParts } = await import('./lesson/check-lessons.ts')
     return listCheckableParts(folder, openCompiledCourse(contentFolder))
   } catch (error) {
     if (error instanceof ContentError) return error

@@ -2,7 +2,7 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
 import { Session } from '../../lab/session/session.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import type { AtlasPreset } from './system.ts'
 
 // The atlas puts the simulation of each real system through two experiments, one with a partition and one without. In
@@ -10,16 +10,16 @@ import type { AtlasPreset } from './system.ts'
 
 interface DisplayedResponse {
   /** For example `OK`, `no answer` or `$200, stale`. */
-  readonly gets: string
+  readonly responseText: string
   /**
    * The name of a style in the theme: `bad` for a stale or lost value, and `unknown` for any request that did not
    * succeed.
    */
-  readonly tone: 'ok' | 'unknown' | 'bad'
+  readonly style: 'ok' | 'unknown' | 'bad'
 }
 
 /** A row in an experiment's table: a client's request and its response, or the closing row about lost writes. */
-export interface ExperimentResult extends DisplayedResponse {
+export interface ExperimentRow extends DisplayedResponse {
   /**
    * The phase of the experiment in which the request was sent:
    *
@@ -40,11 +40,11 @@ export interface ExperimentResult extends DisplayedResponse {
 export interface AtlasExperiment {
   /** The experiment's run, with playback positioned at its end. */
   readonly session: Session
-  readonly results: readonly ExperimentResult[]
+  readonly results: readonly ExperimentRow[]
 }
 
 interface ClientRequest {
-  readonly phase: ExperimentResult['phase']
+  readonly phase: ExperimentRow['phase']
   readonly who: 'Alice' | 'Bob'
   /** The price in dollars that this request writes. Undefined for a read. */
   readonly priceToWrite?: number
@@ -92,17 +92,19 @@ const formatPrices = (values: readonly unknown[]): string =>
     .join(' and ')
 
 const displayedResponseOf = (op: Operation | undefined, run: Session): DisplayedResponse => {
-  if (op === undefined) return { gets: 'not possible', tone: 'unknown' }
+  if (op === undefined) return { responseText: 'not possible', style: 'unknown' }
   if (op.outcome !== 'ok') {
-    if (isRead(op)) return { gets: 'fails', tone: 'unknown' }
-    return { gets: op.outcome === 'fail' ? 'refused' : 'no answer', tone: 'unknown' }
+    if (isRead(op)) return { responseText: 'fails', style: 'unknown' }
+    return { responseText: op.outcome === 'fail' ? 'refused' : 'no answer', style: 'unknown' }
   }
-  if (!isRead(op)) return { gets: 'OK', tone: 'ok' }
+  if (!isRead(op)) return { responseText: 'OK', style: 'ok' }
   const read = formatPrices([op.output].flat())
   const hasFinding = (name: 'stale-read' | 'dirty-read'): boolean =>
     run.findingsOf(name).some(({ ops }) => ops.includes(op.id))
-  if (hasFinding('stale-read')) return { gets: `${read}, stale`, tone: 'bad' }
-  return hasFinding('dirty-read') ? { gets: `${read}, then lost`, tone: 'bad' } : { gets: read, tone: 'ok' }
+  if (hasFinding('stale-read')) return { responseText: `${read}, stale`, style: 'bad' }
+  return hasFinding('dirty-read')
+    ? { responseText: `${read}, then lost`, style: 'bad' }
+    : { responseText: read, style: 'ok' }
 }
 
 /** A request that gets no response is shown on the map as of this long after it was sent. */
@@ -112,7 +114,7 @@ const requestRow = (
   { phase, who, priceToWrite }: ClientRequest,
   op: Operation | undefined,
   run: Session,
-): ExperimentResult => ({
+): ExperimentRow => ({
   phase,
   request: priceToWrite === undefined ? `${who} reads` : `${who} writes $${priceToWrite}`,
   ...displayedResponseOf(op, run),
@@ -130,17 +132,17 @@ const experimentStartMs = (lab: Lab): number => lab.openAtMs + 1
  * The row that lists the acknowledged writes that were lost. If none was, but Alice's and Bob's final reads still
  * differ, it says that one of the two prices will have to be given up.
  */
-const lostWritesRow = (session: Session, requestRows: readonly ExperimentResult[]): ExperimentResult => {
+const lostWritesRow = (session: Session, requestRows: readonly ExperimentRow[]): ExperimentRow => {
   const lostIds = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
   const lostPrices = session.history.filter(({ id }) => lostIds.includes(id)).map(({ input }) => input)
   const [aliceFinalRead, bobFinalRead] = requestRows.filter(({ phase }) => phase === 'healed')
-  const staysDiverged = aliceFinalRead?.gets !== bobFinalRead?.gets
+  const staysDiverged = aliceFinalRead?.responseText !== bobFinalRead?.responseText
   const lossText = lostPrices.length > 0 ? formatPrices(lostPrices) : staysDiverged ? 'one must go' : 'nothing'
   return {
     phase: 'healed',
     request: 'Lost after an OK',
-    gets: lossText,
-    tone: lossText === 'nothing' ? 'ok' : 'bad',
+    responseText: lossText,
+    style: lossText === 'nothing' ? 'ok' : 'bad',
     tookMs: null,
     atUs: session.lab.untilUs,
   }
@@ -191,8 +193,8 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
  * Formats a response for display. The fault-free experiment shows the latency of every successful request: `OK (20
  * ms)`. The partition experiment shows the latency only for writes that took a second or more: `OK after 3 s`.
  */
-export const formatExperimentResult = ({ phase, gets, tookMs }: ExperimentResult): string => {
-  if (tookMs === null) return gets
-  if (phase === 'no cut') return `${gets} (${tookMs} ms)`
-  return gets === 'OK' && tookMs >= 1000 ? `OK after ${Math.round(tookMs / 1000)} s` : gets
+export const formatExperimentResponse = ({ phase, responseText, tookMs }: ExperimentRow): string => {
+  if (tookMs === null) return responseText
+  if (phase === 'no cut') return `${responseText} (${tookMs} ms)`
+  return responseText === 'OK' && tookMs >= 1000 ? `OK after ${Math.round(tookMs / 1000)} s` : responseText
 }

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { type LabDefinition, labSchema, type RoleDefinition } from '../../lab/definition/lab-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
-import type { LabRunner } from '../loading/lab-runner.ts'
+import type { LabValidator } from '../loading/lab-validator.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import { partitionScript } from './experiment.ts'
@@ -126,7 +126,7 @@ const presetLab = (
 export const parseAtlas = (
   common: TextFile,
   files: readonly TextFile[],
-  labValidator: LabRunner,
+  labValidator: LabValidator,
 ): readonly AtlasSystem[] => {
   const shared = validateYaml(parseYamlFile(common.file, common.text), sharedSchema)
   return files.map(({ file, text }) => {
@@ -139,7 +139,7 @@ export const parseAtlas = (
       presets: presets.map(({ id, set, model = defaultModel, ...preset }, index) => {
         const lab = { id: `atlas/${id}`, title: `${system.name}, ${preset.setting}`, ...presetLab(shared, model, set) }
         try {
-          labValidator.check(lab)
+          labValidator.validate(lab)
         } catch (error) {
           throw error instanceof LabError ? new ContentError(yaml.locate(['presets', index]), error.message) : error
         }

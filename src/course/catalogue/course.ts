@@ -10,7 +10,7 @@ export interface OptionalPage {
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
   /** Such a page is not listed under "Going deeper", because its title would give the answer away. */
-  readonly isAnswer: boolean
+  readonly revealsPredictionAnswer: boolean
 }
 
 /** The lesson page that covers the material of a quiz question. */
@@ -32,27 +32,27 @@ export interface QuestionSet {
   readonly title: string
   /** The ids of the quiz's questions (`QuizItem`s). */
   readonly quizItems: readonly string[]
-  readonly predictions: readonly string[]
-  readonly taughtOn?: TeachingPages | undefined
+  readonly predictionIds: readonly string[]
+  readonly teachingPageByQuestion?: TeachingPages | undefined
 }
 
 export interface LessonSummary extends QuestionSet {
   readonly track: string
   readonly minutes: number
-  readonly pages: number
+  readonly mainPageCount: number
   readonly optionalPages: readonly OptionalPage[]
   /**
    * The position among all the lesson's pages, from 1, of each page that is not skipped, optional ones included. With
    * `[1, 4, 5]`, the learner's page 2 is really page 4. Set only if the lesson `isRenumbered`.
    */
-  readonly positions?: readonly number[]
+  readonly shownPagePositions?: readonly number[]
   /** A one-sentence summary, shown beside the list of lessons. */
   readonly about: string
   /** What the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
-  readonly goals: readonly string[]
+  readonly goalIds: readonly string[]
   readonly hasPuzzle: boolean
-  readonly claims: readonly string[]
+  readonly claimIds: readonly string[]
 }
 
 /** What the course index says about a track's own `quiz.yaml`. */
@@ -64,7 +64,7 @@ export interface TrackQuizSummary {
    * `pickQuizRound` gives them about half of each round.
    */
   readonly whichLessonQuestions: readonly string[]
-  readonly taughtOn: TeachingPages
+  readonly teachingPageByQuestion: TeachingPages
 }
 
 /** A group of lessons on one subject, such as `cap`, in their order. */
@@ -101,7 +101,7 @@ export const allLessons = (course: Pick<CourseIndex, 'tracks'>): readonly Lesson
  * and then one set per lesson.
  */
 export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =>
-  tracks.flatMap(({ id, lessons, quizItems = [], taughtOn }) => [
-    { id, title: 'Mixed questions', quizItems, predictions: [], taughtOn },
+  tracks.flatMap(({ id, lessons, quizItems = [], teachingPageByQuestion }) => [
+    { id, title: 'Mixed questions', quizItems, predictionIds: [], teachingPageByQuestion },
     ...lessons,
   ])

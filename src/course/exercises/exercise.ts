@@ -51,7 +51,7 @@ export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId?: str
   lookup(ruleTips, brokenRuleId ?? '') ?? tips
 
 /** The name of the learner's file without `.ts`. All exercises of a project use the same file. */
-export const exerciseFileName = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
+export const exerciseFileStem = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
 /** A sample solution for testing the judge. `breaks` is the rule that it must break, or null if it must pass. */
 export interface SampleSolution extends TextFile {

@@ -1,6 +1,6 @@
 import type * as z from 'zod'
 import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
-import { type Exercise, exerciseFileName } from './exercise.ts'
+import { type Exercise, exerciseFileStem } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
 /**
@@ -15,7 +15,7 @@ export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.i
   const definition = validateYaml({ ...yaml, value: { ...inherited, ...(yaml.value as object) } }, exerciseSchema)
   return {
     ...definition,
-    file: exerciseFileName(previous),
+    file: exerciseFileStem(previous),
     rules: { ...previous.rules, ...definition.rules },
     ruleTips: { ...previous.ruleTips, ...definition.ruleTips },
     ...(definition.outline && { outline: { ...previous.outline, ...definition.outline } }),

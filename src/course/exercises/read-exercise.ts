@@ -43,11 +43,11 @@ const mapPositionsOf = ({ machines, map }: ExerciseDefinition, yaml: YamlFile): 
   try {
     return resolveMap(
       map,
-      Object.entries(machines).map(([id, { runs, client, at }]) => ({
+      Object.entries(machines).map(([id, { runs, client, at: homeServer }]) => ({
         id: nodeId(id),
         role: runs,
         kind: client ? 'client' : 'server',
-        at: at === undefined ? null : nodeId(at),
+        homeServer: homeServer === undefined ? null : nodeId(homeServer),
       })),
     )
   } catch (error) {

@@ -1,7 +1,7 @@
 import { toDisplayName } from '../../check/format.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { type LaneEvent, laneEvents } from '../../lab/story/lane-events.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import { runForQuestion } from './run-for-question.ts'
 import type { SeededRandom } from './seeded-random.ts'
 

@@ -3,15 +3,15 @@ import type { GeneratedQuestion, QuestionGenerator } from './generated-question.
 import type { GeneratedQuestionKind } from './kinds.ts'
 import { linearizabilityQuestionGenerator } from './linearizable-question.ts'
 import { phoneLogQuestionGenerator } from './phone-log-question.ts'
-import { readValueQuestionGenerator } from './what-reads-question.ts'
-import { survivingWriteQuestionGenerator } from './what-survives-question.ts'
-import { partitionedWriteQuestionGenerator } from './who-accepts-question.ts'
+import { whatReadsQuestionGenerator } from './what-reads-question.ts'
+import { whatSurvivesQuestionGenerator } from './what-survives-question.ts'
+import { whoAcceptsQuestionGenerator } from './who-accepts-question.ts'
 
 export const QUESTION_GENERATORS: readonly QuestionGenerator[] = [
   linearizabilityQuestionGenerator,
-  partitionedWriteQuestionGenerator,
-  readValueQuestionGenerator,
-  survivingWriteQuestionGenerator,
+  whoAcceptsQuestionGenerator,
+  whatReadsQuestionGenerator,
+  whatSurvivesQuestionGenerator,
   concurrentEventsQuestionGenerator,
   phoneLogQuestionGenerator,
 ]

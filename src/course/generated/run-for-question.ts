@@ -11,5 +11,5 @@ export const runForQuestion = (lab: Lab, script: string, seed: number, keepTrace
   runLab(
     lab,
     { seed, commands: parseScript(script, lab.names) },
-    { findings: [], incrementalChecks: false, trace: keepTrace },
+    { findings: [], tracksGoalsAndLinearizability: false, trace: keepTrace },
   )

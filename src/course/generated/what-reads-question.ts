@@ -1,7 +1,7 @@
 import { secondsFormat } from '../../check/format.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runForQuestion } from './run-for-question.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -18,7 +18,7 @@ const MIN_ARRIVAL_GAP_MS = 12
  * The setup of the question "What will this read return?" Three replicas have fixed, symmetric one-way latencies. Alice
  * writes at n1 with W = 1, and then Bob reads at `coordinator` with R = `r`.
  */
-export interface ReadQuestionSetup {
+export interface WhatReadsSetup {
   readonly n1ToN2Ms: number
   readonly n1ToN3Ms: number
   readonly n2ToN3Ms: number
@@ -33,7 +33,7 @@ export interface ReadQuestionSetup {
  * the fastest `r` replies wins. Returns null if two arrivals whose order could decide the answer are less than
  * `MIN_ARRIVAL_GAP_MS` apart.
  */
-export const expectedReadValue = (setup: ReadQuestionSetup): 1 | 2 | null => {
+export const expectedReadValue = (setup: WhatReadsSetup): 1 | 2 | null => {
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
   const toOtherReplicaMs = setup.coordinator === 'n2' ? setup.n1ToN3Ms : setup.n1ToN2Ms
   // The entries are for Bob's coordinator, n1 (where Alice writes) and the third replica. `writeLeadMs` is positive if
@@ -57,12 +57,12 @@ export const expectedReadValue = (setup: ReadQuestionSetup): 1 | 2 | null => {
  * A random setup for the question "What will this read return?", whose timing gives a clear answer. The seed first
  * decides whether the read should return the old value 1 or the new value 2, so that both answers are common.
  */
-export const generateReadQuestionSetup = (seed: number): ReadQuestionSetup => {
+export const generateWhatReadsSetup = (seed: number): WhatReadsSetup => {
   const wantedValue = new SeededRandom(seed, 'what reads').next() < 0.5 ? 1 : 2
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what reads ${round}`)
     const ms = (): number => random.choose([20, 40, 60, 90, 120, 160, 200, 250])
-    const setup: ReadQuestionSetup = {
+    const setup: WhatReadsSetup = {
       n1ToN2Ms: ms(),
       n1ToN3Ms: ms(),
       n2ToN3Ms: ms(),
@@ -80,7 +80,7 @@ export const generateReadQuestionSetup = (seed: number): ReadQuestionSetup => {
  * Simulates the run behind the question "What will this read return?": x is 1 everywhere, Alice writes 2 at n1, and
  * then Bob reads.
  */
-export const simulateReadQuestion = (setup: ReadQuestionSetup, seed: number): RunView => {
+export const simulateWhatReads = (setup: WhatReadsSetup, seed: number): RunView => {
   const lab = labOf({
     id: 'generated/what-reads',
     title: 'Three copies at distances',
@@ -114,7 +114,7 @@ export const simulateReadQuestion = (setup: ReadQuestionSetup, seed: number): Ru
 }
 
 /** The value that Bob read in the run, and an explanation with the time of the read and the write's travel time. */
-const describeRead = (run: RunView, setup: ReadQuestionSetup): { readonly value: Json; readonly reason: string } => {
+const describeRead = (run: RunView, setup: WhatReadsSetup): { readonly value: Json; readonly reason: string } => {
   const read = run.history.find(op => op.client === 'bob')
   if (read?.outcome !== 'ok' || read.returnedUs === null) throw new Error('the read of a question was not answered')
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
@@ -124,14 +124,14 @@ const describeRead = (run: RunView, setup: ReadQuestionSetup): { readonly value:
   return { value: read.output, reason }
 }
 
-const describeReadQuorum = (setup: ReadQuestionSetup): string =>
+const describeReadQuorum = (setup: WhatReadsSetup): string =>
   setup.r === 1
     ? `${setup.coordinator} answers from its own copy`
     : `${setup.coordinator} takes the newest of the first ${setup.r === 2 ? 'two' : 'three'} answers, including its own`
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const setup = generateReadQuestionSetup(seed)
-  const { value, reason } = describeRead(simulateReadQuestion(setup, seed), setup)
+  const setup = generateWhatReadsSetup(seed)
+  const { value, reason } = describeRead(simulateWhatReads(setup, seed), setup)
   const fresh = value === 2
   const explanation = `${reason} With R = ${setup.r}, ${describeReadQuorum(setup)}.`
   return {
@@ -178,4 +178,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "What will this read return?" The simulator supplies the answer. */
-export const readValueQuestionGenerator: QuestionGenerator = { name: 'what-reads', generate: generateQuestion }
+export const whatReadsQuestionGenerator: QuestionGenerator = { name: 'what-reads', generate: generateQuestion }

@@ -1,6 +1,6 @@
 import type { Json } from '../../kernel/json.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runForQuestion } from './run-for-question.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -9,7 +9,7 @@ import { SeededRandom } from './seeded-random.ts'
  * The setup of the question "Which write survives the merge?" Alice writes x at n1, and Bob writes x at n2. A partition
  * separates the two nodes for a while.
  */
-export interface ConflictQuestionSetup {
+export interface WhatSurvivesSetup {
   /**
    * How conflicting writes are resolved. With version vectors, a write replaces only the values that its writer had
    * read, and the others survive as siblings.
@@ -33,17 +33,13 @@ const HEAL_MS = 6000
  */
 const MIN_WRITE_GAP_MS = 200
 
-const stampsOf = ({
-  clockOffsetsMs,
-  aliceWritesAtMs,
-  bobWritesAtMs,
-}: ConflictQuestionSetup): readonly [number, number] => [
+const stampsOf = ({ clockOffsetsMs, aliceWritesAtMs, bobWritesAtMs }: WhatSurvivesSetup): readonly [number, number] => [
   aliceWritesAtMs + clockOffsetsMs[0],
   bobWritesAtMs + clockOffsetsMs[1],
 ]
 
 /** Calculates, without simulating, which of the two written values remain once the conflict has been resolved. */
-export const expectedSurvivingValues = (setup: ConflictQuestionSetup): readonly string[] => {
+export const expectedSurvivingValues = (setup: WhatSurvivesSetup): readonly string[] => {
   const [alice, bob] = setup.values
   const [first, second] = stampsOf(setup)
   if (setup.resolution === 'last-writer-wins') return [first > second ? alice : bob]
@@ -62,7 +58,7 @@ const VALUE_PAIRS = [
  * A random setup for the question "Which write survives the merge?" About half of the setups resolve the conflict by
  * last-writer-wins, and the rest use version vectors.
  */
-export const generateConflictQuestionSetup = (seed: number): ConflictQuestionSetup => {
+export const generateWhatSurvivesSetup = (seed: number): WhatSurvivesSetup => {
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what survives ${round}`)
     const between = (min: number, max: number): number => 100 * random.between(min / 100, max / 100)
@@ -109,7 +105,7 @@ export const generateConflictQuestionSetup = (seed: number): ConflictQuestionSet
  * Simulates the run behind the question "Which write survives the merge?", until the partition has healed and the two
  * nodes have merged their values.
  */
-export const simulateConflictQuestion = (setup: ConflictQuestionSetup, seed: number): RunView => {
+export const simulateWhatSurvives = (setup: WhatSurvivesSetup, seed: number): RunView => {
   const lab = labOf({
     id: 'generated/what-survives',
     title: 'Two writes meet',
@@ -157,7 +153,7 @@ const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 const clockLine = (node: string, aheadMs: number): string =>
   aheadMs === 0 ? `${node}'s clock is right.` : `${node}'s clock is ${aheadMs / 1000} s ahead.`
 
-const linesOf = (setup: ConflictQuestionSetup): readonly string[] => {
+const linesOf = (setup: WhatSurvivesSetup): readonly string[] => {
   const events: readonly (readonly [number | null, string])[] = [
     [setup.partitionAtMs, 'n1 and n2 are cut off from each other'],
     [setup.aliceWritesAtMs, `Alice writes ${setup.values[0]} at n1`],
@@ -178,7 +174,7 @@ const linesOf = (setup: ConflictQuestionSetup): readonly string[] => {
 
 type Options = GeneratedQuestion['options']
 
-const lastWriterWinsOptions = (setup: ConflictQuestionSetup, survivors: readonly Json[]): Options => {
+const lastWriterWinsOptions = (setup: WhatSurvivesSetup, survivors: readonly Json[]): Options => {
   const [alice, bob] = setup.values
   const [first, second] = stampsOf(setup).map(formatSeconds) as [string, string]
   const option = (value: string, stamp: string, otherStamp: string, isLast: boolean) => {
@@ -200,7 +196,7 @@ const lastWriterWinsOptions = (setup: ConflictQuestionSetup, survivors: readonly
   ]
 }
 
-const versionVectorOptions = (setup: ConflictQuestionSetup, survivors: readonly Json[]): Options => {
+const versionVectorOptions = (setup: WhatSurvivesSetup, survivors: readonly Json[]): Options => {
   const [alice, bob] = setup.values
   const replaced = survivors.length === 1
   const whyBothSurvive =
@@ -234,8 +230,8 @@ const versionVectorOptions = (setup: ConflictQuestionSetup, survivors: readonly 
 }
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const conflict = generateConflictQuestionSetup(seed)
-  const survivors = survivingValuesOf(simulateConflictQuestion(conflict, seed))
+  const conflict = generateWhatSurvivesSetup(seed)
+  const survivors = survivingValuesOf(simulateWhatSurvives(conflict, seed))
   const isLastWriterWins = conflict.resolution === 'last-writer-wins'
   return {
     id: `what-survives-${seed}`,
@@ -251,4 +247,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "Which write survives the merge?" The simulator supplies the answer. */
-export const survivingWriteQuestionGenerator: QuestionGenerator = { name: 'what-survives', generate: generateQuestion }
+export const whatSurvivesQuestionGenerator: QuestionGenerator = { name: 'what-survives', generate: generateQuestion }

@@ -3,7 +3,7 @@ import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { RoleDefinition } from '../../lab/definition/lab-schema.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runForQuestion } from './run-for-question.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -125,7 +125,7 @@ const chooseSides = (random: SeededRandom, nodes: readonly string[]): readonly (
  * The setup of the question "Can this side accept the write?" The side in question is `coordinatorSide`, where Alice
  * writes.
  */
-export interface PartitionQuestionSetup {
+export interface WhoAcceptsSetup {
   readonly nodes: readonly string[]
   readonly sides: readonly (readonly string[])[]
   /** The node at which Alice writes. */
@@ -138,7 +138,7 @@ export interface PartitionQuestionSetup {
  * A random setup for the question "Can this side accept the write?" It has three to six nodes, a partition, and a
  * replication scheme: Raft, a leaderless quorum or primary-backup.
  */
-export const generatePartitionQuestionSetup = (seed: number): PartitionQuestionSetup => {
+export const generateWhoAcceptsSetup = (seed: number): WhoAcceptsSetup => {
   const random = new SeededRandom(seed, 'who accepts')
   const count = random.between(3, 6)
   const nodes = Array.from({ length: count }, (_, k) => `n${k + 1}`)
@@ -155,10 +155,7 @@ const WRITE_MS = 3000
  * Simulates the run behind the question "Can this side accept the write?" The cluster is partitioned, and Alice writes
  * two seconds later.
  */
-export const simulatePartitionQuestion = (
-  { nodes, sides, coordinator, scheme }: PartitionQuestionSetup,
-  seed: number,
-): RunView => {
+export const simulateWhoAccepts = ({ nodes, sides, coordinator, scheme }: WhoAcceptsSetup, seed: number): RunView => {
   const lab = labOf({
     id: 'generated/who-accepts',
     title: 'A cut',
@@ -174,7 +171,7 @@ export const simulatePartitionQuestion = (
 
 const formatNodeList = (names: readonly string[]): string => (names.length === 0 ? 'no node' : joinWithAnd(names))
 
-const describeWrite = (run: RunView, write: Operation, setup: PartitionQuestionSetup): string => {
+const describeWrite = (run: RunView, write: Operation, setup: WhoAcceptsSetup): string => {
   const holders = run.servers.filter(node => run.view(node).values.x?.op === write.id)
   const side = `Her side has ${setup.coordinatorSide.length} of ${setup.nodes.length} nodes`
   return write.outcome === 'ok' && write.returnedUs !== null
@@ -183,9 +180,9 @@ const describeWrite = (run: RunView, write: Operation, setup: PartitionQuestionS
 }
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const setup = generatePartitionQuestionSetup(seed)
+  const setup = generateWhoAcceptsSetup(seed)
   const { nodes, sides, coordinator, scheme } = setup
-  const run = simulatePartitionQuestion(setup, seed)
+  const run = simulateWhoAccepts(setup, seed)
   const write = run.history[0]
   if (write === undefined) throw new Error(`the question ${seed} has no write`)
   const ok = write.outcome === 'ok'
@@ -217,4 +214,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "Can this side accept the write?", about a partitioned cluster. The simulator supplies the answer. */
-export const partitionedWriteQuestionGenerator: QuestionGenerator = { name: 'who-accepts', generate: generateQuestion }
+export const whoAcceptsQuestionGenerator: QuestionGenerator = { name: 'who-accepts', generate: generateQuestion }

@@ -3,9 +3,9 @@ import { parseScript } from '../../lab/language/script-text.ts'
 import { addCommand } from '../../lab/run/run-commands.ts'
 import { copyRun, type RunState } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
-import { advanceRun, advanceRunClock } from '../../lab/run/scheduler.ts'
+import { advanceClockAndEndIfDue, advanceRun } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import type { Incident } from './incident.ts'
 import { actionForDb, type OperatorAction, REMEDIES, type RemedyName, shopLab, substituteDb } from './shop.ts'
 import { type CustomerRequest, completedRequestsOf, TelemetryCollector, type TelemetryEntry } from './telemetry.ts'
@@ -91,11 +91,11 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
   const run = copyRun(simulation.run)
   const nowMs = simulation.nowMs + INCIDENT_ROUND_MS
   const script = [...commands, ...recurringCommands(simulation.incident, simulation.nowMs)].join(' ')
-  for (const command of parseScript(script, run.setup.lab.names)) addCommand(run, command)
+  for (const command of parseScript(script, run.constants.lab.names)) addCommand(run, command)
   const collector = new TelemetryCollector()
   for (let event = advanceRun(run, nowMs * 1000); event !== undefined; event = advanceRun(run, nowMs * 1000))
     if (event !== null) collector.record(event, run.world)
-  advanceRunClock(run, nowMs * 1000)
+  advanceClockAndEndIfDue(run, nowMs * 1000)
   const telemetry = [...simulation.telemetry, ...collector.entries]
   return { ...simulation, run, nowMs, telemetry, requests: completedRequestsOf(new RunView(run).history, telemetry) }
 }
@@ -106,7 +106,11 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
  */
 export const startIncidentSimulation = (incident: Incident): IncidentSimulation => {
   const { seed, cause, affectedDb, dbs, faultStartMs, falseLeads } = incident
-  const run = startRun(labOf(shopLab(dbs)), { seed, untilUs: null }, { findings: [], incrementalChecks: false })
+  const run = startRun(
+    labOf(shopLab(dbs)),
+    { seed, untilUs: null },
+    { findings: [], tracksGoalsAndLinearizability: false },
+  )
   const causeChanges =
     cause.changeLogEntry === undefined ? [] : [{ atMs: faultStartMs, description: cause.changeLogEntry }]
   const changeLog = [...falseLeads, ...causeChanges].sort((a, b) => a.atMs - b.atMs)
@@ -207,5 +211,5 @@ export const inMetricsWindow = <T extends { readonly atMs: number }>(list: reado
   list.filter(({ atMs }) => atMs > nowMs - METRICS_WINDOW_MS && atMs <= nowMs)
 
 /** Whether no customer request that ended in the last `METRICS_WINDOW_MS` had a symptom. Also true if none ended. */
-export const hasRecovered = ({ requests, nowMs }: IncidentSimulation): boolean =>
+export const areRecentRequestsHealthy = ({ requests, nowMs }: IncidentSimulation): boolean =>
   inMetricsWindow(requests, nowMs).every(({ symptoms }) => symptoms.length === 0)

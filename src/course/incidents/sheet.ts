@@ -1,7 +1,7 @@
 import { describeLastingDamage, explainWrongCause } from './debrief.ts'
 import { describeAlert } from './evidence.ts'
 import { type Incident, incidentCommandLine, incidentHints } from './incident.ts'
-import { applyOrUndoRemedy, hasRecovered, startIncidentSimulation } from './incident-simulation.ts'
+import { applyOrUndoRemedy, areRecentRequestsHealthy, startIncidentSimulation } from './incident-simulation.ts'
 import { REMEDIES, REMEDY_NAMES, substituteDb } from './shop.ts'
 
 const numberedList = (texts: readonly string[]): string =>
@@ -16,7 +16,7 @@ export const renderInstructorSheet = (incident: Incident): string => {
   const simulation = startIncidentSimulation(incident)
   const remedies = REMEDY_NAMES.map(name => {
     const after = applyOrUndoRemedy(simulation, name, affectedDb)
-    return `- ${substituteDb(REMEDIES[name].description, affectedDb)}: ${hasRecovered(after) ? '**the shop recovers.**' : describeAlert(after)}`
+    return `- ${substituteDb(REMEDIES[name].description, affectedDb)}: ${areRecentRequestsHealthy(after) ? '**the shop recovers.**' : describeAlert(after)}`
   })
   return `${[
     `# Incident ${id}: the leader's sheet`,
@@ -39,7 +39,7 @@ export const renderInstructorSheet = (incident: Incident): string => {
     remedies.join('\n'),
     '## What is left to do',
     `To repair, by the time of the alert: ${describeLastingDamage(simulation)}`,
-    `To prevent it: ${cause.prevent}`,
+    `To prevent it: ${cause.preventionAdvice}`,
     '## Questions afterwards',
     numberedList(['What did you suspect first, and which evidence confirmed it or ruled it out?', ...cause.questions]),
   ].join('\n\n')}\n`

@@ -4,7 +4,7 @@ import { presetsOf } from '../atlas/system.ts'
 import { allLessons } from '../catalogue/course.ts'
 import { puzzleLabId } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
 import { RETIRED_LESSON } from '../migrations/retired-lesson.ts'
 

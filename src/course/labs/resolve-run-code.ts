@@ -1,17 +1,17 @@
 import type { Lab } from '../../lab/definition/lab.ts'
-import { checkRunCodeFitsLab, labChangedNotice, parseRunCode, type RunCode } from '../../lab/session/run-code.ts'
+import { checkRunCodeFitsLab, labChangedNotice, type ParsedRunCode, parseRunCode } from '../../lab/session/run-code.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 import { checkLegacyRunCode, findShippedLegacyLab } from '../migrations/run-codes.ts'
-import { openLab } from './open-lab.ts'
+import { labByNameOrPath } from './lab-by-name-or-path.ts'
 
 /**
  * The lab in which to play a run code. This is the current lab of that name if its hash matches the code, or else a
  * matching legacy lab that ships with netsplit. If neither matches, the current lab is used anyway, and may play the
  * run differently.
  */
-const labForRunCode = async (course: Course, code: RunCode): Promise<Lab> => {
-  const current = await openLab(course, code.lab).catch((error: unknown) => {
+const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> => {
+  const current = await labByNameOrPath(course, code.lab).catch((error: unknown) => {
     if (error instanceof ContentError) return error
     throw error
   })
@@ -29,7 +29,7 @@ const labForRunCode = async (course: Course, code: RunCode): Promise<Lab> => {
 export const resolveRunCode = async (
   course: Course,
   text: string,
-): Promise<Omit<RunCode, 'lab'> & { readonly lab: Lab; readonly notice: string | null }> => {
+): Promise<Omit<ParsedRunCode, 'lab'> & { readonly lab: Lab; readonly notice: string | null }> => {
   const code = parseRunCode(text)
   const lab = await labForRunCode(course, code)
   checkRunCodeFitsLab(code, lab)

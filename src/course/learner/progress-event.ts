@@ -90,7 +90,7 @@ export type NewProgressEvent =
       readonly route?: string
     }
 
-export type EventMetadata = {
+export type ProgressEventMetadata = {
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */
   readonly at: string
@@ -99,7 +99,7 @@ export type EventMetadata = {
 }
 
 /** Something that a learner did, as saved in the journal. */
-export type ProgressEvent = EventMetadata & NewProgressEvent
+export type ProgressEvent = ProgressEventMetadata & NewProgressEvent
 
 /** An event as read from disk. A later version of netsplit may have written it, so only its id is known to exist. */
 export interface StoredEvent {

@@ -35,7 +35,7 @@ export interface AnswerState {
   readonly answer: Answer
   readonly right: boolean
   readonly certainty: Certainty
-  readonly attempts: number
+  readonly attemptCount: number
   readonly history: readonly Extract<ProgressEvent, { kind: 'answered' }>[]
 }
 
@@ -198,7 +198,7 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
     case 'answered': {
       const history = [...(draft.answers.get(event.item)?.history ?? []), event]
       const { answer, right, certainty } = event
-      draft.answers.set(event.item, { answer, right, certainty, attempts: history.length, history })
+      draft.answers.set(event.item, { answer, right, certainty, attemptCount: history.length, history })
       return
     }
     case 'predicted': {

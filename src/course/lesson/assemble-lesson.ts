@@ -4,7 +4,7 @@ import type { LabNames } from '../../lab/language/lab-names.ts'
 import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { ContentError } from '../loading/content-error.ts'
-import type { LabRunner } from '../loading/lab-runner.ts'
+import type { LabValidator } from '../loading/lab-validator.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
 import { checkQuestionPage } from '../quiz/parse-quiz.ts'
@@ -38,7 +38,7 @@ export interface LessonParts {
 }
 
 /** Checks the references between the parts of a lesson and joins them. Throws ContentError at the first error. */
-export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValidator: LabRunner): Lesson => {
+export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValidator: LabValidator): Lesson => {
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
   const pages = resolvePuzzlePage(parts.pages, puzzleLab, files).map(page =>
@@ -49,7 +49,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValida
   checkPredictionOrder(pages, file)
   checkOptionalPages(pages, file)
   checkCorePages(frontMatter, pages, yaml.frontMatter)
-  labValidator.check(lab, names => checkStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
+  labValidator.validate(lab, names => checkStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',
@@ -122,7 +122,7 @@ const checkStartAndAtSyntax = (
     }
   }
   for (const page of pages) {
-    checkSetting(page, 'start', () => parseKnobsAndScript(page.start ?? '', names))
-    checkSetting(page, 'at', () => page.at === null || parseCondition(page.at, names))
+    checkSetting(page, 'start', () => parseKnobsAndScript(page.startScript ?? '', names))
+    checkSetting(page, 'at', () => page.jumpToCondition === null || parseCondition(page.jumpToCondition, names))
   }
 }

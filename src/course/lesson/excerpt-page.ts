@@ -3,7 +3,7 @@
  * make up for the pages that are skipped.
  */
 export interface ExcerptPage {
-  readonly page: string
+  readonly pageId: string
   /** Plain text above the page's prose, which tells the learner what they need to know from earlier, skipped pages. */
   readonly introduction?: string | undefined
   /** Plain text below the page's prose, which makes a point that a later, skipped page would have made. */
@@ -16,4 +16,6 @@ type PageEntry =
   | { readonly page: string; readonly scene?: string | undefined; readonly closing?: string | undefined }
 
 export const toExcerptPage = (entry: PageEntry): ExcerptPage =>
-  typeof entry === 'string' ? { page: entry } : { page: entry.page, introduction: entry.scene, closing: entry.closing }
+  typeof entry === 'string'
+    ? { pageId: entry }
+    : { pageId: entry.page, introduction: entry.scene, closing: entry.closing }

@@ -42,7 +42,7 @@ const paragraphIfAny = (text: string | undefined): readonly Block[] =>
  * still includes the skipped pages; use `pageTimes` to time only the selected pages.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPage[]): Lesson => {
-  const entryFor = ({ id }: Page): ExcerptPage | undefined => selection.find(({ page }) => page === id)
+  const entryFor = ({ id }: Page): ExcerptPage | undefined => selection.find(({ pageId }) => pageId === id)
   const promoted = promoteToMainPath(lesson, lesson.pages.filter(entryFor))
   const chosen = promoted.pages.flatMap((page, at) => (entryFor(page) ? at : []))
   const pages = promoted.pages.map(
@@ -56,6 +56,6 @@ export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPage[]): Le
       ],
     }),
   )
-  const isShortened = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))
-  return { ...promoted, pages: inReadingOrder(pages), isShortened, isRenumbered: true }
+  const isExcerpt = mainPath(lesson.pages).some(({ id }) => pages.some(page => page.id === id && page.skipped))
+  return { ...promoted, pages: inReadingOrder(pages), isExcerpt, isRenumbered: true }
 }

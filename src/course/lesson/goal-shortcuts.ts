@@ -1,10 +1,10 @@
-import type { Goal, Knob, KnobSettings, Lab, RunRecipe } from '../../lab/definition/lab.ts'
+import type { DeclaredRun, Goal, Knob, KnobSettings, Lab } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { completeKnobSettings } from '../../lab/definition/lab-spec.ts'
 import { valueCombinations } from '../../lab/definition/resolve-tasks.ts'
-import { parseKnobsAndScript, printScript } from '../../lab/language/script-text.ts'
+import { formatScript, parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastValues } from '../../lab/tasks/knob-settings.ts'
-import { commandsOfPresses, type PuzzleMoves } from '../../lab/tasks/puzzle.ts'
+import { type PuzzleMoves, toStaggeredCommands } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
 import { shuffle } from '../quiz/shuffle.ts'
 import type { Page } from './page.ts'
@@ -30,9 +30,9 @@ interface GoalWithControls {
  */
 const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves =>
   pages.reduce<PuzzleMoves>(
-    (before, { start, task }, index) => {
+    (before, { startScript, task }, index) => {
       if (task.kind === 'answer') return lab.predictions.find(({ id }) => id === task.prediction)?.run ?? before
-      const setup = start === null ? before : parseKnobsAndScript(start, lab.names)
+      const setup = startScript === null ? before : parseKnobsAndScript(startScript, lab.names)
       if (task.kind !== 'goal' || index === pages.length - 1) return setup
       return lab.goals.find(({ id }) => id === task.goals.at(-1))?.solution ?? setup
     },
@@ -43,7 +43,7 @@ const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves 
  * The run of the goal's solution, but with the knobs in `settings` fixed throughout. Commands that would change those
  * knobs are removed.
  */
-const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: KnobSettings): RunRecipe => {
+const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: KnobSettings): DeclaredRun => {
   const fixed = lab.knobs.filter(({ name }) => Object.hasOwn(settings, name))
   const commands = solution.commands.filter(({ do: command }) =>
     fixed.every(({ name, key }) =>
@@ -64,7 +64,7 @@ const runWithKeyPresses = (
   keys: readonly string[],
   waitFraction: number,
   settings: KnobSettings,
-): RunRecipe => {
+): DeclaredRun => {
   const openingUs = lab.openAtMs * 1000
   // Normally the keys are pressed `waitFraction` of the solution's duration apart, and the run is extended to match.
   // Extending a run is costly if the lab has a workload, so in that case all presses must fit into the solution's
@@ -78,12 +78,12 @@ const runWithKeyPresses = (
     seed: lab.seed,
     untilUs: goal.solution.untilUs + (hasWorkload ? 0 : keys.length * gapUs),
     settings: { ...initialInputs.settings, ...settings },
-    commands: [...initialInputs.commands, ...commandsOfPresses(presses)],
+    commands: [...initialInputs.commands, ...toStaggeredCommands(presses)],
   }
 }
 
 /** Runs that a learner might try without changing `knob`. If one reaches the goal, the knob is not really needed. */
-const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly RunRecipe[] => {
+const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly DeclaredRun[] => {
   const { lab, goal, initialInputs, labKeys, offeredKnobs } = page
   const untouched = { [knob]: completeKnobSettings(lab, initialInputs.settings)[knob] ?? '' }
   const others = offeredKnobs.filter(({ name }) => name !== knob)
@@ -105,20 +105,20 @@ const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly RunReci
 }
 
 /** The knob settings and script of the first run that reaches the goal, as in `policy=AP p@500`; undefined if none. */
-const describeFirstWinningRun = (lab: Lab, goal: Goal, runs: readonly RunRecipe[]): string | undefined => {
-  const print = ({ settings, commands }: RunRecipe): string =>
-    [...Object.entries(settings).map(entry => entry.join('=')), printScript(commands)].join(' ').trim()
+const describeFirstWinningRun = (lab: Lab, goal: Goal, runs: readonly DeclaredRun[]): string | undefined => {
+  const print = ({ settings, commands }: DeclaredRun): string =>
+    [...Object.entries(settings).map(entry => entry.join('=')), formatScript(commands)].join(' ').trim()
   const distinct = new Map(runs.map(run => [print(run), run]))
   return [...distinct].find(([, run]) => attemptGoal(lab, goal, run).isReached)?.[0]
 }
 
 const requiredKnobErrors = (page: GoalWithControls): readonly LabError[] => {
   const { lab, goal } = page
-  return goal.requiredKnobs.flatMap(knob => {
+  return goal.knobsThatMustChange.flatMap(knob => {
     // Drop the goal's own requirement for this knob's value. That requirement would reject every run that leaves the
     // knob alone, and so hide whether the knob makes a difference.
-    const { [knob]: _, ...settings } = goal.settings
-    const winner = describeFirstWinningRun(lab, { ...goal, settings }, runsWithoutKnob(page, knob))
+    const { [knob]: _, ...settings } = goal.requiredSettings
+    const winner = describeFirstWinningRun(lab, { ...goal, requiredSettings: settings }, runsWithoutKnob(page, knob))
     if (winner === undefined) return []
     return new LabError(
       ['goals', lab.goals.indexOf(goal), 'needs'],
@@ -129,7 +129,7 @@ const requiredKnobErrors = (page: GoalWithControls): readonly LabError[] => {
 
 const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
   const { lab, goal, initialInputs, labKeys, offeredKnobs } = page
-  if (!goal.mustResistBruteForce) return []
+  if (!goal.mustResistShortcuts) return []
   const bruteForceRuns = {
     'setting every switch to its last value':
       offeredKnobs.length === 0 ? [] : [solutionWith(page, settingsAtLastValues(offeredKnobs))],

@@ -19,7 +19,7 @@ export interface Lesson extends FrontMatter {
    * The `pages` of a workshop file make no excerpt, because docs/workshop.md promises that such a lesson counts as
    * finished after its last chosen page.
    */
-  readonly isShortened?: boolean
+  readonly isExcerpt?: boolean
   /**
    * Whether the screen numbers only the pages that a route or workshop shows, as 1, 2, 3 and so on. `Page.number` is
    * unchanged.

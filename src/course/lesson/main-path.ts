@@ -34,12 +34,12 @@ export const withOptionalQuestions = (pages: readonly Page[], quiz: readonly Qui
 }
 
 const problemOf = (page: Page, previous: Page | undefined): string | null => {
-  const { optional, task, start, keys, views } = page
+  const { optional, task, startScript, keys, views } = page
   if (optional && (task.kind === 'questions' || task.kind === 'puzzle'))
     return `the page with "${task.kind}:" belongs on the main path; remove "optional:"`
   if (optional === previous?.optional) return null
   if (task.kind === 'answer') return 'a prediction and its answer go together; write "optional:" below both titles'
-  if (start !== null || task.kind === 'predict' || task.kind === 'puzzle') return null
+  if (startScript !== null || task.kind === 'predict' || task.kind === 'puzzle') return null
   const usesRun = task.kind === 'goal' || keys.length > 0 || (optional && views.length > 0)
   return usesRun ? 'optional pages and the main path cannot share a run; write "start:" below this title' : null
 }

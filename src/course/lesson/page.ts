@@ -53,9 +53,9 @@ export interface Page {
    * The knob settings and script with which the page starts a new run. For example, `policy=AP p@500` sets a knob and
    * presses `p` at 500 ms. If null, the page continues the previous page's run.
    */
-  readonly start: string | null
+  readonly startScript: string | null
   /** When the page opens, the run jumps to the moment at which this condition, such as `alice ok`, first holds. */
-  readonly at: string | null
+  readonly jumpToCondition: string | null
   /**
    * Whether background traffic, such as heartbeats, is shown too. An author turns this on by adding `chatter` to the
    * page's `show:` setting.
@@ -74,7 +74,7 @@ export interface Page {
   /** Whether the page is left out by a workshop or route that shows only part of the lesson. */
   readonly skipped?: boolean
   /** Set if a workshop file has locked the page. */
-  readonly code?: string
+  readonly unlockCode?: string
 }
 
 const HEADING = /^##\s/
@@ -287,8 +287,8 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
     task: taskOf(settings, file),
     views: viewsOf(settings, file, previous),
     keys: splitWords(settings.get('keys')?.value ?? ''),
-    start: settings.get('start')?.value ?? null,
-    at: settings.get('at')?.value ?? null,
+    startScript: settings.get('start')?.value ?? null,
+    jumpToCondition: settings.get('at')?.value ?? null,
     showsBackgroundTraffic: splitWords(settings.get('show')?.value ?? '').includes('chatter'),
     blocks,
     more,

@@ -2,7 +2,7 @@ import { LabError } from '../../lab/definition/lab-error.ts'
 import { type LabDefinition, labSchema } from '../../lab/definition/lab-schema.ts'
 import type { ChartDefinition } from '../../lab/definition/numbers-schema.ts'
 import { ContentError, withErrorLocation } from '../loading/content-error.ts'
-import type { LabRunner } from '../loading/lab-runner.ts'
+import type { LabValidator } from '../loading/lab-validator.ts'
 import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
 
 /** A lab's id and default title, taken from the lesson or file that it belongs to. */
@@ -12,7 +12,7 @@ export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
  * Validates a lab and checks that it can be run. This can be slow, because a chart bar that quotes a claim gets its
  * value by simulation. Throws ContentError.
  */
-export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labValidator: LabRunner): LabDefinition => {
+export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labValidator: LabValidator): LabDefinition => {
   const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
   const lab = { ...definition, id, title: labTitle }
   checkLab(lab, yaml, labValidator)
@@ -24,21 +24,21 @@ const resolveClaimBars = (
   lab: LabDefinition,
   charts: readonly ChartDefinition[],
   yaml: YamlFile,
-  labValidator: LabRunner,
+  labValidator: LabValidator,
 ): readonly ChartDefinition[] =>
   charts.map((chart, at) => {
     if (chart.bars === undefined) return chart
     const bars = chart.bars.map(({ claim, ...bar }, index) => {
       if (claim === undefined) return bar
       const location = yaml.locate(['charts', at, 'bars', index, 'claim'])
-      return { ...bar, value: withErrorLocation(location, () => labValidator.measure(lab, claim, 'value')) }
+      return { ...bar, value: withErrorLocation(location, () => labValidator.statisticOfClaim(lab, claim, 'value')) }
     })
     return { ...chart, bars }
   })
 
-const checkLab = (lab: LabDefinition, yaml: YamlFile, labValidator: LabRunner): void => {
+const checkLab = (lab: LabDefinition, yaml: YamlFile, labValidator: LabValidator): void => {
   try {
-    labValidator.check(lab)
+    labValidator.validate(lab)
   } catch (error) {
     if (error instanceof LabError) throw new ContentError(yaml.locate(error.path), error.message)
     throw error

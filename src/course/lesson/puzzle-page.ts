@@ -29,7 +29,7 @@ export const resolvePuzzlePage = (
   if (puzzleLab?.puzzle === undefined)
     throw errorHere('this page has no puzzle to show; write a lab with "puzzle:" into puzzle.yaml')
   if (page !== mainPath(pages).at(-1)) throw errorHere('the puzzle ends the lesson; make this page the last one')
-  if (page.start || page.at !== null)
+  if (page.startScript || page.jumpToCondition !== null)
     throw errorHere('a puzzle takes no "start:" or "at:"; set it up with "script" and "openAtMs" in puzzle.yaml')
   const knobKeys = Object.values(puzzleLab.knobs ?? {}).flatMap(({ key }) => key ?? [])
   // A puzzle with fixed scenarios (`days`) is solved by knob settings alone, so it offers only the knobs' keys.

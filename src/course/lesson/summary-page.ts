@@ -13,6 +13,6 @@ const showsNothing = ({ views, lineOfShowSetting }: Page): boolean =>
 export const takesWholeWidth = (page: Page): boolean =>
   page.task.kind === 'read' &&
   page.keys.length === 0 &&
-  page.start === null &&
-  page.at === null &&
+  page.startScript === null &&
+  page.jumpToCondition === null &&
   (showsNothing(page) || (isSummaryPage(page) && page.blocks.some(({ kind }) => kind === 'code' || kind === 'table')))

@@ -12,7 +12,7 @@ import { labWarnings, lessonWarnings } from '../warnings/content-warnings.ts'
 import { checkLesson, type LessonCheckResult, type UiConstraints } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
 import { listedLessonIds } from './course-file.ts'
-import { createLabRunner } from './lab-runner.ts'
+import { createLabValidator } from './lab-validator.ts'
 import type { Course } from './load.ts'
 import {
   checkSharedContentReferences,
@@ -23,7 +23,7 @@ import {
   readTrackQuizzes,
   type SharedContent,
   sandboxLabFiles,
-} from './parse-course.ts'
+} from './load-course-folder.ts'
 import { readContentFile } from './read-content-file.ts'
 
 /** A part of a course that is checked separately: a lesson, a route, or the folder of sandbox labs. */
@@ -104,7 +104,7 @@ const routePart = (name: string, context: RouteContext, uiConstraints: UiConstra
 const labsPart = (folder: string): CoursePart => ({
   name: 'labs',
   check: () => {
-    const labs = catchContentError(() => parseSandboxLabs(folder, createLabRunner()))
+    const labs = catchContentError(() => parseSandboxLabs(folder, createLabValidator()))
     if (labs instanceof ContentError) return { lesson: null, errors: [labs], warnings: [] }
     return {
       lesson: null,
@@ -121,7 +121,7 @@ const lessonPart = (id: string, folder: string, shared: SharedContent, uiConstra
   check: () => {
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
-    const { lesson, errors } = checkLesson(files, createLabRunner(), uiConstraints)
+    const { lesson, errors } = checkLesson(files, createLabValidator(), uiConstraints)
     const references = lesson === null ? [] : errorsOf(() => checkSharedContentReferences(lesson, files, shared))
     const links = lesson === null ? [] : errorsOf(() => checkTrackQuizLinks(lesson, join(folder, '..')))
     const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)

@@ -16,8 +16,8 @@ import { blockTexts } from '../lesson/prose.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
-import { type ClaimVerifier, type LabRunner, labOf } from './lab-runner.ts'
-import { readLab } from './load-lab.ts'
+import { type ClaimVerifier, type LabValidator, labOf } from './lab-validator.ts'
+import { parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
 export interface LessonCheckResult {
@@ -33,7 +33,7 @@ export interface UiConstraints {
    * Opens each page that is not skipped. Reports content that does not fit the screen, links to the stage with nothing
    * to highlight, and puzzles that need faster reactions than a person has.
    */
-  readonly findOverflowingPages: (
+  readonly findPageProblems: (
     lesson: Lesson,
     lab: Lab,
   ) => readonly { readonly page: Page; readonly problem: string; readonly line?: number | undefined }[]
@@ -45,14 +45,14 @@ export interface UiConstraints {
  */
 export const checkLesson = (
   files: LessonFiles,
-  labValidator: LabRunner & ClaimVerifier,
+  labValidator: LabValidator & ClaimVerifier,
   uiConstraints: UiConstraints,
 ): LessonCheckResult => {
-  const { reservedKeys, findOverflowingPages } = uiConstraints
+  const { reservedKeys, findPageProblems } = uiConstraints
   const lesson = catchContentError(() => loadLesson(files, labValidator))
   if (lesson instanceof ContentError) return { lesson: null, errors: [lesson] }
   const lab = labOf(lesson.lab)
-  const { yaml } = readLab(files.lab)
+  const { yaml } = parseAndMigrateLabYaml(files.lab)
   const labErrors = [
     ...reservedKeyErrors(lab, reservedKeys),
     ...duplicateOptionErrors(lab),
@@ -71,7 +71,7 @@ export const checkLesson = (
       ...missingExpectErrors(files.lesson, lab),
       // Legacy lessons are not required to fit the screen. They were written for an older layout, and their format
       // cannot adapt to the current one.
-      ...(isMigratedLesson(lesson) ? [] : findOverflowingPages(withWorkshopIntroductions(lesson), lab)).map(
+      ...(isMigratedLesson(lesson) ? [] : findPageProblems(withWorkshopIntroductions(lesson), lab)).map(
         ({ page, problem, line = page.line }) => new ContentError({ file: files.lesson.file, line }, problem),
       ),
       ...labErrors.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
@@ -100,7 +100,7 @@ const checkPuzzle = (
 ): readonly ContentError[] => {
   if (puzzle === undefined || files.puzzle === undefined) return []
   const lab = labOf(puzzle)
-  const { yaml } = readLab(files.puzzle)
+  const { yaml } = parseAndMigrateLabYaml(files.puzzle)
   return [
     ...reservedKeyErrors(lab, reservedKeys),
     ...puzzleErrors(lab, mainPath(pages).at(-1)?.keys ?? []),
@@ -189,7 +189,7 @@ const missingExpectErrors = ({ file, text }: LessonFiles['lesson'], { claims }: 
     .flatMap((line, index) =>
       [...line.matchAll(CLAIM_COUNT_REFERENCE)]
         .filter(([, id]) =>
-          claims.some(claim => claim.id === id && claim.expect === null && claim.findingToCount === null),
+          claims.some(claim => claim.id === id && claim.expect === null && claim.findingInAllInterleavings === null),
         )
         .map(
           ([, id, statistic]) =>

@@ -10,9 +10,9 @@ import { misconceptionsSchema } from '../quiz/misconceptions.ts'
 import { quizSchema } from '../quiz/quiz-item.ts'
 import { routeSchema } from '../route/route-file.ts'
 import { courseSchema } from './course-file.ts'
-import { createLabRunner } from './lab-runner.ts'
+import { createLabValidator } from './lab-validator.ts'
 import { COMPILED_FILE_NAMES } from './load.ts'
-import { parseCourse } from './parse-course.ts'
+import { loadCourseFolder } from './load-course-folder.ts'
 
 const schemas = {
   course: courseSchema,
@@ -30,7 +30,7 @@ const schemas = {
  * `COMPILED_FILE_NAMES`, plus JSON Schemas for editors. Throws ContentError.
  */
 export const compileCourse = (from: string, to: string): void => {
-  const course = parseCourse(from, createLabRunner())
+  const course = loadCourseFolder(from, createLabValidator())
   const [broken] = course.index.brokenRoutes ?? []
   if (broken) throw broken.error
   const write = (file: string, value: unknown): void => writeFileSync(join(to, file), JSON.stringify(value))

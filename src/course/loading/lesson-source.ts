@@ -2,7 +2,7 @@ import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import type { FrontMatter } from '../lesson/front-matter.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Page } from '../lesson/page.ts'
-import type { LabSource } from '../migrations/lab/migrate-lab.ts'
+import type { UnvalidatedLab } from '../migrations/lab/migrate-lab.ts'
 import type { YamlFile } from './yaml-file.ts'
 
 /**
@@ -11,7 +11,7 @@ import type { YamlFile } from './yaml-file.ts'
  */
 export interface LessonSource {
   readonly frontMatter: FrontMatter
-  readonly lab: LabSource
+  readonly lab: UnvalidatedLab
   readonly quiz: YamlFile
   /**
    * Simulates the runs of one of the lab's `claims`, and returns a statistic of them for the prose to quote. For a

@@ -8,19 +8,23 @@ import { isLegacyLesson } from '../migrations/detect-format.ts'
 import { migrateLesson } from '../migrations/lesson/migrate-lesson.ts'
 import { parseQuiz } from '../quiz/parse-quiz.ts'
 import { ContentError } from './content-error.ts'
-import type { LabRunner } from './lab-runner.ts'
+import type { LabValidator } from './lab-validator.ts'
 import type { LessonSource } from './lesson-source.ts'
-import { labFromSource, loadLab, readLab } from './load-lab.ts'
+import { loadLab, parseAndMigrateLabYaml, validateLabYaml } from './load-lab.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from './yaml-file.ts'
 
-const lessonSourceOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labValidator: LabRunner): LessonSource => {
+const lessonSourceOf = (
+  head: YamlFile,
+  { lesson, lab, quiz }: LessonFiles,
+  labValidator: LabValidator,
+): LessonSource => {
   if (isLegacyLesson(head, lesson.text))
     return migrateLesson(head, parseYamlFile(lab.file, lab.text), parseYamlFile(quiz.file, quiz.text), labValidator)
   return {
     frontMatter: validateYaml(head, frontMatterSchema),
-    lab: readLab(lab),
+    lab: parseAndMigrateLabYaml(lab),
     quiz: parseYamlFile(quiz.file, quiz.text),
-    measureClaim: labValidator.measure,
+    measureClaim: labValidator.statisticOfClaim,
     parsePages,
     settingPrefix: setting => `${setting}:`,
     finishMigration: unchanged => unchanged,
@@ -31,13 +35,13 @@ const lessonSourceOf = (head: YamlFile, { lesson, lab, quiz }: LessonFiles, labV
  * Loads a lesson in the current or the legacy format. At the first error, throws a ContentError that gives the file,
  * the line and how to fix it.
  */
-export const loadLesson = (files: LessonFiles, labValidator: LabRunner): Lesson => {
+export const loadLesson = (files: LessonFiles, labValidator: LabValidator): Lesson => {
   const { file } = files.lesson
   const { head, body, bodyLine } = splitFrontMatter(files.lesson)
   const source = lessonSourceOf(head, files, labValidator)
   const { frontMatter, settingPrefix } = source
   checkLessonId(frontMatter, files.id, head)
-  const lab = labFromSource(source.lab, frontMatter, labValidator)
+  const lab = validateLabYaml(source.lab, frontMatter, labValidator)
   const quiz = parseQuiz(source.quiz, lab)
   const prose = interpolateClaims(body, file, bodyLine, (claim, statistic) =>
     source.measureClaim(lab, claim, statistic),

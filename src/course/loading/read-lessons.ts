@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { readCache, writeCache } from '../../files/cache.ts'
-import { createLabRunner } from './lab-runner.ts'
+import { createLabValidator } from './lab-validator.ts'
 import type { Course } from './load.ts'
+import { loadCourseFolder } from './load-course-folder.ts'
 import { type Memoize, memoizeInMemory } from './memoize.ts'
-import { parseCourse } from './parse-course.ts'
 
 /** How many files the disk cache keeps. A typical one holds a parsed lesson, which takes about 30 kB. */
 const MAX_CACHE_ENTRIES = 500
@@ -47,7 +47,7 @@ export const readUserCourse = (
 ): Course => {
   try {
     const memoize = memoizeOnDisk(onProgress)
-    return parseCourse(folder, createLabRunner(memoize), { bundled, memoize })
+    return loadCourseFolder(folder, createLabValidator(memoize), { bundled, memoize })
   } finally {
     onProgress('')
   }

@@ -1,6 +1,6 @@
 import type { Lab } from '../../lab/definition/lab.ts'
-import { type RunCode, RunCodeError } from '../../lab/session/run-code.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { type ParsedRunCode, RunCodeError } from '../../lab/session/run-code.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import { whyLegacyRunIsUnsupported } from './lab/unsupported-inputs.ts'
 import type { LoadedLab } from './notices.ts'
 import type { ShippedLegacyLab } from './shipped-labs.ts'
@@ -12,7 +12,7 @@ import type { ShippedLegacyLab } from './shipped-labs.ts'
  * from this lab gets that hash in its code. `OLD` lets this function find the lab again. `NEW` shows that the code was
  * made after the migration, and lets `labChangedNotice` warn if the migrated lab has changed since.
  */
-export const findShippedLegacyLab = (code: RunCode, legacyLabs: readonly ShippedLegacyLab[]): Lab | undefined => {
+export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly ShippedLegacyLab[]): Lab | undefined => {
   const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.hash.startsWith(hash))
   if (found === undefined) return undefined
   const lab = labOf(found.lab)
@@ -20,7 +20,7 @@ export const findShippedLegacyLab = (code: RunCode, legacyLabs: readonly Shipped
 }
 
 /** Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab. */
-export const checkLegacyRunCode = (code: RunCode, { migration }: LoadedLab): void => {
+export const checkLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLab): void => {
   const wasMadeAfterMigration = code.hash.includes('.')
   if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)

@@ -1,5 +1,5 @@
 import { fileNamesIn } from '../../files/list-files.ts'
-import type { LabRunner } from '../loading/lab-runner.ts'
+import type { LabValidator } from '../loading/lab-validator.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile } from '../loading/yaml-file.ts'
 import type { LoadedLab } from './notices.ts'
@@ -15,10 +15,10 @@ export interface ShippedLegacyLab {
  * the current format, with an extra field `hash` by which those run codes identify the lab. Throws LabError if a lab
  * cannot be run.
  */
-export const readShippedLegacyLabs = (folder: string, labValidator: LabRunner): readonly ShippedLegacyLab[] =>
+export const readShippedLegacyLabs = (folder: string, labValidator: LabValidator): readonly ShippedLegacyLab[] =>
   fileNamesIn(folder, ['.yaml']).map(name => {
     const { file, text } = readContentFile(folder, name)
     const { hash, ...lab } = parseYamlFile(file, text).value as Pick<ShippedLegacyLab, 'hash'> & ShippedLegacyLab['lab']
-    labValidator.check(lab)
+    labValidator.validate(lab)
     return { hash, lab }
   })

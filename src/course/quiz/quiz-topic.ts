@@ -81,7 +81,7 @@ export const routeTopic = ({ id, title, about, questions }: Route, course: Cours
   title,
   about,
   handWrittenSets: questionSets(course.tracks).flatMap(set => {
-    const quizItems = questions.flatMap(({ lesson, item }) => (lesson === set.id ? item : []))
+    const quizItems = questions.flatMap(({ ownerId, questionId }) => (ownerId === set.id ? questionId : []))
     return quizItems.length === 0 ? [] : { ...set, quizItems }
   }),
   generatedKinds: [],

@@ -1,7 +1,7 @@
 import type { CourseIndex } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
+import { type AnswerEvent, answersTo } from './answer-history.ts'
 import { CERTAINTY_GUESS } from './grade.ts'
-import { type AnswerEvent, answersTo } from './latest-pass.ts'
 import { type HandWrittenQuestionSource, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
 import { RETRY_QUIZ_ID, teachingLessonOf } from './scores.ts'
 import { shuffle } from './shuffle.ts'

@@ -2,8 +2,8 @@ import { lookup } from '../../kernel/lookup.ts'
 import { type CourseIndex, questionSets, type TeachingPage } from '../catalogue/course.ts'
 import { GENERATED_QUESTION_KINDS } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
+import { type AnswerEvent, answersTo } from './answer-history.ts'
 import { CERTAINTY_GUESS, type Certainty } from './grade.ts'
-import { type AnswerEvent, answersTo } from './latest-pass.ts'
 import type { HandWrittenQuestionSource, QuestionSource } from './quiz-topic.ts'
 
 /** Saved as an answer's `quiz` id when the learner retries their mistakes straight after a quiz. */
@@ -64,7 +64,7 @@ export const teachingLessonOf = (
       : (GENERATED_QUESTION_KINDS.find(({ name }) => name === source.generatedKind) ?? GENERATED_QUESTION_KINDS[0])
           .taughtLike
   const sets = questionSets(course.tracks)
-  const page = lookup(sets.find(({ id }) => id === lesson)?.taughtOn ?? {}, item)
+  const page = lookup(sets.find(({ id }) => id === lesson)?.teachingPageByQuestion ?? {}, item)
   const id = page?.lesson ?? lesson
   // A user's own course may lack the lesson that explains a generated question. The title then comes from the kind of
   // question.

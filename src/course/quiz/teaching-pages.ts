@@ -56,7 +56,7 @@ export const trackQuizSummaryOf = (
   return {
     quizItems: items.map(({ id }) => id),
     whichLessonQuestions: whichLessonQuestions.map(({ item }) => item.id),
-    taughtOn: Object.fromEntries(
+    teachingPageByQuestion: Object.fromEntries(
       linked.map(({ item, lesson }) => [item.id, teachingPage(lesson, teachingPageIdIn(item, lesson))]),
     ),
   }

@@ -1,7 +1,7 @@
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { LessonSummary } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
 import { type Answer, gradeAnswer } from '../quiz/grade.ts'
 import type { SelfContainedQuestion } from '../quiz/quiz-item.ts'

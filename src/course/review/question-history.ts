@@ -27,10 +27,10 @@ export const predictionQuestionId = (prediction: string): string => `prediction:
  * known yet, and questions that were removed from the course.
  */
 export const questionHistories = (lessons: readonly QuestionSet[], progress: Progress): readonly QuestionHistory[] =>
-  lessons.flatMap(({ id: lesson, predictions, quizItems }) => {
+  lessons.flatMap(({ id: lesson, predictionIds, quizItems }) => {
     const saved = lessonProgress(progress, lesson)
     const answersTo = (item: string): readonly AnswerAttempt[] => saved.answers.get(item)?.history ?? []
-    const predicted = predictions.flatMap(id => {
+    const predicted = predictionIds.flatMap(id => {
       const first = saved.predictions.get(id)
       if (first === undefined || first.truth === null) return []
       const item = predictionQuestionId(id)
@@ -41,5 +41,5 @@ export const questionHistories = (lessons: readonly QuestionSet[], progress: Pro
   })
 
 /** Such a question is scheduled for review, so a lucky guess counts like a mistake. */
-export const needsReview = ({ attempts }: QuestionHistory): boolean =>
+export const wasEverMissedOrGuessed = ({ attempts }: QuestionHistory): boolean =>
   attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESS)

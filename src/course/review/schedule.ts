@@ -3,7 +3,12 @@ import { type CourseIndex, questionSets } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { CERTAINTY_SURE } from '../quiz/grade.ts'
 import { dayNumberOf, type ScheduledQuestion } from './due.ts'
-import { type AnswerAttempt, needsReview, type QuestionHistory, questionHistories } from './question-history.ts'
+import {
+  type AnswerAttempt,
+  type QuestionHistory,
+  questionHistories,
+  wasEverMissedOrGuessed,
+} from './question-history.ts'
 
 /**
  * FSRS, a spaced-repetition scheduler. `enable_short_term: false` turns off its repetitions within a day, because
@@ -49,4 +54,4 @@ const scheduleQuestion = ({ lesson, item, attempts }: QuestionHistory): Schedule
  * computed from the learner's answers.
  */
 export const reviewScheduleOf = (course: CourseIndex, progress: Progress): readonly ScheduledQuestion[] =>
-  questionHistories(questionSets(course.tracks), progress).filter(needsReview).map(scheduleQuestion)
+  questionHistories(questionSets(course.tracks), progress).filter(wasEverMissedOrGuessed).map(scheduleQuestion)

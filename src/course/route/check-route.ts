@@ -3,7 +3,7 @@ import { sum } from '../../kernel/sum.ts'
 import type { Page } from '../lesson/page.ts'
 import type { UiConstraints } from '../loading/check-lesson.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
-import { labOf } from '../loading/lab-runner.ts'
+import { labOf } from '../loading/lab-validator.ts'
 import { estimatedMinutes } from '../workshop/page-times.ts'
 import { type RouteContext, readRoute } from './read-route.ts'
 import { type Route, type RouteStop, routeExcerptOf } from './route.ts'
@@ -29,21 +29,21 @@ const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext
 
 /** The YAML keys of the texts that the route adds to this page. */
 const addedTextKeys = ({ shownPages }: RouteStop, { id }: Page): readonly string[] => {
-  const entry = shownPages.find(({ page }) => page === id)
+  const entry = shownPages.find(({ pageId }) => pageId === id)
   return [...(entry?.introduction ? ['scene'] : []), ...(entry?.closing ? ['closing'] : [])]
 }
 
 const routeErrors = (
   name: string,
   context: RouteContext,
-  { findOverflowingPages }: UiConstraints,
+  { findPageProblems }: UiConstraints,
 ): readonly ContentError[] => {
   const { route, errorAt } = readRoute(name, context)
   const overflows = route.stops.flatMap((stop, at) => {
     const fullLesson = context.lesson(stop.lesson)
     const lesson = routeExcerptOf(stop, fullLesson)
     // Report only the pages to which the route adds text, because `checkLesson` covers the rest.
-    return findOverflowingPages(lesson, labOf(fullLesson.lab)).flatMap(({ page, problem }) => {
+    return findPageProblems(lesson, labOf(fullLesson.lab)).flatMap(({ page, problem }) => {
       const added = addedTextKeys(stop, page).join(' and ')
       if (added === '') return []
       return errorAt(

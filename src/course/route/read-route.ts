@@ -58,21 +58,21 @@ const stopOf = (
   const parts = definition.pages.map(toExcerptPage)
   const shownPages = excerptOf(lesson, parts).pages.filter(({ skipped }) => !skipped)
   let previous = -1
-  for (const [index, { page }] of parts.entries()) {
-    const at = shownPages.findIndex(({ id }) => id === page)
+  for (const [index, { pageId }] of parts.entries()) {
+    const at = shownPages.findIndex(({ id }) => id === pageId)
     if (at < 0) {
       const ids = lesson.pages.map(({ id }) => id)
-      throw errorAt(['pages', index], `${lesson.id} has no page "${page}"; ${formatSuggestion(page, ids)}`)
+      throw errorAt(['pages', index], `${lesson.id} has no page "${pageId}"; ${formatSuggestion(pageId, ids)}`)
     }
     if (at <= previous)
-      throw errorAt(['pages', index], `"${page}" is out of order; list each page once, in the order of the lesson`)
+      throw errorAt(['pages', index], `"${pageId}" is out of order; list each page once, in the order of the lesson`)
     previous = at
   }
   return {
     lesson: lesson.id,
     title: definition.title ?? lesson.title,
     remedy: definition.remedy,
-    shownPages: shownPages.map(({ id }) => parts.find(({ page }) => page === id) ?? toExcerptPage(id)),
+    shownPages: shownPages.map(({ id }) => parts.find(({ pageId: page }) => page === id) ?? toExcerptPage(id)),
   }
 }
 
@@ -85,7 +85,7 @@ const questionOf = (
   if (!known.includes(from))
     throw errorAt(['from'], `there is no lesson or track "${from}"; ${formatSuggestion(from, known)}`)
   const ids = (from.includes('/') ? context.lesson(from).quiz : (context.quizzes[from] ?? [])).map(item => item.id)
-  if (ids.includes(id)) return { lesson: from, item: id }
+  if (ids.includes(id)) return { ownerId: from, questionId: id }
   const advice = ids.length === 0 ? 'name one of its lessons' : formatSuggestion(id, ids)
   throw errorAt(['id'], `${from} has no question "${id}"; ${advice}`)
 }

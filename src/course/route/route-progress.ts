@@ -4,9 +4,9 @@ import { findRoute, type Route, type RoutePage, routePageIndex, routePages } fro
 
 /** Whether the learner has answered every question of the route's closing quiz, within that quiz. */
 const isQuizDone = ({ id, questions }: Route, progress: Progress): boolean =>
-  questions.every(({ lesson, item }) =>
-    lessonProgress(progress, lesson)
-      .answers.get(item)
+  questions.every(({ ownerId, questionId }) =>
+    lessonProgress(progress, ownerId)
+      .answers.get(questionId)
       ?.history.some(({ quiz }) => quiz === id),
   )
 

@@ -34,7 +34,7 @@ export interface Route {
   /** The lessons that the route visits, in order. No lesson appears twice. */
   readonly stops: readonly RouteStop[]
   /** The closing quiz. A question's owner is the lesson or track whose `quiz.yaml` holds it. */
-  readonly questions: readonly { readonly lesson: string; readonly item: string }[]
+  readonly questions: readonly { readonly ownerId: string; readonly questionId: string }[]
   readonly next: readonly RouteRecommendation[]
 }
 
@@ -54,7 +54,7 @@ export const findRoute = (
 ): Route | undefined => routes.find(route => route.id === id)
 
 export const routePages = ({ stops }: Route): readonly RoutePage[] =>
-  stops.flatMap(({ lesson, shownPages }) => shownPages.map(({ page }) => ({ lesson, page })))
+  stops.flatMap(({ lesson, shownPages }) => shownPages.map(({ pageId }) => ({ lesson, page: pageId })))
 
 /** The 0-based index of a page in the route, or -1 if the route does not have it. */
 export const routePageIndex = (route: Route, wanted: RoutePage | undefined): number =>

@@ -8,8 +8,8 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import type { Page } from '../lesson/page.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { labOf } from '../loading/lab-runner.ts'
-import { readLab } from '../loading/load-lab.ts'
+import { labOf } from '../loading/lab-validator.ts'
+import { parseAndMigrateLabYaml } from '../loading/load-lab.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { factLabelsIn, nameReferencesOf } from './name-references.ts'
 import { slowDiskWarnings } from './slow-disk-warnings.ts'
@@ -31,16 +31,16 @@ export const labWarnings = (
   { pages, file }: { readonly pages: readonly Page[]; readonly file: string } = { pages: [], file: '' },
 ): readonly ContentError[] => {
   const lab = labOf(definition)
-  const { yaml, migration } = readLab(labFile)
+  const { yaml, migration } = parseAndMigrateLabYaml(labFile)
   // Skip the names in a migrated lab's `cards`. The migration generates those, so the author cannot correct them.
   const inLab = nameReferencesOf(lab).filter(({ kind }) => kind !== 'card' || migration === undefined)
-  const inPages = pages.flatMap(({ start, at, line }) =>
-    [start, at]
+  const inPages = pages.flatMap(({ startScript, jumpToCondition, line }) =>
+    [startScript, jumpToCondition]
       .flatMap(setting => factLabelsIn(setting ?? '', lab))
       .map(name => ({ kind: 'fact' as const, name, at: { file, line } })),
   )
   const references = [...inLab.map(reference => ({ ...reference, at: yaml.locate(reference.path) })), ...inPages]
-  const pageRuns = pages.flatMap(({ start }) => (start ? parseKnobsAndScript(start, lab.names) : []))
+  const pageRuns = pages.flatMap(({ startScript }) => (startScript ? parseKnobsAndScript(startScript, lab.names) : []))
   return [
     ...[...unknownNodeWarnings(lab), ...slowDiskWarnings(lab)].map(({ path, message }) =>
       warning(yaml.locate(path), message),

@@ -65,7 +65,7 @@ const MAX_STEPS_PER_RUN = 100_000
 
 const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => {
   const untilUs = inputs.untilUs ?? lab.untilUs
-  const run = startRun(lab, { ...inputs, untilUs }, { findings: [], incrementalChecks: false })
+  const run = startRun(lab, { ...inputs, untilUs }, { findings: [], tracksGoalsAndLinearizability: false })
   for (let step = 0; step < MAX_STEPS_PER_RUN; step++) {
     const event = advanceRun(run, untilUs)
     if (event === undefined) return

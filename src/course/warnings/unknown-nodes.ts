@@ -4,7 +4,7 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { Lab, ProtocolConfig, ProtocolEntry } from '../../lab/definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import type { KnobValueDefinition } from '../../lab/definition/lab-schema.ts'
-import { parseNodes } from '../../lab/definition/resolve-nodes.ts'
+import { parseFixedNodeSet } from '../../lab/definition/resolve-nodes.ts'
 import { protocolsOfRole, resolveProtocolOption } from '../../lab/definition/resolve-roles.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { runsDeclaredIn } from './observed-names.ts'
@@ -37,7 +37,7 @@ const knobValueSettings = (lab: Lab, { roles, set }: KnobValueDefinition, path: 
     const target = text.slice(0, dot)
     const targetRoles = Object.hasOwn(lab.roles, target)
       ? [target]
-      : parseNodes(target, lab.names, path).flatMap(node => lab.nodes.find(({ id }) => id === node)?.role ?? [])
+      : parseFixedNodeSet(target, lab.names, path).flatMap(node => lab.nodes.find(({ id }) => id === node)?.role ?? [])
     return { roles: targetRoles, option: text.slice(dot + 1), value, path: [...path, 'set', text] }
   }),
 ]

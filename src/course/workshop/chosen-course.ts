@@ -9,16 +9,16 @@ import { findPage, formatPageChoices, type Lesson } from '../lesson/lesson.ts'
 import { inReadingOrder } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { createLabRunner } from '../loading/lab-runner.ts'
+import { createLabValidator } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
-import { loadLesson } from '../loading/load-lesson.ts'
 import {
   checkSharedContentReferences,
   lessonSummaryOf,
-  parseCourse,
+  loadCourseFolder,
   readLessonFiles,
   readSharedContent,
-} from '../loading/parse-course.ts'
+} from '../loading/load-course-folder.ts'
+import { loadLesson } from '../loading/load-lesson.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import { shuffledOrder } from '../quiz/shuffle.ts'
@@ -194,7 +194,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         if (skipped) throw errorAt('locked', `page ${page.number} is locked but not chosen; add it to "pages"`)
         unlockCode = unlockCodeOf(lesson, page)
       }
-      return unlockCode === undefined ? { ...page, skipped } : { ...page, skipped, code: unlockCode }
+      return unlockCode === undefined ? { ...page, skipped } : { ...page, skipped, unlockCode }
     })
     return { ...lesson, pages: inReadingOrder(pages) }
   })
@@ -213,7 +213,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
 const readSingleLesson = (folder: string, course: Course): Course => {
   const files = readLessonFiles('', folder)
   const id = /^id: *["']?([\w/-]+)/m.exec(files.lesson.text)?.[1] ?? ''
-  const lesson = loadLesson({ ...files, id }, createLabRunner())
+  const lesson = loadLesson({ ...files, id }, createLabValidator())
   const courseFolder = join(folder, '..', '..')
   const shared = readSharedContent(findFile(courseFolder, 'course.yaml') ? courseFolder : folder, course)
   checkSharedContentReferences(lesson, files, shared)
@@ -223,7 +223,7 @@ const readSingleLesson = (folder: string, course: Course): Course => {
 
 /** Reads a user's own course. If it has no lessons, the workshop consists of all its exercises. */
 const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
-  const loaded = parseCourse(folder, createLabRunner(), { bundled })
+  const loaded = loadCourseFolder(folder, createLabValidator(), { bundled })
   const course = withOrphanExercisesAtEnd(loaded, loaded)
   if (allLessons(course.index).length > 0) return course
   return { ...course, title: 'Your exercises', hasFixedContent: true, prescribedExercises: course.index.exercises }

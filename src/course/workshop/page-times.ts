@@ -10,7 +10,7 @@ import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
 export interface TimedPage {
   readonly page: Page
   /** Can differ from `page.number`, by which workshop files refer to the page. */
-  readonly position: number
+  readonly displayedNumber: number
   /** The whole minutes that a workshop allows for the page, at least 1. */
   readonly minutes: number
   /** Whether `minutes` is based on how long the participants of an earlier workshop took, rather than estimated. */
@@ -39,7 +39,7 @@ export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number
 
 /** The minutes that a learner working alone needs for a lesson. For a shortened lesson, only the shown pages count. */
 export const selfStudyMinutes = (lesson: Lesson): number =>
-  lesson.isShortened ? Math.round(estimatedMinutes(lesson, numberedPages(lesson))) : lesson.minutes
+  lesson.isExcerpt ? Math.round(estimatedMinutes(lesson, numberedPages(lesson))) : lesson.minutes
 
 /**
  * How long a workshop needs for each page that is neither optional nor skipped. This is the median time that the
@@ -70,7 +70,7 @@ export const pageTimes = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): rea
     const estimate = Math.max(minMinutes, estimatedMinutes(lesson, [page])) + discussion([])
     return {
       page,
-      position: displayedPageNumber(lesson, page),
+      displayedNumber: displayedPageNumber(lesson, page),
       minutes: Math.max(1, Math.round(measured ?? estimate)),
       isMeasured: measured !== null,
     }

@@ -70,7 +70,7 @@ export const shortenLesson = (lesson: Lesson, { includesCorePages, upToPage }: L
     ...firstPages.map(({ id }) => toExcerptPage(id)),
     ...(includesCorePages ? corePagesOf(lesson) : []),
   ]
-  const skipsOnlyPuzzle = candidates.every(({ id }) => kept.some(({ page }) => page === id))
+  const skipsOnlyPuzzle = candidates.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))
   return { ...lesson, pages, isRenumbered: true }

@@ -1,4 +1,4 @@
-import { toPrintable } from '../../check/format.ts'
+import { replaceUnprintable } from '../../check/format.ts'
 
 /** A place in a solution or in one of the exercise's files. `line` is 1-based, or null if it is unknown. */
 export interface CodeLocation {
@@ -13,7 +13,7 @@ export interface CodeError extends CodeLocation {
 
 /** Formats an error as `pay-once.ts:8: message`. */
 export const formatCodeError = ({ file, line, text }: CodeError): string =>
-  toPrintable(`${file}${line === null ? '' : `:${line}`}: ${text}`)
+  replaceUnprintable(`${file}${line === null ? '' : `:${line}`}: ${text}`)
 
 /**
  * Thrown when a problem with a file makes a verdict impossible, for example because the file cannot be read or
@@ -30,4 +30,4 @@ export class UnusableCodeError extends Error {
 
 /** Makes text from untrusted code safe to show, as one line without terminal control characters. */
 export const sanitizeAndTruncate = (text: string, maxLength = 200): string =>
-  toPrintable((text.length > maxLength ? `${text.slice(0, maxLength - 3)}...` : text).replace(/\s*\n\s*/g, ' '))
+  replaceUnprintable((text.length > maxLength ? `${text.slice(0, maxLength - 3)}...` : text).replace(/\s*\n\s*/g, ' '))

@@ -67,16 +67,16 @@ const bodiesOf = (
 const envelopeOf = (packet: ExercisePacket, latencyMs: number | null, isHiddenInSummary: boolean): RecordedEnvelope => {
   const { from, to, atMs } = packet
   const arrivesUs = latencyMs === null ? null : msToUs(atMs) + msToUs(latencyMs)
-  return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isBackground: isHiddenInSummary }
+  return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isHiddenInSummary }
 }
 
 /** The fields of a `ReplayStep` that has no details beyond its time, kind and text. */
 export const REPLAY_STEP_DEFAULTS = {
-  foldedText: null,
+  summaryText: null,
   line: null,
   machine: null,
   envelope: null,
-  message: null,
+  messageBody: null,
 } as const
 
 /**
@@ -116,10 +116,10 @@ export const buildAbridgedRecording = (
       if (skipped > 0) steps.push({ ...REPLAY_STEP_DEFAULTS, atUs, kind: 'gap', text: gap })
       skipped = 0
       const sentence = summary.get(entry)?.mergedText ?? text + (entry.summarySuffix ?? '')
-      const foldedText = summary.has(entry) ? sanitizeAndTruncate(sentence, MAX_SUMMARY_SENTENCE_LENGTH) : null
+      const summaryText = summary.has(entry) ? sanitizeAndTruncate(sentence, MAX_SUMMARY_SENTENCE_LENGTH) : null
       const latencyMs = arrow === 'lost' ? null : (latenciesMs[0] ?? atUs / 1000 - (packet?.atMs ?? 0))
       const envelope = packet && arrow ? envelopeOf(packet, latencyMs, false) : null
-      steps.push({ atUs, kind, text, foldedText, line, machine, envelope, message: bodies.get(packet) ?? null })
+      steps.push({ atUs, kind, text, summaryText, line, machine, envelope, messageBody: bodies.get(packet) ?? null })
     }
     if (clusterState !== latestState) clusterStates.push({ ...clusterState, atUs, stepCount: steps.length })
     latestState = clusterState

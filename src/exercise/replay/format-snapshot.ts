@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { toPrintable } from '../../check/format.ts'
+import { replaceUnprintable } from '../../check/format.ts'
 import {
   CLASS_NAME_KEY,
   containerKindOf,
@@ -17,9 +17,9 @@ const UNQUOTED_STRING =
 const MIN_ITEM_LENGTH = 12
 
 const formatScalar = (value: unknown, isBrief: boolean): string => {
-  if (typeof value !== 'string') return toPrintable(typeof value === 'bigint' ? `${value}n` : String(value))
+  if (typeof value !== 'string') return replaceUnprintable(typeof value === 'bigint' ? `${value}n` : String(value))
   const text = isBrief ? value.replace(UUID, '$1..') : value
-  return toPrintable(UNQUOTED_STRING.test(text) || /^\w{4}\.\.$/.test(text) ? text : JSON.stringify(text))
+  return replaceUnprintable(UNQUOTED_STRING.test(text) || /^\w{4}\.\.$/.test(text) ? text : JSON.stringify(text))
 }
 
 const bracketsAndItemsOf = (value: object, isBrief: boolean): readonly [string, readonly string[], string] => {
@@ -132,5 +132,5 @@ const describeChanges = (name: string, before: unknown, after: unknown): readonl
  */
 export const describeVariableChanges = (before: InspectedVariables, after: InspectedVariables): string =>
   Object.entries(after)
-    .flatMap(([name, value]) => describeChanges(toPrintable(name), before[name], value))
+    .flatMap(([name, value]) => describeChanges(replaceUnprintable(name), before[name], value))
     .join('; ')

@@ -1,6 +1,6 @@
 import { nodeId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
-import { linkStateOf } from '../../sim/network.ts'
+import { getOrCreateLinkState } from '../../sim/network.ts'
 import type { FaultInjector } from './faults/fault-injector.ts'
 import type { FaultSampler } from './faults/fault-sampler.ts'
 import type { CallExchange, ExercisePacket } from './packet.ts'
@@ -34,7 +34,7 @@ export class Network {
     // reply (`refusal`).
     if (packet.call !== null && packet.call.reply?.kind !== 'answer') packet.call.reply = packet
     const to = nodeId(packet.to)
-    const link = linkStateOf(this.#simulation.world, nodeId(packet.from), to)
+    const link = getOrCreateLinkState(this.#simulation.world, nodeId(packet.from), to)
     const isOnWire = packet.from !== to && !link.cut
     const fate = isOnWire
       ? this.#sampler.decideFate(packet)

@@ -9,7 +9,7 @@ export interface RecordedEnvelope {
   readonly sentUs: number
   readonly arrivesUs: number | null
   /** The map hides such a message while the summary is shown. */
-  readonly isBackground: boolean
+  readonly isHiddenInSummary: boolean
 }
 
 /** The contents of a message, for the screen to show with a step. */
@@ -38,7 +38,7 @@ export interface ReplayStep {
    * The step's sentence in the run's summary, the short form of its story. The sentence may cover later steps too, as
    * in "12 messages are delayed". Null if the summary omits the step.
    */
-  readonly foldedText: string | null
+  readonly summaryText: string | null
   /** The line of the solution that sent, handled, wrote or threw in this step. */
   readonly line: number | null
   /**
@@ -49,7 +49,7 @@ export interface ReplayStep {
   /** The arrow that the space-time diagram draws for this step, if any. */
   readonly envelope: RecordedEnvelope | null
   /** The body of the message that the step is about, or that caused it. A step without an arrow may have one too. */
-  readonly message: MessageBody | null
+  readonly messageBody: MessageBody | null
 }
 
 /** One key on a machine's disk. Values are copies for display, and undefined means that the key is absent. */

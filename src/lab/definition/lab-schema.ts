@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { ModelName } from '../../check/model.ts'
-import { CONSISTENCIES, type ConsistencyModel } from '../../check/verdict.ts'
+import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModel } from '../../check/verdict.ts'
 import type { Json } from '../../kernel/json.ts'
 import { CATEGORICAL_COLOURS } from '../panels/label.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
@@ -265,7 +265,7 @@ export const labSchema = z.strictObject({
   tradeoff: stalenessExperimentSchema.exactOptional(),
   prices: pricesSchema.exactOptional(),
   verdicts: z
-    .array(z.enum(Object.keys(CONSISTENCIES) as readonly ConsistencyModel[]))
+    .array(z.enum(Object.keys(CONSISTENCY_MODEL_DESCRIPTIONS) as readonly ConsistencyModel[]))
     .exactOptional()
     .describe(`The checkers whose verdict is shown (default \`${labDefaults.verdicts.join(', ')}\`).`),
   predictions: z.array(predictionSchema).exactOptional().describe('Questions that a run decides.'),

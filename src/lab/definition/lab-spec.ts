@@ -35,7 +35,7 @@ const onlyDeclaredOptions = (config: ProtocolConfig, protocol: ProtocolEntry): P
 /** A client's default options: the `servers` that it may contact, and its home server (`at`), which it tries first. */
 const clientDefaults = (node: LabNode, participants: readonly LabNode[]): ProtocolConfig => ({
   servers: participants.filter(candidate => candidate.kind === 'server').map(candidate => candidate.id),
-  at: node.at ?? '',
+  at: node.homeServer ?? '',
 })
 
 const nodeSpec = (lab: Lab, node: LabNode, chosen: readonly KnobValue[], present: readonly LabNode[]): NodeSpec => {

@@ -34,7 +34,7 @@ export interface LabNode {
   readonly role: string
   readonly kind: 'server' | 'client'
   /** The server, if any, to which a client has a low-latency link, and on whose side it stays in a partition. */
-  readonly at: NodeId | null
+  readonly homeServer: NodeId | null
   /** The protocol options in which this node differs from its role. */
   readonly config: ProtocolConfig
   readonly clock: ClockSpec
@@ -151,11 +151,11 @@ export interface Workload {
   readonly keys: readonly string[]
   readonly startUs: number
   readonly endUs: number
-  readonly count: number
+  readonly maxOperationsPerClient: number
 }
 
 /** A run that a lab file declares, such as a goal's solution. It can be passed as `RunInputs`. */
-export interface RunRecipe {
+export interface DeclaredRun {
   /**
    * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
    */
@@ -169,7 +169,7 @@ export interface RunRecipe {
 }
 
 /** A plausible attempt that does not reach the goal, with the reason why it fails. */
-export interface WrongAttempt extends RunRecipe {
+export interface WrongAttempt extends DeclaredRun {
   readonly because: string
 }
 
@@ -180,7 +180,7 @@ export interface WrongAttempt extends RunRecipe {
 export interface Prediction {
   readonly id: string
   readonly question: string
-  readonly run: RunRecipe
+  readonly run: DeclaredRun
   readonly options: readonly {
     readonly id: string
     readonly say: string
@@ -193,7 +193,7 @@ export interface Prediction {
 }
 
 /** One of the conditions that make up a goal, shown with its own check mark. A lab file calls it a step. */
-export interface GoalStep {
+export interface GoalPart {
   readonly description: string
   readonly when: Condition
   /**
@@ -208,21 +208,21 @@ export interface Goal {
   readonly id: string
   readonly description: string
   /** The conditions that `when` joins with "and". Empty if the lab file gives the goal as a single condition. */
-  readonly steps: readonly GoalStep[]
+  readonly parts: readonly GoalPart[]
   readonly when: Condition
-  readonly settings: KnobSettings
+  readonly requiredSettings: KnobSettings
   /**
    * The lab file's `needs`. Only `lesson check` reads it, and fails if it can reach the goal without changing one of
    * these knobs.
    */
-  readonly requiredKnobs: readonly string[]
+  readonly knobsThatMustChange: readonly string[]
   /**
    * The lab file's `tradeoff: true`. `lesson check` then fails if a learner can reach the goal without thinking: by
    * turning everything on (each offered knob to its last value), or by pressing each offered key once.
    */
-  readonly mustResistBruteForce: boolean
+  readonly mustResistShortcuts: boolean
   /** Must be true of every run that reaches the goal. */
-  readonly reason: string | null
+  readonly successExplanation: string | null
   /**
    * Conditions that end the attempt as a failure, each with the reason that the learner is given.
    *
@@ -232,14 +232,14 @@ export interface Goal {
   readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
   /** A run that reaches the goal. */
-  readonly solution: RunRecipe
+  readonly solution: DeclaredRun
   readonly wrongAttempts: readonly WrongAttempt[]
 }
 
 /** A scripted run of a puzzle. The learner's knob settings must reach the `goal` of every scenario. */
 export interface PuzzleScenario {
   readonly description: string
-  readonly run: RunRecipe
+  readonly run: DeclaredRun
   /** The puzzle's goal, reduced to the conditions that apply to this scenario. It is checked when the run ends. */
   readonly goal: Goal
 }
@@ -281,14 +281,14 @@ export interface PuzzleExplanation {
 export interface Claim {
   readonly id: string
   /** The claim must hold for each of these runs, such as one for each value of a knob. */
-  readonly variants: readonly RunRecipe[]
+  readonly variants: readonly DeclaredRun[]
   /** How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`. */
   readonly seedCount: number
   /**
    * If set, the runs are all interleavings of the requests and their messages, and `expect` is this finding.
    * `seedCount`, `measure` and its bounds are then ignored.
    */
-  readonly findingToCount: FindingName | null
+  readonly findingInAllInterleavings: FindingName | null
   /** The condition that is tested at the end of each run. Null if only `measure` is checked. */
   readonly expect: Condition | null
   /** In how many runs `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. */
@@ -368,11 +368,11 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The labelled outlines around groups of nodes on the map. */
   readonly zones: readonly Zone[]
   /** The names of places along the upper edge of the map. */
-  readonly titles: readonly string[]
+  readonly placeNames: readonly string[]
   /** What the screen calls a node, where that is not its id. */
-  readonly called: { readonly [node: string]: string }
+  readonly displayNames: { readonly [node: string]: string }
   /** What the screen shows in place of a value, role or state. */
-  readonly words: { readonly [value: string]: string }
+  readonly valueLabels: { readonly [value: string]: string }
   /** When a non-interactive run ends. */
   readonly untilUs: number
   /**

@@ -8,7 +8,7 @@ import type { RunCounters } from '../run/counters.ts'
 import type { Price } from './lab.ts'
 import { parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
-import { parseNodeList } from './resolve-nodes.ts'
+import { parseFixedNodeSets } from './resolve-nodes.ts'
 
 /** Resolves a lab's prices in file order, and expands the links and nodes to which each applies. Throws LabError. */
 export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly Price[] =>
@@ -21,7 +21,7 @@ export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): read
       usdPerUnit: price.usd,
       unit: price.per,
       links: links.flatMap((text, index) => parseAt([...path, 'links', index], () => parseLinks(text, names))),
-      nodes: parseNodeList(nodes, names, [...path, 'nodes']),
+      nodes: parseFixedNodeSets(nodes, names, [...path, 'nodes']),
     }
   })
 
@@ -44,7 +44,7 @@ const usageOf = (price: Price, counters: RunCounters, nodes: { view(node: NodeId
     case 'hour':
       return sum(price.nodes.map(node => cpuMs(node, nodes))) / 3_600_000
     case 'million':
-      return sum(price.nodes.map(node => counters.calls[node] ?? 0)) / 1e6
+      return sum(price.nodes.map(node => counters.receivedRequests[node] ?? 0)) / 1e6
   }
 }
 

@@ -68,7 +68,7 @@ export const resolveStalenessExperiment = (
     const names = knobs.map(candidate => candidate.name)
     throw new LabError(['tradeoff', 'knob'], `there is no knob "${name}"; ${formatSuggestion(name, names)}`)
   }
-  const clients = nodes.filter(({ at }) => at !== null)
+  const clients = nodes.filter(({ homeServer }) => homeServer !== null)
   return {
     knob,
     writer: requireNode(writer, clients, ['tradeoff', 'writer']),

@@ -5,7 +5,7 @@ import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { KnobDefinition, KnobValueDefinition, LabDefinition } from './lab-schema.ts'
 import { resolveZones } from './resolve-map.ts'
 import { resolveLinks } from './resolve-network.ts'
-import { parseNodeList, parseNodes } from './resolve-nodes.ts'
+import { parseFixedNodeSet, parseFixedNodeSets } from './resolve-nodes.ts'
 import { protocolsOfRole, requireProtocolEntry, resolveProtocolConfig, resolveProtocolOption } from './resolve-roles.ts'
 
 interface Context {
@@ -55,7 +55,7 @@ const protocolOverridesOf = (
       optionsByRole[target] = { ...optionsByRole[target], [option]: checked }
       continue
     }
-    for (const id of parseNodes(target, context.names, optionPath)) {
+    for (const id of parseFixedNodeSet(target, context.names, optionPath)) {
       const role = context.nodes.find(node => node.id === id)?.role ?? ''
       optionsByNode[id] = {
         ...optionsByNode[id],
@@ -82,7 +82,7 @@ const resolveValue = (
   ...protocolOverridesOf(definition, context, path),
   network: definition.network ?? {},
   links: resolveLinks(definition.links, context.names, [...path, 'links']),
-  without: parseNodeList(definition.without ?? [], context.names, [...path, 'without']),
+  without: parseFixedNodeSets(definition.without ?? [], context.names, [...path, 'without']),
   zones: definition.zones === undefined ? null : resolveZones(definition.zones, context.names, [...path, 'zones']),
 })
 

@@ -141,10 +141,10 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     zones: resolveZones(definition.zones ?? {}, names, ['zones']),
     ...resolveNetwork(definition, nodes, names),
     groups: names.groups,
-    titles: definition.titles ?? [],
-    called: definition.called ?? {},
+    placeNames: definition.titles ?? [],
+    displayNames: definition.called ?? {},
     // Any value may be looked up, even `constructor`, so the object has no prototype.
-    words: Object.assign(Object.create(null), definition.words),
+    valueLabels: Object.assign(Object.create(null), definition.words),
     addresses: resolveAddresses(definition, nodes),
     settlingUs: msToUs(withDefaults.settlingMs),
     deadlineUs: msToUs(withDefaults.deadlineMs),

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeNames } from '../language/lab-names.ts'
 import type { LabNode, MapPositions, Zone } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
-import { parseNodeList, requireNode } from './resolve-nodes.ts'
+import { parseFixedNodeSets, requireNode } from './resolve-nodes.ts'
 
 type MapNode = Omit<LabNode, 'config' | 'clock' | 'syncMs' | 'inboxLimit'>
 
@@ -86,19 +86,22 @@ const MIN_CROWDED_SERVERS = 7
  * servers inwards to make room. Clients without a home server are spread down the left edge.
  */
 const withClients = (servers: MapPositions, clients: readonly MapNode[]): MapPositions => {
-  const atLeft = (node: MapNode): boolean => node.at === null || (servers[node.at]?.x ?? 0) <= 0.5
+  const atLeft = (node: MapNode): boolean => node.homeServer === null || (servers[node.homeServer]?.x ?? 0) <= 0.5
   const sides = [clients.filter(atLeft), clients.filter(node => !atLeft(node))] as const
   const isCrowded = Object.keys(servers).length >= MIN_CROWDED_SERVERS
   const marginOf = (side: readonly MapNode[], y: number): number =>
-    side.some(({ at }) => !isCrowded || at === null || servers[at]?.y === y) ? CLIENT_MARGIN : 0
+    side.some(({ homeServer }) => !isCrowded || homeServer === null || servers[homeServer]?.y === y) ? CLIENT_MARGIN : 0
   const inner = Object.entries(servers).map(([id, { x, y }]) => {
     const [left, right] = [marginOf(sides[0], y), marginOf(sides[1], y)]
     return [id, { x: left + x * (1 - left - right), y }] as const
   })
   const outer = sides.flatMap((side, edge) =>
-    side.map(({ id, at }, index) => {
-      const y = at === null ? (side.length === 1 ? 0.5 : index / (side.length - 1)) : (servers[at]?.y ?? 0.5)
-      const earlierAtServer = side.slice(0, index).filter(client => client.at === at && at !== null).length
+    side.map(({ id, homeServer }, index) => {
+      const y =
+        homeServer === null ? (side.length === 1 ? 0.5 : index / (side.length - 1)) : (servers[homeServer]?.y ?? 0.5)
+      const earlierAtServer = side
+        .slice(0, index)
+        .filter(client => client.homeServer === homeServer && homeServer !== null).length
       // Clients that share a home server are stacked downwards, 0.3 of the map's height apart.
       return [id, { x: edge, y: Math.min(1, y + earlierAtServer * 0.3) }] as const
     }),
@@ -154,7 +157,7 @@ export const resolveZones = (
 ): readonly Zone[] => {
   const zoneByNode = new Map<NodeId, string>()
   return Object.entries(zones).map(([label, nodeTexts]) => {
-    const nodes = parseNodeList(nodeTexts, names, [...path, label])
+    const nodes = parseFixedNodeSets(nodeTexts, names, [...path, label])
     for (const node of nodes) {
       const zone = zoneByNode.get(node) ?? label
       if (zone !== label)

@@ -45,9 +45,10 @@ export const resolveNetwork = (
   for (const a of nodes) {
     for (const b of nodes) {
       if (a === b) continue
-      const isColocated = a.at === b.id || b.at === a.id || (a.at !== null && a.at === b.at)
+      const isColocated =
+        a.homeServer === b.id || b.homeServer === a.id || (a.homeServer !== null && a.homeServer === b.homeServer)
       const overrides = {
-        ...declared[`${a.at ?? a.id}>${b.at ?? b.id}`],
+        ...declared[`${a.homeServer ?? a.id}>${b.homeServer ?? b.id}`],
         ...(isColocated ? { ...defaultLocalLink, ...local } : {}),
         ...declared[`${a.id}>${b.id}`],
       }

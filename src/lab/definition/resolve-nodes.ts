@@ -32,7 +32,7 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
  * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name. Throws a LabError at `path`, also for
  * a changing role such as `leader`.
  */
-export const parseNodes = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
+export const parseFixedNodeSet = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   parseAt(path, () => {
     const scanner = new Scanner(text)
     const nodes = scanFixedNodes(scanner, names)
@@ -41,8 +41,11 @@ export const parseNodes = (text: string, names: NodeNames, path: DefinitionPath)
   })
 
 /** Parses a list of node sets in a lab definition, such as `[n1..n3, gate]`. Throws LabError. */
-export const parseNodeList = (texts: readonly string[], names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
-  texts.flatMap((text, index) => parseNodes(text, names, [...path, index]))
+export const parseFixedNodeSets = (
+  texts: readonly string[],
+  names: NodeNames,
+  path: DefinitionPath,
+): readonly NodeId[] => texts.flatMap((text, index) => parseFixedNodeSet(text, names, [...path, index]))
 
 const createNode = (
   name: string,
@@ -53,7 +56,7 @@ const createNode = (
   id: nodeId(name),
   role: nodeDefinition.role,
   kind,
-  at: null,
+  homeServer: null,
   config,
   clock: {
     offsetUs: Math.round((nodeDefinition.clock?.offsetMs ?? 0) * 1000),
@@ -94,7 +97,7 @@ export const resolveNodes = (
   const nodes = entries.map(({ node }) => node)
   return entries.map(
     ({ node, homeName, path }): LabNode =>
-      homeName === undefined ? node : { ...node, at: requireNode(homeName, nodes, [...path, 'at']) },
+      homeName === undefined ? node : { ...node, homeServer: requireNode(homeName, nodes, [...path, 'at']) },
   )
 }
 
@@ -108,7 +111,7 @@ export const resolveNodeNames = (definition: LabDefinition, nodes: readonly LabN
     checkName(group, path)
     if (nodes.some(node => node.id === group))
       throw new LabError(path, `"${group}" is a node already; give the group another name.`)
-    names = { ...names, groups: { ...names.groups, [group]: parseNodeList(texts, names, path) } }
+    names = { ...names, groups: { ...names.groups, [group]: parseFixedNodeSets(texts, names, path) } }
   }
   return names
 }

@@ -1,8 +1,8 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import type { Puzzle, PuzzleExplanation, PuzzleScenario, RunRecipe } from './lab.ts'
+import type { DeclaredRun, Puzzle, PuzzleExplanation, PuzzleScenario } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
-import { parseConditionAt, type RunDefinitionContext, resolveGoal, resolveRunRecipe } from './resolve-tasks.ts'
+import { parseConditionAt, type RunDefinitionContext, resolveDeclaredRun, resolveGoal } from './resolve-tasks.ts'
 import type { PuzzleDefinition } from './task-schema.ts'
 
 /**
@@ -68,7 +68,7 @@ export const resolvePuzzle = (
         `there is no day "${unknown}"; ${formatSuggestion(unknown, scenarioNames)}`,
       )
   }
-  const checkAttempt = ({ commands }: RunRecipe, path: DefinitionPath): void => {
+  const checkAttempt = ({ commands }: DeclaredRun, path: DefinitionPath): void => {
     if (scenarioNames.length > 0 && commands.length > 0)
       throw new LabError(path, 'in a puzzle with days the learner only sets switches; write "knobs" and no commands.')
     checkPresses(commands, openAtMs, path)
@@ -76,11 +76,11 @@ export const resolvePuzzle = (
   checkAttempt(goal.solution, ['puzzle', 'solution'])
   for (const [index, wrong] of goal.wrongAttempts.entries()) checkAttempt(wrong, ['puzzle', 'wrong', index])
   const scenarios = Object.entries(definition.days ?? {}).map(([name, scenario]): PuzzleScenario => {
-    const steps = goal.steps.filter((_, index) => definition.steps[index]?.on?.includes(name) ?? true)
+    const parts = goal.parts.filter((_, index) => definition.steps[index]?.on?.includes(name) ?? true)
     return {
       description: scenario.say,
-      run: resolveRunRecipe(scenario, context, ['puzzle', 'days', name]),
-      goal: { ...goal, steps, when: { type: 'all', of: [{ type: 'ended' }, ...steps.map(({ when }) => when)] } },
+      run: resolveDeclaredRun(scenario, context, ['puzzle', 'days', name]),
+      goal: { ...goal, parts, when: { type: 'all', of: [{ type: 'ended' }, ...parts.map(({ when }) => when)] } },
     }
   })
   return {

@@ -8,7 +8,7 @@ import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts'
 import { parseScript } from '../language/script-text.ts'
 import { findingsMentionedIn } from '../run/condition-holds.ts'
-import type { Claim, Goal, KnobSettings, Lab, Prediction, RunRecipe } from './lab.ts'
+import type { Claim, DeclaredRun, Goal, KnobSettings, Lab, Prediction } from './lab.ts'
 import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
@@ -36,12 +36,12 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 type VariantValues = { readonly [knobOrPlaceholder: string]: string }
 
 /** Turns a run as written in a lab file into one that can be simulated. Throws LabError. */
-export const resolveRunRecipe = (
+export const resolveDeclaredRun = (
   run: RunDefinition,
   { names, seed, untilUs }: RunDefinitionContext,
   path: DefinitionPath,
   variantValues: VariantValues = {},
-): RunRecipe => {
+): DeclaredRun => {
   const isKnob = ([name]: readonly [string, string]): boolean => Object.hasOwn(names.knobs, name)
   const variant = Object.entries(variantValues)
   const text = variant
@@ -77,7 +77,7 @@ const resolvePrediction = (
 ): Prediction => ({
   id: definition.id,
   question: definition.ask,
-  run: resolveRunRecipe(definition.run, context, [...path, 'run']),
+  run: resolveDeclaredRun(definition.run, context, [...path, 'run']),
   options: definition.options.map(({ id, say, why, truth, misconceptions = [] }, index) => ({
     id:
       id ??
@@ -95,10 +95,10 @@ const resolvePrediction = (
 
 /** Parses a goal. Its solution and its wrong attempts inherit its knob settings. Throws LabError. */
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
-  const settings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
-  const runOf = (run: RunDefinition, ...subPath: DefinitionPath): RunRecipe =>
-    resolveRunRecipe({ ...run, knobs: { ...settings, ...run.knobs } }, context, [...path, ...subPath])
-  const steps = (definition.steps ?? []).map(({ say: description, when, now: progressTemplate = null }, index) => {
+  const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
+  const runOf = (run: RunDefinition, ...subPath: DefinitionPath): DeclaredRun =>
+    resolveDeclaredRun({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
+  const parts = (definition.steps ?? []).map(({ say: description, when, now: progressTemplate = null }, index) => {
     const stepPath = [...path, 'steps', index]
     // The parts at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const [position, part] of splitPlaceholders(progressTemplate ?? '').entries())
@@ -112,15 +112,15 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
   return {
     id: definition.id,
     description: definition.say,
-    requiredKnobs: definition.needs ?? [],
-    mustResistBruteForce: definition.tradeoff ?? false,
-    reason: definition.why ?? null,
-    steps,
+    knobsThatMustChange: definition.needs ?? [],
+    mustResistShortcuts: definition.tradeoff ?? false,
+    successExplanation: definition.why ?? null,
+    parts,
     when:
       definition.when === undefined
-        ? { type: 'all', of: steps.map(step => step.when) }
+        ? { type: 'all', of: parts.map(step => step.when) }
         : parseConditionAt(definition.when, context.names, [...path, 'when']),
-    settings,
+    requiredSettings,
     deadEnds: (definition.lost ?? []).map(({ when, because }, index) => ({
       when: parseConditionAt(when, context.names, [...path, 'lost', index, 'when']),
       because,
@@ -143,7 +143,7 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
   const expect =
     definition.expect === undefined ? null : parseConditionAt(definition.expect, names, [...path, 'expect'])
   const variants = valueCombinations(definition.run.over ?? {}).map(chosen =>
-    resolveRunRecipe(definition.run, context, [...path, 'run'], chosen),
+    resolveDeclaredRun(definition.run, context, [...path, 'run'], chosen),
   )
   const finding =
     expect !== null && /^see \S+$/.test(definition.expect ?? '') ? findingsMentionedIn(expect)[0] : undefined
@@ -156,7 +156,7 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
     id: definition.id,
     variants,
     seedCount: definition.seeds ?? 1,
-    findingToCount: definition.orders ? (finding ?? null) : null,
+    findingInAllInterleavings: definition.orders ? (finding ?? null) : null,
     expect,
     expectedFrequency: definition.in ?? 'always',
     measure: measure === undefined ? null : parseAt([...path, 'measure'], () => parseMeasure(measure, names)),

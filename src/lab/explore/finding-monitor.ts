@@ -127,7 +127,7 @@ export class FindingMonitor {
     this.readsClusterState = FINDINGS_THAT_READ_CLUSTER.includes(finding)
     this.gracePeriod = GRACE_PERIOD_BY_FINDING[finding]
     this.#keepsExactOrder = this.readsClusterState || finding === 'split-brain' || finding === 'two-leaders'
-    const state = run.detectorStates[run.setup.detectors.indexOf(detector)]
+    const state = run.detectorStates[run.constants.detectors.indexOf(detector)]
     // The detector's state may hold timestamps up to `nowUs`, so logical time starts later. It starts at an even
     // number, because `#nextLogicalTime` reserves odd ones for responses.
     const logicalTime = roundUpToEven(world.nowUs / US_PER_LOGICAL_TIME) + 2

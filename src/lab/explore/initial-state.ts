@@ -45,7 +45,7 @@ export const initialStateVectorOf = (
       const dueUs = syncs.find(({ timer }) => timer === name)?.doneUs ?? world.nowUs
       const { setUs, ...range } = timerRanges.get(`${id} ${name}`) ?? { minUs: 0, maxUs: 0, setUs: dueUs }
       const { minUs, maxUs } = toSimulationTimeRange(range, node.clock.ratePpm)
-      const isNever = minUs > run.setup.lab.untilUs - setUs
+      const isNever = minUs > run.constants.lab.untilUs - setUs
       for (const us of [minUs, maxUs]) timerRangesUs.push(isNever ? NEVER_US : Math.max(0, us + setUs - world.nowUs))
     }
   }

@@ -34,7 +34,7 @@ export const describeMissingRequests = ({ lab, inputs, finding, requests }: Expl
   // from the script. Counting too many can only hide a shortage, so at worst the caller runs a search that finds
   // nothing.
   const all: readonly Request[] = [
-    ...runLab(lab, inputs, { findings: [], incrementalChecks: false }).history,
+    ...runLab(lab, inputs, { findings: [], tracksGoalsAndLinearizability: false }).history,
     ...[...scripted, ...requests].flatMap(command =>
       command.verb === 'request' ? command.clients.map(() => command) : [],
     ),

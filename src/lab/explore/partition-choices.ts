@@ -37,7 +37,7 @@ const smallerSidesOf = (servers: readonly NodeId[]): readonly (readonly NodeId[]
  * In a large cluster, each split isolates one of the first `MAX_ISOLATED_SERVERS` servers.
  */
 export const partitionChoicesOf = (run: RunState): readonly PartitionChoice[] => {
-  const { servers } = run.setup
+  const { servers } = run.constants
   const view = new RunView(run)
   return smallerSidesOf(servers).flatMap(side => {
     const others = servers.filter(server => !side.includes(server))

@@ -3,9 +3,9 @@ import { nextEventUs } from '../../sim/simulator.ts'
 import type { QueueEntry } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
-import { addCommand, isCommandHandled } from '../run/run-commands.ts'
+import { addCommand, canStopAdvancingFor } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceRun, advanceRunClock, currentRunPosition, stepRun } from '../run/scheduler.ts'
+import { advanceClockAndEndIfDue, advanceRun, currentRunPosition, stepRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import type { SearchMessage } from './local-state.ts'
 import type { RequestCommand } from './requests.ts'
@@ -36,9 +36,9 @@ export const commandsForPath = (
   requests: readonly RequestCommand[],
   deliveryTiming: DeliveryTiming,
 ): readonly ScheduledCommand[] | null => {
-  const run = startRun(lab, baseRun, { findings: [], incrementalChecks: false })
+  const run = startRun(lab, baseRun, { findings: [], tracksGoalsAndLinearizability: false })
   while (advanceRun(run, atUs) !== undefined);
-  advanceRunClock(run, atUs)
+  advanceClockAndEndIfDue(run, atUs)
   const replayer = new PathReplayer(run, requests, deliveryTiming)
   return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
     ? [...(baseRun.commands ?? []), ...replayer.commands]
@@ -113,7 +113,7 @@ class PathReplayer {
     const isTied =
       this.#lastRestartUs === world.nowUs || world.history.some(({ returnedUs }) => returnedUs === world.nowUs)
     if (isTied && (nextEventUs(world) ?? Number.POSITIVE_INFINITY) > world.nowUs + 1)
-      advanceRunClock(this.#run, world.nowUs + 1)
+      advanceClockAndEndIfDue(this.#run, world.nowUs + 1)
   }
 
   /**
@@ -137,7 +137,7 @@ class PathReplayer {
     const scheduled: ScheduledCommand = { do: command, when: { type: 'at', ...currentRunPosition(run) } }
     this.commands.push(scheduled)
     addCommand(run, scheduled)
-    while (!isCommandHandled(run, scheduled)) if (stepRun(run, run.world.nowUs) === 'nothing-due') return false
+    while (!canStopAdvancingFor(run, scheduled)) if (stepRun(run, run.world.nowUs) === 'nothing-due') return false
     return run.commandLog.at(-1)?.state === 'done'
   }
 

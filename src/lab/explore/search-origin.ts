@@ -5,7 +5,7 @@ import type { NodeSpec, SimSpec } from '../../sim/spec.ts'
 import type { Envelope, World } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceRun, advanceRunClock } from '../run/scheduler.ts'
+import { advanceClockAndEndIfDue, advanceRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 
 /** The model checker's starting point: a simulated run, stopped at the moment at which the search branches off. */
@@ -23,9 +23,9 @@ export interface SearchOrigin {
 
 /** Simulates the lab up to `atUs`, and returns the stopped run as the model checker's starting point. */
 export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): SearchOrigin => {
-  const start = startRun(lab, inputs, { incrementalChecks: false })
-  const { setup, world } = start
-  const { spec } = setup
+  const start = startRun(lab, inputs, { tracksGoalsAndLinearizability: false })
+  const { constants, world } = start
+  const { spec } = constants
   const timerRanges = new Map<string, TimerRange & { readonly setUs: number }>()
   const observeTimers = (node: NodeSpec): NodeSpec => {
     const { protocol, id } = node
@@ -37,11 +37,14 @@ export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): S
       protocol: { ...protocol, on: (state, event, out) => protocol.on(state, event, observingOutbox(out, onSetTimer)) },
     }
   }
-  const run: RunState = { ...start, setup: { ...setup, spec: { ...spec, nodes: spec.nodes.map(observeTimers) } } }
+  const run: RunState = {
+    ...start,
+    constants: { ...constants, spec: { ...spec, nodes: spec.nodes.map(observeTimers) } },
+  }
   while (advanceRun(run, atUs) !== undefined);
-  advanceRunClock(run, atUs)
+  advanceClockAndEndIfDue(run, atUs)
   // The search gets the original protocols, which do not write to `timerRanges`.
-  return { run: { ...run, setup }, spec, world, timerRanges }
+  return { run: { ...run, constants }, spec, world, timerRanges }
 }
 
 const observingOutbox = (

@@ -93,11 +93,11 @@ export class StateSpace {
     this.#bounds = bounds
     this.localTransitions = new LocalTransitionCache(spec, world)
     this.#ids = spec.nodes.map(({ id }) => id)
-    this.#servers = run.setup.servers
+    this.#servers = run.constants.servers
     this.#isServer = this.#ids.map(id => this.#servers.includes(id))
     this.#usesClock = this.#ids.map((_, index) => this.localTransitions.usesClock(index))
     this.#startUs = world.nowUs
-    this.lab = run.setup.lab
+    this.lab = run.constants.lab
     this.#partitions = partitionChoicesOf(run)
     this.#blockedLinkSets = [
       ...this.#partitions.map(({ links }) => links),
@@ -124,9 +124,9 @@ export class StateSpace {
       isTimed,
       isFifo: this.#ids.flatMap(a => this.#ids.map(b => linkSpecOf(spec, a, b).fifo)),
       keepsMessages: bounds.keepsMessages === true,
-      timeLeftUs: run.setup.lab.untilUs - world.nowUs,
+      timeLeftUs: run.constants.lab.untilUs - world.nowUs,
     })
-    this.inspector = new StateInspector(this.localTransitions, this.#codec, run.setup.lab)
+    this.inspector = new StateInspector(this.localTransitions, this.#codec, run.constants.lab)
     this.start = initialStateVectorOf(origin, {
       localTransitions: this.localTransitions,
       codec: this.#codec,

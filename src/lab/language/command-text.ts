@@ -1,10 +1,10 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { Command } from './command.ts'
 import { COMMAND_SYNTAX } from './command-table.ts'
-import { printLinkChange, printLinkSides } from './link-text.ts'
-import { printMessageSelector } from './message-selector.ts'
-import { printNodeSet } from './node-set.ts'
-import { printValue, type Scanner, withoutUndefined } from './scanner.ts'
+import { formatLinkChange, formatLinkSides } from './link-text.ts'
+import { formatMessageSelector } from './message-selector.ts'
+import { formatNodeSet } from './node-set.ts'
+import { formatScriptValue, type Scanner, withoutUndefined } from './scanner.ts'
 
 export const scanVerb = (scanner: Scanner): string => scanner.expectOneOf('command', Object.keys(COMMAND_SYNTAX))
 
@@ -31,17 +31,17 @@ const formatArgs = (...parts: readonly (string | number | undefined)[]): string 
   `(${parts.filter(part => part !== undefined && part !== '').join(' ')})`
 
 /** Prints a command in the form that `scanCommand` parses. */
-export const printCommand = (command: Command): string => {
-  const nodes = 'nodes' in command ? printNodeSet(command.nodes) : undefined
+export const formatCommand = (command: Command): string => {
+  const nodes = 'nodes' in command ? formatNodeSet(command.nodes) : undefined
   switch (command.verb) {
     case 'key':
       return command.key
     case 'cut':
-      return `cut${formatArgs(printLinkSides(command))}`
+      return `cut${formatArgs(formatLinkSides(command))}`
     case 'heal':
-      return command.sides.length === 0 ? 'heal' : `heal${formatArgs(printLinkSides(command))}`
+      return command.sides.length === 0 ? 'heal' : `heal${formatArgs(formatLinkSides(command))}`
     case 'link':
-      return `link${formatArgs(printLinkSides(command), printLinkChange(command.set))}`
+      return `link${formatArgs(formatLinkSides(command), formatLinkChange(command.set))}`
     case 'crash':
     case 'resume':
     case 'honest':
@@ -59,7 +59,7 @@ export const printCommand = (command: Command): string => {
       return `clock${formatArgs(nodes, ...change.map(([name, value]) => `${name}=${value}`))}`
     }
     case 'corrupt':
-      return `corrupt${formatArgs(nodes, command.path.join('/'), printValue(command.value))}`
+      return `corrupt${formatArgs(nodes, command.path.join('/'), formatScriptValue(command.value))}`
     case 'flip':
       return `flip${formatArgs(nodes, command.path.join('/'), command.bit)}`
     case 'lie':
@@ -68,11 +68,11 @@ export const printCommand = (command: Command): string => {
       return `set(${command.knob}=${command.value})`
     case 'request': {
       const { kind, key, value } = command
-      const operands = [kind === 'txn' ? undefined : key, value === undefined ? undefined : printValue(value)]
-      return `${kind}${formatArgs(printNodeSet(command.clients), ...operands)}`
+      const operands = [kind === 'txn' ? undefined : key, value === undefined ? undefined : formatScriptValue(value)]
+      return `${kind}${formatArgs(formatNodeSet(command.clients), ...operands)}`
     }
     case 'message':
-      return `${command.do}${formatArgs(printMessageSelector(command.selector))}`
+      return `${command.do}${formatArgs(formatMessageSelector(command.selector))}`
     case 'address':
       return `address${formatArgs(command.address, command.node ?? 'none')}`
     default:

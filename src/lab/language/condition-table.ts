@@ -1,5 +1,5 @@
 import { allDetectors } from '../../check/findings/detectors.ts'
-import { CONSISTENCIES, type ConsistencyModel } from '../../check/verdict.ts'
+import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModel } from '../../check/verdict.ts'
 import { scanVerb } from './command-text.ts'
 import type { Condition, OperationStatus } from './condition.ts'
 import { scanKnobSetting } from './knob-text.ts'
@@ -92,7 +92,7 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
     read: () => ({ type: 'ended' }),
   },
   ...Object.fromEntries(
-    Object.entries(CONSISTENCIES).map(([name, definition]) => [
+    Object.entries(CONSISTENCY_MODEL_DESCRIPTIONS).map(([name, definition]) => [
       name,
       verdictSyntax(name as ConsistencyModel, { [`${name} holds`]: definition }),
     ]),

@@ -3,11 +3,11 @@ import { scanVerb } from './command-text.ts'
 import type { Condition, OperationStatus } from './condition.ts'
 import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_SYNTAX } from './condition-table.ts'
 import type { LabNames } from './lab-names.ts'
-import { printMeasureSelector } from './measure-selector.ts'
-import { printMessageSelector } from './message-selector.ts'
-import { type NodeSet, printNodeSet, requireNoServers, scanNodeSet } from './node-set.ts'
-import { printOperationSelector, scanOperationSelector } from './operation-selector.ts'
-import { printValue, Scanner, withoutUndefined } from './scanner.ts'
+import { formatMeasureSelector } from './measure-selector.ts'
+import { formatMessageSelector } from './message-selector.ts'
+import { formatNodeSet, type NodeSet, requireNoServers, scanNodeSet } from './node-set.ts'
+import { formatOperationSelector, scanOperationSelector } from './operation-selector.ts'
+import { formatScriptValue, Scanner, withoutUndefined } from './scanner.ts'
 
 /** If the next word is a key of `table`, consumes the word and returns its entry. */
 const eatKeyword = <Entry>(scanner: Scanner, table: { readonly [word: string]: Entry }): Entry | undefined =>
@@ -19,7 +19,7 @@ const scanOperationCondition = (scanner: Scanner, clients: NodeSet): Condition =
   const is = scanner.eatOneOf(statuses)
   if (is === undefined) {
     return scanner.fail(
-      `${printOperationSelector(selector)} must be followed by one of ${statuses.join(', ')}; or, for a node, one of ${Object.keys(NODE_CONDITION_SYNTAX).join(', ')}.`,
+      `${formatOperationSelector(selector)} must be followed by one of ${statuses.join(', ')}; or, for a node, one of ${Object.keys(NODE_CONDITION_SYNTAX).join(', ')}.`,
     )
   }
   const filters = withoutUndefined({
@@ -79,42 +79,42 @@ export const parseCondition = (text: string, names: LabNames | null = null): Con
 }
 
 const formatOption = (word: string, value: string | number | NodeSet | undefined): string =>
-  value === undefined ? '' : ` ${word} ${typeof value === 'object' ? printNodeSet(value) : value}`
+  value === undefined ? '' : ` ${word} ${typeof value === 'object' ? formatNodeSet(value) : value}`
 
 const formatSee = (c: Extract<Condition, { type: 'see' }>): string =>
   `see ${c.finding}${formatOption('by', c.by)}${formatOption('at', c.at)}${formatOption('key', c.key)}${formatOption('min', c.min)}` +
   `${formatOption('before', c.beforeMs)}${formatOption('after', c.afterMs)}`
 
 const formatOperation = (c: Extract<Condition, { type: 'operation' }>): string =>
-  `${printOperationSelector(c.selector)} ${c.is}${c.value === undefined ? '' : ` =${printValue(c.value)}`}` +
+  `${formatOperationSelector(c.selector)} ${c.is}${c.value === undefined ? '' : ` =${formatScriptValue(c.value)}`}` +
   `${formatOption('key', c.key)}${formatOption('from', c.servedBy)}${formatOption('after', c.after)}${formatOption('min', c.min)}`
 
 const formatOperand = (condition: Condition): string =>
-  condition.type === 'all' || condition.type === 'any' ? `(${printCondition(condition)})` : printCondition(condition)
+  condition.type === 'all' || condition.type === 'any' ? `(${formatCondition(condition)})` : formatCondition(condition)
 
 /** Prints a condition in the form that `scanCondition` parses. */
-export const printCondition = (c: Condition): string => {
+export const formatCondition = (c: Condition): string => {
   switch (c.type) {
     case 'see':
       return formatSee(c)
     case 'operation':
       return formatOperation(c)
     case 'is':
-      return `${printNodeSet(c.nodes)} is ${c.is}`
+      return `${formatNodeSet(c.nodes)} is ${c.is}`
     case 'has':
-      return `${printNodeSet(c.nodes)} has ${c.key}=${printValue(c.value)}`
+      return `${formatNodeSet(c.nodes)} has ${c.key}=${formatScriptValue(c.value)}`
     case 'shows':
-      return `${printNodeSet(c.nodes)} shows ${printValue(c.fact)}=${printValue(c.value)}`
+      return `${formatNodeSet(c.nodes)} shows ${formatScriptValue(c.fact)}=${formatScriptValue(c.value)}`
     case 'reaches':
-      return `${printNodeSet(c.nodes)} reaches ${printNodeSet(c.to)}`
+      return `${formatNodeSet(c.nodes)} reaches ${formatNodeSet(c.to)}`
     case 'message':
-      return `${c.happened} ${printMessageSelector(c.selector)}`
+      return `${c.happened} ${formatMessageSelector(c.selector)}`
     case 'verdict':
       return `${c.consistency} ${c.answer}`
     case 'knob':
       return `knob ${c.knob}=${c.value}`
     case 'measure':
-      return `measure ${printMeasureSelector(c.measure)} ${c.compare} ${c.number}`
+      return `measure ${formatMeasureSelector(c.measure)} ${c.compare} ${c.number}`
     case 'did':
       return `did ${c.verb}`
     case 'faulty':

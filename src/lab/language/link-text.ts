@@ -3,8 +3,8 @@ import type { Json } from '../../kernel/json.ts'
 import type { LinkSpec } from '../../sim/spec.ts'
 import type { NodeNames } from './lab-names.ts'
 import { linkProperties } from './link-properties.ts'
-import { type NodeSet, printNodeSet, scanFixedNodes, scanNodeSet } from './node-set.ts'
-import { printValue, Scanner } from './scanner.ts'
+import { formatNodeSet, type NodeSet, scanFixedNodes, scanNodeSet } from './node-set.ts'
+import { formatScriptValue, Scanner } from './scanner.ts'
 
 /**
  * The groups of nodes (sides) that a command such as `cut(n1,n2|n3)` names. The command acts on every link from one
@@ -28,7 +28,8 @@ export const scanLinkSides = (scanner: Scanner): LinkSides => {
 }
 
 /** Formats the sides as a script writes them, such as `n1,n2|n3` or `gate>p1`. */
-export const printLinkSides = ({ sides, oneWay }: LinkSides): string => sides.map(printNodeSet).join(oneWay ? '>' : '|')
+export const formatLinkSides = ({ sides, oneWay }: LinkSides): string =>
+  sides.map(formatNodeSet).join(oneWay ? '>' : '|')
 
 /**
  * Lists every distinct link `[from, to]` whose ends are on different sides. A side is a group of nodes, such as one
@@ -81,9 +82,9 @@ export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' 
 }
 
 /** Formats the properties that a `link` command changes, in the syntax that `scanLinkChange` parses. */
-export const printLinkChange = (overrides: Partial<LinkSpec> | 'default'): string =>
+export const formatLinkChange = (overrides: Partial<LinkSpec> | 'default'): string =>
   overrides === 'default'
     ? 'default'
     : Object.entries(overrides)
-        .map(([name, value]) => `${name}=${printValue(value as Json)}`)
+        .map(([name, value]) => `${name}=${formatScriptValue(value as Json)}`)
         .join(' ')

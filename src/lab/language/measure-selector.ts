@@ -1,6 +1,6 @@
 import type { LabNames } from './lab-names.ts'
-import { type NodeSet, printNodeSet, scanNodeSet } from './node-set.ts'
-import { printValue, Scanner, withoutUndefined } from './scanner.ts'
+import { formatNodeSet, type NodeSet, scanNodeSet } from './node-set.ts'
+import { formatScriptValue, Scanner, withoutUndefined } from './scanner.ts'
 
 const STATISTICS = ['count', 'sum', 'mean', 'median', 'p90', 'p95', 'p99', 'max', 'min'] as const
 /** How the samples of a measure, such as the latencies of all requests, are reduced to one number. */
@@ -107,11 +107,11 @@ export const scanMeasureSelector = (scanner: Scanner): MeasureSelector => {
 }
 
 /** Formats a selector as a lab file writes it, such as `latency of alice p99` or `cost of traffic`. */
-export const printMeasureSelector = ({ name, fact, of, price, statistic }: MeasureSelector): string =>
+export const formatMeasureSelector = ({ name, fact, of, price, statistic }: MeasureSelector): string =>
   [
     name,
-    fact === undefined ? undefined : printValue(fact),
-    of && `of ${printNodeSet(of)}`,
+    fact === undefined ? undefined : formatScriptValue(fact),
+    of && `of ${formatNodeSet(of)}`,
     price && `of ${price}`,
     statistic,
   ]

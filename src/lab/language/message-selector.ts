@@ -3,20 +3,20 @@ import type { MessagePurpose } from '../../kernel/protocol.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import {
   checkNodeSetEntries,
+  formatNodeSet,
   isInNodeSet,
   type NodeSet,
   type NodeSetContext,
-  printNodeSet,
   scanNodeSet,
 } from './node-set.ts'
 import {
+  formatOperationSelector,
   matchesOperation,
   type OperationKindLookup,
   type OperationSelector,
-  printOperationSelector,
   scanOperationSelector,
 } from './operation-selector.ts'
-import { printValue, type Scanner, withoutUndefined } from './scanner.ts'
+import { formatScriptValue, type Scanner, withoutUndefined } from './scanner.ts'
 
 /** Selects one message by its id (`n1>n2#5` is the fifth from n1 to n2), or the messages that match all fields. */
 export type MessageSelector =
@@ -80,14 +80,14 @@ export const scanMessageSelector = (scanner: Scanner): MessageSelector => {
 }
 
 /** Formats a selector as a script writes it, such as `reply alice#1` or `n1>n2#5`. */
-export const printMessageSelector = (selector: MessageSelector): string => {
+export const formatMessageSelector = (selector: MessageSelector): string => {
   if ('id' in selector) return selector.id
   const parts = [
     selector.purpose,
-    selector.op && printOperationSelector(selector.op),
-    selector.like === undefined ? undefined : `like ${printValue(selector.like)}`,
-    selector.from && `from ${printNodeSet(selector.from)}`,
-    selector.to && `to ${printNodeSet(selector.to)}`,
+    selector.op && formatOperationSelector(selector.op),
+    selector.like === undefined ? undefined : `like ${formatScriptValue(selector.like)}`,
+    selector.from && `from ${formatNodeSet(selector.from)}`,
+    selector.to && `to ${formatNodeSet(selector.to)}`,
   ].filter(part => part !== undefined)
   return (selector.which === 'oldest' && parts.length > 0 ? parts : [selector.which, ...parts]).join(' ')
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
-import { type NodeView, ROLES } from '../../kernel/view.ts'
+import { type NodeView, ROLES_AND_STATES } from '../../kernel/view.ts'
 import type { NodeNames } from './lab-names.ts'
 import type { Scanner } from './scanner.ts'
 
@@ -19,7 +19,7 @@ import type { Scanner } from './scanner.ts'
 export type NodeSet = readonly string[]
 
 const SET_KEYWORDS: readonly string[] = ['servers', 'clients', 'all', 'others']
-const ROLE_ENTRIES: readonly string[] = [...ROLES, ...ROLES.map(role => `${role}s`)]
+const ROLE_ENTRIES: readonly string[] = [...ROLES_AND_STATES, ...ROLES_AND_STATES.map(role => `${role}s`)]
 
 /** Expands `n1..n3` into node names. Null unless the text is an ascending range of at most 1000 names. */
 export const expandNodeRange = (text: string): readonly string[] | null => {
@@ -73,7 +73,7 @@ export const scanClients = (scanner: Scanner): NodeSet => {
   return requireNoServers(scanner, scanNodeSet(scanner, 'a client'), start)
 }
 
-export const printNodeSet = (set: NodeSet): string => set.join(',')
+export const formatNodeSet = (set: NodeSet): string => set.join(',')
 
 /** The lab's node and group names, plus the nodes' current state, which is needed to resolve a role like `leader`. */
 export interface NodeSetContext extends NodeNames {

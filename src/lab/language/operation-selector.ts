@@ -1,7 +1,7 @@
 import { nodeId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
-import { isInNodeSet, type NodeSet, type NodeSetContext, printNodeSet, scanClients } from './node-set.ts'
+import { formatNodeSet, isInNodeSet, type NodeSet, type NodeSetContext, scanClients } from './node-set.ts'
 import { type Scanner, withoutUndefined } from './scanner.ts'
 
 /**
@@ -36,8 +36,8 @@ export const scanOperationSelector = (scanner: Scanner, clients: NodeSet = scanC
   return { clients, ...withoutUndefined({ kind, nth }) }
 }
 
-export const printOperationSelector = ({ clients, kind, nth }: OperationSelector): string =>
-  `${printNodeSet(clients)}${kind === undefined ? '' : `.${kind}`}${nth === undefined ? '' : `#${nth}`}`
+export const formatOperationSelector = ({ clients, kind, nth }: OperationSelector): string =>
+  `${formatNodeSet(clients)}${kind === undefined ? '' : `.${kind}`}${nth === undefined ? '' : `#${nth}`}`
 
 /**
  * Looks up an operation by its id. If `alice#3` is Alice's first write, the result is the kind `write` and an

@@ -1,7 +1,7 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from './lab-names.ts'
-import { pathToProto, reservedNameMessage } from './reserved-name.ts'
+import { findPrototypeKeyPath, reservedNameMessage } from './reserved-name.ts'
 
 /**
  * A parse error in a command, condition or measure, at offset `at` of `text`. The message says how to correct the text.
@@ -170,7 +170,7 @@ export class Scanner {
   }
 
   #rejectProto(value: Json, at: number): void {
-    if (pathToProto(value) !== null) this.fail(reservedNameMessage(), at)
+    if (findPrototypeKeyPath(value) !== null) this.fail(reservedNameMessage(), at)
   }
 
   #jsonArrayOrObject(what: string): Json {
@@ -192,7 +192,7 @@ export class Scanner {
 const BARE_WORD = /^[A-Za-z0-9_-]+$/
 
 /** Formats a value in the syntax that `Scanner.value` parses. */
-export const printValue = (value: Json): string => {
+export const formatScriptValue = (value: Json): string => {
   if (typeof value !== 'string') return canonicalJson(value)
   const bare = BARE_WORD.test(value) && !Object.hasOwn(LITERALS, value) && !/^-?[0-9]/.test(value)
   return bare ? value : JSON.stringify(value)

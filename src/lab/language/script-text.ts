@@ -1,6 +1,6 @@
 import { type CommandTiming, RUN_START, type RunPosition, type ScheduledCommand } from './command.ts'
-import { printCommand, scanCommand } from './command-text.ts'
-import { printCondition, scanCondition } from './condition-text.ts'
+import { formatCommand, scanCommand } from './command-text.ts'
+import { formatCondition, scanCondition } from './condition-text.ts'
 import { scanKnobSettings } from './knob-text.ts'
 import type { LabNames } from './lab-names.ts'
 import { Scanner } from './scanner.ts'
@@ -102,15 +102,15 @@ const formatTiming = (when: CommandTiming): string => {
     case 'when': {
       const from = when.from.atUs === 0 && when.from.after === 0 ? '' : `${formatPosition(when.from)}&`
       const delay = when.delayUs === 0 ? '' : `+${formatUsAsMs(when.delayUs)}`
-      return `@${from}when(${printCondition(when.condition)})${delay}`
+      return `@${from}when(${formatCondition(when.condition)})${delay}`
     }
   }
 }
 
 /** Formats a command and its timing as a script writes them, such as `crash(leader)@1000`. */
-export const printScheduledCommand = (command: ScheduledCommand): string =>
-  `${printCommand(command.do)}${formatTiming(command.when)}`
+export const formatScheduledCommand = (command: ScheduledCommand): string =>
+  `${formatCommand(command.do)}${formatTiming(command.when)}`
 
 /** Formats commands as a script, which `parseScript` turns back into the same commands. */
-export const printScript = (commands: readonly ScheduledCommand[]): string =>
-  commands.map(printScheduledCommand).join(' ')
+export const formatScript = (commands: readonly ScheduledCommand[]): string =>
+  commands.map(formatScheduledCommand).join(' ')

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { DefinitionPath } from '../definition/lab-error.ts'
 import type { RunView } from '../run/run-view.ts'
-import type { LabelColour } from './label.ts'
+import type { Tint } from './label.ts'
 import type { Picture } from './picture.ts'
 
 /** What a panel needs to know about the lesson page on which it is shown. */
@@ -16,7 +16,7 @@ export interface PanelPageContext {
    * Looks up the colour in which to draw a value or a name, such as `n1`. A colour assigned in the lab file comes
    * first. Otherwise, the colour is `highlight` if the page's prose highlights `text`.
    */
-  colourOf(text: string): LabelColour | undefined
+  colourOf(text: string): Tint | undefined
 }
 
 /**

@@ -12,7 +12,7 @@ import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
 import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
-import { colourOfTint, type Label } from './label.ts'
+import { type Label, tintFromLabFile } from './label.ts'
 import { formatKeyCopy, formatStoredValue } from './value-text.ts'
 import { fillWildcard } from './wildcard.ts'
 
@@ -40,7 +40,7 @@ const nodePlaceholder = (name: string, field: string, lab: Lab, path: Definition
   return run => {
     if (run.world.nodes[node] === undefined) return undefined
     const text = nodeFieldText(run.view(node), field) ?? (field === 'answer' ? lastResult(run, node) : undefined)
-    return text === undefined ? undefined : (lab.words[text] ?? text).replaceAll('\n', ' ')
+    return text === undefined ? undefined : (lab.valueLabels[text] ?? text).replaceAll('\n', ' ')
   }
 }
 
@@ -92,7 +92,7 @@ const compileAlternative = (
     const fullText = texts.join('')
     return {
       text: fullText,
-      tint: colourOfTint(tint) ?? [fullText, ...texts].map(name => colourOf(name)).find(Boolean),
+      tint: tintFromLabFile(tint) ?? [fullText, ...texts].map(name => colourOf(name)).find(Boolean),
     }
   }
 }

@@ -212,7 +212,7 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
 }
 
 export const goalHoldsNow = (goal: Goal, context: ConditionContext): boolean =>
-  Object.entries(goal.settings).every(([knob, value]) => context.settings[knob] === value) &&
+  Object.entries(goal.requiredSettings).every(([knob, value]) => context.settings[knob] === value) &&
   conditionHolds(goal.when, context)
 
 /** The kinds of finding, such as `stale-read`, that a condition mentions. */

@@ -8,19 +8,19 @@ export type CountsByNode = { [node: string]: number }
  * the moment of sending, as on a cut link, counts only in `lostMessages`.
  */
 export interface RunCounters {
-  readonly messages: CountsByNode
-  readonly bytes: CountsByNode
+  readonly sentMessages: CountsByNode
+  readonly sentBytes: CountsByNode
   /** By sender. An example is a request for votes. */
-  readonly elections: CountsByNode
+  readonly electionMessages: CountsByNode
   /** By sender. */
-  readonly lost: CountsByNode
-  readonly calls: CountsByNode
+  readonly lostMessages: CountsByNode
+  readonly receivedRequests: CountsByNode
   /** A protocol reports each write with `out.note('applied')`. */
-  readonly applied: CountsByNode
+  readonly appliedWrites: CountsByNode
   /** How many request messages the client has sent for each pending operation. */
-  readonly pendingAttempts: { [op: string]: number }
+  readonly attemptsByPendingOp: { [op: string]: number }
   /** The key `alice 3` counts Alice's completed operations that took three attempts. */
-  readonly attempts: { [clientAndAttempts: string]: number }
+  readonly attemptHistogram: { [clientAndAttempts: string]: number }
   /** Messages sent, by what they are for, such as `heartbeat` or `replicate`. */
   readonly messagesByPurpose: { [purpose: string]: number }
   /** Bytes sent, by sender and receiver. */
@@ -28,14 +28,14 @@ export interface RunCounters {
 }
 
 export const createRunCounters = (): RunCounters => ({
-  messages: {},
-  bytes: {},
-  elections: {},
-  lost: {},
-  calls: {},
-  applied: {},
-  pendingAttempts: {},
-  attempts: {},
+  sentMessages: {},
+  sentBytes: {},
+  electionMessages: {},
+  lostMessages: {},
+  receivedRequests: {},
+  appliedWrites: {},
+  attemptsByPendingOp: {},
+  attemptHistogram: {},
   messagesByPurpose: {},
   linkBytes: {},
 })
@@ -45,28 +45,28 @@ const add = (counts: { [key: string]: number }, key: string, by = 1): void => {
 }
 
 const countMessage = (counters: RunCounters, { from, to, info: { bytes, purpose, op } }: MessageRecord): void => {
-  add(counters.messages, from)
-  add(counters.bytes, from, bytes)
+  add(counters.sentMessages, from)
+  add(counters.sentBytes, from, bytes)
   add(counters.messagesByPurpose, purpose)
   counters.linkBytes[from] ??= {}
   add(counters.linkBytes[from], to, bytes)
-  if (purpose === 'election') add(counters.elections, from)
-  if (purpose === 'request' && op?.startsWith(`${from}#`) && op in counters.pendingAttempts)
-    add(counters.pendingAttempts, op)
+  if (purpose === 'election') add(counters.electionMessages, from)
+  if (purpose === 'request' && op?.startsWith(`${from}#`) && op in counters.attemptsByPendingOp)
+    add(counters.attemptsByPendingOp, op)
 }
 
 /** Adds an event's messages, writes and attempts to the counters, in place. */
 export const updateRunCounters = (counters: RunCounters, { cause, effects }: TraceEvent): void => {
-  if (cause.type === 'deliver' && cause.message.info.purpose === 'request') add(counters.calls, cause.node)
+  if (cause.type === 'deliver' && cause.message.info.purpose === 'request') add(counters.receivedRequests, cause.node)
   // Adding 0 registers the operation as pending, so that `countMessage` counts its attempts.
-  if (cause.type === 'invoke' && cause.waited !== true) add(counters.pendingAttempts, cause.request.id, 0)
+  if (cause.type === 'invoke' && cause.waited !== true) add(counters.attemptsByPendingOp, cause.request.id, 0)
   for (const effect of effects) {
     if (effect.type === 'sent') countMessage(counters, effect.message)
-    else if (effect.type === 'lost') add(counters.lost, effect.message.from)
-    else if (effect.type === 'note' && effect.text === NOTES.applied) add(counters.applied, effect.node)
-    else if (effect.type === 'completed' && effect.op in counters.pendingAttempts) {
-      add(counters.attempts, `${effect.node} ${counters.pendingAttempts[effect.op]}`)
-      delete counters.pendingAttempts[effect.op]
+    else if (effect.type === 'lost') add(counters.lostMessages, effect.message.from)
+    else if (effect.type === 'note' && effect.text === NOTES.applied) add(counters.appliedWrites, effect.node)
+    else if (effect.type === 'completed' && effect.op in counters.attemptsByPendingOp) {
+      add(counters.attemptHistogram, `${effect.node} ${counters.attemptsByPendingOp[effect.op]}`)
+      delete counters.attemptsByPendingOp[effect.op]
     }
   }
 }

@@ -1,8 +1,8 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { Condition, ConditionOf } from '../language/condition.ts'
-import { printCondition } from '../language/condition-text.ts'
-import { matchesOperation, printOperationSelector } from '../language/operation-selector.ts'
+import { formatCondition } from '../language/condition-text.ts'
+import { formatOperationSelector, matchesOperation } from '../language/operation-selector.ts'
 import {
   type ConditionContext,
   conditionHolds,
@@ -23,15 +23,15 @@ const explainMissingFinding = (c: ConditionOf<'see'>, context: ConditionContext)
   const min = c.min ?? 1
   if (all.length === 0) return `no ${c.finding} was seen`
   if (matchCount === 0)
-    return `${c.finding} was seen, but not as asked (${printCondition(c)}): ${all[0]?.evidence ?? ''}`
+    return `${c.finding} was seen, but not as asked (${formatCondition(c)}): ${all[0]?.evidence ?? ''}`
   return `${c.finding} was seen ${matchCount} of ${min} times`
 }
 
 const explainMissingOperation = (c: ConditionOf<'operation'>, context: ConditionContext): string => {
   const lookUpKind = createOperationKindLookup(context.history)
   const selected = context.history.filter(op => matchesOperation(c.selector, op.id, context, lookUpKind))
-  if (selected.length === 0) return `there was no ${printOperationSelector(c.selector)}`
-  return `${selected.slice(0, 3).map(describeOperation).join(', ')}${selected.length > 3 ? `, and ${selected.length - 3} more` : ''}, not ${printCondition(c)}`
+  if (selected.length === 0) return `there was no ${formatOperationSelector(c.selector)}`
+  return `${selected.slice(0, 3).map(describeOperation).join(', ')}${selected.length > 3 ? `, and ${selected.length - 3} more` : ''}, not ${formatCondition(c)}`
 }
 
 /** Explains why the condition does not hold at this moment. Returns an empty string if it holds. */
@@ -50,9 +50,9 @@ export const explainUnmetCondition = (c: Condition, context: ConditionContext): 
     case 'any':
       return c.of.map(part => explainUnmetCondition(part, context)).join(', and ')
     case 'not':
-      return `it holds that ${printCondition(c.of)}`
+      return `it holds that ${formatCondition(c.of)}`
     case 'measure':
-      return `${printCondition(c)} was expected, but it is ${context.measure(c.measure) ?? 'not measured'}`
+      return `${formatCondition(c)} was expected, but it is ${context.measure(c.measure) ?? 'not measured'}`
     case 'verdict':
       return `the checker says ${context.verdict(c.consistency).answer}, not ${c.answer}, to ${c.consistency}`
     case 'knob':
@@ -66,7 +66,7 @@ export const explainUnmetCondition = (c: Condition, context: ConditionContext): 
     case 'message':
     case 'faulty':
     case 'ended':
-      return `${printCondition(c)} did not hold`
+      return `${formatCondition(c)} did not hold`
     default:
       return assertNever(c)
   }

@@ -84,11 +84,11 @@ export const stalenessOfReadsMs = (
 type NodeFilter = (node: string) => boolean
 
 const attemptsOf = (counters: RunCounters, isIncluded: NodeFilter): readonly number[] => {
-  const completed = Object.entries(counters.attempts).flatMap(([name, times]) => {
+  const completed = Object.entries(counters.attemptHistogram).flatMap(([name, times]) => {
     const [client = '', attempts] = name.split(' ')
     return isIncluded(client) ? new Array<number>(times).fill(Number(attempts)) : []
   })
-  const pending = Object.entries(counters.pendingAttempts).filter(([op]) =>
+  const pending = Object.entries(counters.attemptsByPendingOp).filter(([op]) =>
     isIncluded(op.slice(0, op.lastIndexOf('#'))),
   )
   return [...completed, ...pending.map(([, attempts]) => attempts)]
@@ -122,12 +122,12 @@ const waitingTimesInSeconds = (history: History, nowUs: number): readonly number
   history.filter(isOpen).map(op => (nowUs - op.invokedUs) / 1e6)
 
 const COUNTER_BY_MEASURE = {
-  messages: (counters: RunCounters) => counters.messages,
-  bytes: (counters: RunCounters) => counters.bytes,
-  elections: (counters: RunCounters) => counters.elections,
-  lost: (counters: RunCounters) => counters.lost,
-  calls: (counters: RunCounters) => counters.calls,
-  applied: (counters: RunCounters) => counters.applied,
+  messages: (counters: RunCounters) => counters.sentMessages,
+  bytes: (counters: RunCounters) => counters.sentBytes,
+  elections: (counters: RunCounters) => counters.electionMessages,
+  lost: (counters: RunCounters) => counters.lostMessages,
+  calls: (counters: RunCounters) => counters.receivedRequests,
+  applied: (counters: RunCounters) => counters.appliedWrites,
 }
 
 const onePerOperation = (history: History): readonly number[] => history.map(() => 1)

@@ -1,4 +1,4 @@
-import { type DetectorWithSkipHint, onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
+import { type EventSkippingDetector, onlySendsAndSetsTimers } from '../../check/findings/event-skipping.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
@@ -13,15 +13,15 @@ import { workloadsAfterEvent } from './workloads.ts'
 
 const nodesTouchedBy = ({ cause }: TraceEvent, run: RunState): readonly NodeId[] => {
   if (cause.type !== 'act') return [cause.node]
-  return cause.nodes.length > 0 ? cause.nodes : run.setup.spec.nodes.map(node => node.id)
+  return cause.nodes.length > 0 ? cause.nodes : run.constants.spec.nodes.map(node => node.id)
 }
 
 const changesHistory = ({ cause, effects }: TraceEvent): boolean =>
   cause.type === 'invoke' || effects.some(({ type }) => type === 'completed')
 
 const recordReachedGoals = (run: RunState, view: RunView): void => {
-  if (!run.setup.incrementalChecks) return
-  for (const goal of run.setup.lab.goals) {
+  if (!run.constants.tracksGoalsAndLinearizability) return
+  for (const goal of run.constants.lab.goals) {
     if (run.goals[goal.id] !== undefined || !goalHoldsNow(goal, view)) continue
     run.goals = { ...run.goals, [goal.id]: { atUs: run.world.nowUs, atIndex: run.world.nextIndex - 1 } }
   }
@@ -29,10 +29,10 @@ const recordReachedGoals = (run: RunState, view: RunView): void => {
 
 /** Passes an event to the detectors. `canSkip` is true for the many events that only send messages and set timers. */
 const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: boolean): void => {
-  const { setup, detectorStates, detectorSkipsUntilUs } = run
+  const { constants, detectorStates, detectorSkipsUntilUs } = run
   for (let i = 0; i < detectorSkipsUntilUs.length; i++) {
     if (canSkip && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
-    const detector = setup.detectors[i] as DetectorWithSkipHint
+    const detector = constants.detectors[i] as EventSkippingDetector
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
     // Nodes are down until they start, so being down counts as a fault only after time 0. A detector must see the
     // first later event to notice such a fault, and so may not start skipping yet.
@@ -51,7 +51,9 @@ export const recordEndOfRun = (run: RunState): void => {
     const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
     const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
     // Do not mutate the array: `seekRecording` skips `copyRun` if no event is due, so an older `Session` may hold it.
-    run.detectorStates = run.setup.detectors.map((detector, i) => detector.observe(run.detectorStates[i], event, view))
+    run.detectorStates = run.constants.detectors.map((detector, i) =>
+      detector.observe(run.detectorStates[i], event, view),
+    )
   }
   recordReachedGoals(run, view)
 }
@@ -61,21 +63,21 @@ export const recordEndOfRun = (run: RunState): void => {
  * check, the story, panels, goals and due commands. Returns the same event, for the caller to pass on.
  */
 export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
-  const { lab, spec } = run.setup
+  const { lab, spec } = run.constants
   run.event = event
   const isSkippable = onlySendsAndSetsTimers(event)
   if (!isSkippable) run.workloadStates = workloadsAfterEvent(run.workloadStates, event, spec.seed)
   if (event.cause.type === 'act' || event.cause.type === 'start') run.cachedHasActiveFault = undefined
   updateRunCounters(run.counters, event)
   if (!isSkippable && changesHistory(event)) {
-    run.verdicts = new Map()
+    run.verdictCache = new Map()
     run.measureCache = new WeakMap()
   }
-  for (const node of nodesTouchedBy(event, run)) run.views.set(node, undefined)
+  for (const node of nodesTouchedBy(event, run)) run.viewCache.set(node, undefined)
   const view = new RunView(run)
   runDetectors(run, event, view, isSkippable && !run.ended)
   run.linearizabilityCheck = updateLinearizabilityCheck(run.linearizabilityCheck, event, view.history, lab)
-  if (run.setup.collectsDisplayData) {
+  if (run.constants.collectsDisplayData) {
     run.story = storyAfterEvent(run, event, view.history)
     run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)
   }

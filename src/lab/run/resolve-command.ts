@@ -10,7 +10,7 @@ import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import type { Command } from '../language/command.ts'
 import { linkProperties } from '../language/link-properties.ts'
 import { linksBetween } from '../language/link-text.ts'
-import { type MessageSelector, matchesMessage, printMessageSelector } from '../language/message-selector.ts'
+import { formatMessageSelector, type MessageSelector, matchesMessage } from '../language/message-selector.ts'
 import { type NodeSet, resolveNodeSet } from '../language/node-set.ts'
 import { nextKnobValue } from '../tasks/knob-settings.ts'
 import type { RunView } from './run-view.ts'
@@ -49,7 +49,7 @@ const sidesOf = (nodeSets: readonly NodeSet[], run: RunView): Found<readonly (re
   }
   const clientsAt = (side: readonly NodeId[]): readonly NodeId[] =>
     run.lab.nodes
-      .filter(node => node.at !== null && side.includes(node.at) && run.clients.includes(node.id))
+      .filter(node => node.homeServer !== null && side.includes(node.homeServer) && run.clients.includes(node.id))
       .map(node => node.id)
       .filter(id => !sides.some(members => members.includes(id)))
   return { found: sides.map(side => [...side, ...clientsAt(side)]) }
@@ -107,7 +107,7 @@ const selectMessages = (selector: MessageSelector, run: RunView): readonly Messa
 
 const resolveMessage = (command: CommandOf<'message'>, run: RunView): Resolution => {
   const selected = selectMessages(command.selector, run)
-  if (selected.length === 0) return { missing: `no message "${printMessageSelector(command.selector)}" is in flight` }
+  if (selected.length === 0) return { missing: `no message "${formatMessageSelector(command.selector)}" is in flight` }
   return { acts: selected.map(message => ({ act: 'message', message, do: command.do })) }
 }
 

@@ -2,8 +2,8 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import { applyAction } from '../../sim/simulator.ts'
 import { expandKeyPress } from '../definition/key-press.ts'
 import type { Command, CommandTiming, ScheduledCommand } from '../language/command.ts'
-import { printCommand } from '../language/command-text.ts'
-import { printScheduledCommand } from '../language/script-text.ts'
+import { formatCommand } from '../language/command-text.ts'
+import { formatScheduledCommand } from '../language/script-text.ts'
 import { narrateCommand } from '../story/narrate-run.ts'
 import { conditionHolds } from './condition-holds.ts'
 import { resolveCommand } from './resolve-command.ts'
@@ -14,7 +14,7 @@ const createLogEntry = (id: string, command: ScheduledCommand, isScheduledByKeyP
   id,
   isScheduledByKeyPress,
   command,
-  text: printScheduledCommand(command),
+  text: formatScheduledCommand(command),
   state: 'waiting',
   why: null,
   atUs: null,
@@ -45,14 +45,14 @@ const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const [parentId] = id.split('.')
   const { nowUs } = run.world
   const parentEntry = run.commandLog.find(entry => entry.id === parentId)
-  if (run.setup.collectsDisplayData && parentEntry && parentEntry.state !== 'done')
+  if (run.constants.collectsDisplayData && parentEntry && parentEntry.state !== 'done')
     run.story = narrateCommand(run, parentEntry.command.do, event)
   // A key press normally gets only one story line, when the first of its commands takes effect. If the key later heals
   // the whole network, that `heal` gets a second line. Otherwise the story would not tell the learner that the network
   // was repaired.
-  else if (run.setup.collectsDisplayData && id !== parentId && (parentEntry?.atUs ?? nowUs) < nowUs) {
+  else if (run.constants.collectsDisplayData && id !== parentId && (parentEntry?.atUs ?? nowUs) < nowUs) {
     const delayedEntry = run.commandLog.find(entry => entry.id === id)
-    if (delayedEntry && printCommand(delayedEntry.command.do) === 'heal' && delayedEntry.state !== 'done')
+    if (delayedEntry && formatCommand(delayedEntry.command.do) === 'heal' && delayedEntry.state !== 'done')
       run.story = narrateCommand(run, delayedEntry.command.do, event)
   }
   run.commandLog = run.commandLog.map(entry => {
@@ -107,7 +107,7 @@ export const handleDueCommand = (run: RunState, waiting: WaitingCommand): void =
     run.event = event
     return
   }
-  const parts = expandKeyPress(run.setup.lab, command.do)
+  const parts = expandKeyPress(run.constants.lab, command.do)
   const delayed = parts
     .filter(part => !isImmediate(part))
     .map((part, index) =>
@@ -142,7 +142,7 @@ export const markDueCommands = (run: RunState): void => {
   const { nowUs, nextIndex } = run.world
   // A command without a timing must wait until all nodes have started. The first events of a run start the nodes, one
   // event for each.
-  const hasStarted = nextIndex >= run.setup.spec.nodes.length
+  const hasStarted = nextIndex >= run.constants.spec.nodes.length
   run.waitingCommands = run.waitingCommands.map(waiting => {
     const { command, isConditionArmed, dueUs } = waiting
     const { when } = command
@@ -183,7 +183,7 @@ export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | n
     queueActions(run, step.id, step.command)
     return null
   }
-  const event = applyAction(run.setup.spec, run.world, step.action)
+  const event = applyAction(run.constants.spec, run.world, step.action)
   if ('refused' in event) {
     logSkipped(run, step.id, event.refused)
     return null
@@ -198,7 +198,7 @@ export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | n
  * Whether the caller that issued `command` can stop advancing the run: the command has been executed or skipped, or
  * waits only for its `when(…)` condition, which may hold much later or never.
  */
-export const isCommandHandled = (run: RunState, command: ScheduledCommand): boolean => {
+export const canStopAdvancingFor = (run: RunState, command: ScheduledCommand): boolean => {
   const isMidCommand = run.commandSteps.length > 0
   const isScheduled = run.commandLog.some(entry => entry.command === command)
   const awaitsTimeOrTarget = run.waitingCommands.some(

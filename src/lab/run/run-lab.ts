@@ -3,7 +3,7 @@ import type { Goal, Lab } from '../definition/lab.ts'
 import { findingsMentionedIn } from './condition-holds.ts'
 import type { AnalysisOptions, RunInputs } from './run-state.ts'
 import { RunView } from './run-view.ts'
-import { advanceRun, advanceRunClock } from './scheduler.ts'
+import { advanceClockAndEndIfDue, advanceRun } from './scheduler.ts'
 import { startRun } from './start-run.ts'
 
 /**
@@ -26,7 +26,7 @@ export const runLab = (
   for (let event = advanceRun(run, untilUs); event !== undefined; event = advanceRun(run, untilUs)) {
     if (options.trace) trace.push(event)
   }
-  advanceRunClock(run, untilUs)
+  advanceClockAndEndIfDue(run, untilUs)
   return new RunView(run, trace)
 }
 
@@ -38,6 +38,6 @@ export const runToGoal = (lab: Lab, goal: Goal, inputs: RunInputs): RunView => {
   const untilUs = inputs.untilUs ?? lab.untilUs
   const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings: findingsMentionedIn(goal.when) })
   while (!run.ended && run.goals[goal.id] === undefined)
-    if (advanceRun(run, untilUs) === undefined) advanceRunClock(run, untilUs)
+    if (advanceRun(run, untilUs) === undefined) advanceClockAndEndIfDue(run, untilUs)
   return new RunView(run)
 }

@@ -1,5 +1,5 @@
 import type { FindingName } from '../../check/finding.ts'
-import type { DetectorWithSkipHint } from '../../check/findings/event-skipping.ts'
+import type { EventSkippingDetector } from '../../check/findings/event-skipping.ts'
 import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
@@ -40,13 +40,13 @@ export interface AnalysisOptions {
    * Whether to check goals and linearizability after each event (default true). If false, no goal is ever reached, and
    * linearizability is checked only when a verdict is asked for.
    */
-  readonly incrementalChecks?: boolean
+  readonly tracksGoalsAndLinearizability?: boolean
   /** Whether to collect what only the screen needs: the story and the panels' states (default false). */
   readonly collectsDisplayData?: boolean
 }
 
 /** The part of a `RunState` that never changes, which `startRun` derives from the lab, the inputs and the options. */
-export interface RunSetup {
+export interface RunConstants {
   readonly lab: Lab
   readonly spec: SimSpec
   readonly settings: KnobSettings
@@ -57,8 +57,8 @@ export interface RunSetup {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
   /** One detector for each kind of finding that the run looks for. */
-  readonly detectors: readonly DetectorWithSkipHint[]
-  readonly incrementalChecks: boolean
+  readonly detectors: readonly EventSkippingDetector[]
+  readonly tracksGoalsAndLinearizability: boolean
   readonly collectsDisplayData: boolean
 }
 
@@ -122,7 +122,7 @@ export interface GoalCompletion {
 
 /** The mutable state of a run, with everything derived from it so far. `stepRun` (scheduler.ts) updates it in place. */
 export interface RunState {
-  readonly setup: RunSetup
+  readonly constants: RunConstants
   readonly world: World
   /** The latest event; null before the first. */
   event: TraceEvent | null
@@ -152,12 +152,12 @@ export interface RunState {
   /** How many values have been generated for writes that did not specify one. */
   generatedValueCount: number
   /** Caches each node's `NodeView` until that node's next event. */
-  readonly views: Map<NodeId, NodeView | undefined>
+  readonly viewCache: Map<NodeId, NodeView | undefined>
   /** One state for each of `constants.detectors`. */
   detectorStates: unknown[]
   /**
    * For each detector, the time before which `recordEvent` saves work by not showing it the events that only send
-   * messages and set timers. The detector names that time itself (see `DetectorWithSkipHint`).
+   * messages and set timers. The detector names that time itself (see `EventSkippingDetector`).
    */
   readonly detectorSkipsUntilUs: number[]
   /**
@@ -167,7 +167,7 @@ export interface RunState {
   cachedHasActiveFault: boolean | undefined
   linearizabilityCheck: LinearizabilityCheckState
   /** Caches the verdicts on the current history, each with the limit on search steps that its checker was given. */
-  verdicts: Map<ConsistencyModel, { readonly budget: number; readonly verdict: Verdict }>
+  verdictCache: Map<ConsistencyModel, { readonly budget: number; readonly verdict: Verdict }>
   /**
    * Caches two kinds of number that goals read after every event: the value of a measure, such as the median latency,
    * and the number of operations that match a condition such as `alice ok`. The cache is valid until the history,
@@ -195,7 +195,7 @@ export const copyRun = (run: RunState): RunState => ({
   ...run,
   world: copyWorld(run.world),
   counters: copyJson(run.counters),
-  views: new Map(run.views),
+  viewCache: new Map(run.viewCache),
   detectorStates: [...run.detectorStates],
   detectorSkipsUntilUs: [...run.detectorSkipsUntilUs],
 })

@@ -53,10 +53,10 @@ export class RunView implements ConditionContext {
   }
 
   get lab(): Lab {
-    return this.run.setup.lab
+    return this.run.constants.lab
   }
-  get spec(): RunState['setup']['spec'] {
-    return this.run.setup.spec
+  get spec(): RunState['constants']['spec'] {
+    return this.run.constants.spec
   }
   get seed(): number {
     return this.spec.seed
@@ -78,11 +78,11 @@ export class RunView implements ConditionContext {
   get ended(): boolean {
     return this.run.ended
   }
-  get isCutOff(): boolean {
+  get endedWithEventsPending(): boolean {
     return this.run.ended && nextEventUs(this.run.world) !== undefined
   }
   get initialSettings(): KnobSettings {
-    return this.run.setup.settings
+    return this.run.constants.settings
   }
   get settings(): KnobSettings {
     return this.run.settings
@@ -124,17 +124,17 @@ export class RunView implements ConditionContext {
   }
 
   get servers(): readonly NodeId[] {
-    return this.run.setup.servers
+    return this.run.constants.servers
   }
   get clients(): readonly NodeId[] {
-    return this.run.setup.clients
+    return this.run.constants.clients
   }
   /** What the protocol reports about a node, such as its role and values. Cached until the node's next event. */
   view(node: NodeId): NodeView {
-    const cached = this.run.views.get(node)
+    const cached = this.run.viewCache.get(node)
     if (cached !== undefined) return cached
     const view = nodeView(this.spec, this.run.world, node)
-    this.run.views.set(node, view)
+    this.run.viewCache.set(node, view)
     return view
   }
   /** Protocol-specific data for panels, such as a Raft log, beyond the generic `view`. Empty if the node is down. */
@@ -208,12 +208,12 @@ export class RunView implements ConditionContext {
   }
   /** The findings of one kind so far. Empty if the run does not look for that kind (see `AnalysisOptions.findings`). */
   findingsOf(name: FindingName): readonly Finding[] {
-    const index = this.run.setup.detectors.findIndex(detector => detector.name === name)
-    return this.run.setup.detectors[index]?.report(this.run.detectorStates[index], this) ?? []
+    const index = this.run.constants.detectors.findIndex(detector => detector.name === name)
+    return this.run.constants.detectors[index]?.report(this.run.detectorStates[index], this) ?? []
   }
   /** Everything that the detectors have found so far, such as stale reads, earliest first. */
   get findings(): readonly Finding[] {
-    this.#cache.findings ??= this.run.setup.detectors
+    this.#cache.findings ??= this.run.constants.detectors
       .flatMap((detector, index) => detector.report(this.run.detectorStates[index], this))
       .sort((a, b) => a.atUs - b.atUs || a.atIndex - b.atIndex)
     return this.#cache.findings
@@ -244,10 +244,10 @@ export class RunView implements ConditionContext {
     const live =
       consistency === 'linearizable' ? incrementalLinearizabilityVerdict(run.linearizabilityCheck, history, lab) : null
     if (live !== null) return live
-    const cached = run.verdicts.get(consistency)
+    const cached = run.verdictCache.get(consistency)
     if (cached !== undefined && cached.budget >= budget) return cached.verdict
     const verdict = checkRunHistory(consistency, history, lab, budget)
-    run.verdicts.set(consistency, { budget, verdict })
+    run.verdictCache.set(consistency, { budget, verdict })
     return verdict
   }
   /** The value of a measure, such as the median latency; null if there is nothing to measure yet. */

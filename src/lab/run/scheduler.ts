@@ -95,7 +95,7 @@ export const currentRunPosition = (run: RunState): RunPosition => {
 const sendRequest = (run: RunState, index: number): TraceEvent | null => {
   const workload = run.workloadStates[index]
   if (workload === undefined) return null
-  const { lab, spec } = run.setup
+  const { lab, spec } = run.constants
   const request = createRequestAction(
     workload.client,
     nextWorkloadRequest(workload, spec.seed),
@@ -126,7 +126,7 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'no-event'
     handleDueCommand(run, next.command)
     return 'no-event'
   }
-  const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.setup.spec, run.world)
+  const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.constants.spec, run.world)
   if (!event) return 'no-event'
   run.latestInstant = { us: next.us, events: run.latestInstant.us === next.us ? run.latestInstant.events + 1 : 1 }
   return recordEvent(run, event)
@@ -144,9 +144,9 @@ export const advanceRun = (run: RunState, limitUs: number): TraceEvent | undefin
  * Advances the clock without any event, and ends the run if `toUs` is its end time. The caller must first have
  * performed everything that is due by `toUs`.
  */
-export const advanceRunClock = (run: RunState, toUs: number): void => {
+export const advanceClockAndEndIfDue = (run: RunState, toUs: number): void => {
   idleUntil(run.world, toUs)
-  if (run.ended || toUs !== run.setup.untilUs) return
+  if (run.ended || toUs !== run.constants.untilUs) return
   recordEndOfRun(run)
   skipWaitingCommands(run)
 }

@@ -7,14 +7,14 @@ import { EMPTY_STORY } from '../story/story.ts'
 import { createRunCounters } from './counters.ts'
 import { INITIAL_LINEARIZABILITY_CHECK } from './history-check.ts'
 import { addCommand } from './run-commands.ts'
-import type { AnalysisOptions, RunInputs, RunSetup, RunState } from './run-state.ts'
+import type { AnalysisOptions, RunConstants, RunInputs, RunState } from './run-state.ts'
 import { startWorkloads } from './workloads.ts'
 
-const setUpRun = (
+const runConstantsOf = (
   lab: Lab,
   inputs: RunInputs,
-  { findings, incrementalChecks, collectsDisplayData }: AnalysisOptions,
-): RunSetup => {
+  { findings, tracksGoalsAndLinearizability, collectsDisplayData }: AnalysisOptions,
+): RunConstants => {
   const settings = completeKnobSettings(lab, inputs.settings ?? {})
   const spec = buildSimSpec(lab, settings, inputs.seed ?? lab.seed)
   const nodesOfKind = (kind: 'server' | 'client'): readonly NodeId[] =>
@@ -28,7 +28,7 @@ const setUpRun = (
     servers: nodesOfKind('server'),
     clients: nodesOfKind('client'),
     detectors: findings === undefined ? allDetectors : allDetectors.filter(({ name }) => findings.includes(name)),
-    incrementalChecks: incrementalChecks ?? true,
+    tracksGoalsAndLinearizability: tracksGoalsAndLinearizability ?? true,
     collectsDisplayData: collectsDisplayData ?? false,
   }
 }
@@ -38,11 +38,11 @@ const setUpRun = (
  * `advanceRun` is called.
  */
 export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions = {}): RunState => {
-  const setup = setUpRun(lab, inputs, options)
-  const { spec, settings } = setup
+  const constants = runConstantsOf(lab, inputs, options)
+  const { spec, settings } = constants
   const nodes = spec.nodes.map(node => node.id)
   const run: RunState = {
-    setup,
+    constants,
     world: createWorld(spec),
     event: null,
     ended: false,
@@ -53,19 +53,19 @@ export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions =
     workloadStates: startWorkloads(lab.workloads, nodes, spec.seed),
     latestInstant: { us: 0, events: 0 },
     generatedValueCount: 0,
-    views: new Map(),
-    detectorStates: setup.detectors.map(detector => detector.initial),
-    detectorSkipsUntilUs: setup.detectors.map(() => 0),
+    viewCache: new Map(),
+    detectorStates: constants.detectors.map(detector => detector.initial),
+    detectorSkipsUntilUs: constants.detectors.map(() => 0),
     cachedHasActiveFault: undefined,
-    verdicts: new Map(),
+    verdictCache: new Map(),
     measureCache: new WeakMap(),
-    linearizabilityCheck: setup.incrementalChecks ? INITIAL_LINEARIZABILITY_CHECK : null,
+    linearizabilityCheck: constants.tracksGoalsAndLinearizability ? INITIAL_LINEARIZABILITY_CHECK : null,
     goals: {},
     lastExecutedUs: {},
     counters: createRunCounters(),
     story: EMPTY_STORY,
     panelStates: new Map(),
   }
-  for (const command of [...lab.script, ...setup.commands]) addCommand(run, command)
+  for (const command of [...lab.script, ...constants.commands]) addCommand(run, command)
   return run
 }

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { sampleFromUniformMs } from '../../sim/distribution.ts'
+import { sampleDistributionMs } from '../../sim/distribution.ts'
 import { randomSubstreamOf, sampleUniform } from '../../sim/random.ts'
 import type { Workload } from '../definition/lab.ts'
 
@@ -30,16 +30,16 @@ const sample = (seed: number, stream: number, { workload, client, sentRequestCou
   sampleUniform(seed, stream, randomSubstreamOf(`${workload.name}/${client}`), sentRequestCount)
 
 const dueIfWithinLimits = (state: WorkloadState, us: number): number | null =>
-  us > state.workload.endUs || state.sentRequestCount >= state.workload.count ? null : us
+  us > state.workload.endUs || state.sentRequestCount >= state.workload.maxOperationsPerClient ? null : us
 
 const sampleDelayUs = (seed: number, state: WorkloadState): number => {
   const { load } = state.workload
   if (load.type === 'closed')
-    return msToUs(sampleFromUniformMs(load.thinkMs, sample(seed, WORKLOAD_STREAMS.think, state)))
+    return msToUs(sampleDistributionMs(load.thinkMs, sample(seed, WORKLOAD_STREAMS.think, state)))
   const meanMs = 1000 / load.ratePerS
   if (!load.even)
     return msToUs(
-      sampleFromUniformMs({ exponential: { mean: meanMs } }, sample(seed, WORKLOAD_STREAMS.interval, state)),
+      sampleDistributionMs({ exponential: { mean: meanMs } }, sample(seed, WORKLOAD_STREAMS.interval, state)),
     )
   // Evenly spaced requests start at a random point of the first interval.
   return msToUs(state.sentRequestCount === 0 ? meanMs * sample(seed, WORKLOAD_STREAMS.interval, state) : meanMs)

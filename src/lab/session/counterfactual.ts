@@ -43,7 +43,7 @@ export const runWithoutCommand = (session: Session, commandIndex: number): Count
     runLab(
       lab,
       { seed, settings, commands: script, untilUs: nowUs },
-      { trace: true, incrementalChecks: false, findings: [] },
+      { trace: true, tracksGoalsAndLinearizability: false, findings: [] },
     )
   const full = runWith(commands)
   const command = full.commandLog.find(entry => entry.command === commands[commandIndex])

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { addCommand } from '../run/run-commands.ts'
 import { copyRun, type RunState } from '../run/run-state.ts'
-import { advanceRunClock, isAnythingDue, stepRun } from '../run/scheduler.ts'
+import { advanceClockAndEndIfDue, isAnythingDue, stepRun } from '../run/scheduler.ts'
 import type { IssuedCommand } from './undo-stack.ts'
 
 /** A run's state at one moment. It includes the learner's commands up to and including `lastIssued`. */
@@ -129,7 +129,7 @@ export const seekRecording = (
   const start = moveToReplayStart(recording, commands, isBeforeTarget)
   const events = [...start.events]
   const snapshots = [...start.snapshots]
-  const untilUs = Math.min(us, start.run.setup.untilUs ?? us)
+  const untilUs = Math.min(us, start.run.constants.untilUs ?? us)
   let { lastIssued } = start
   // During playback, most frames fall between two events. Only the time changes, so the run needs no deep copy.
   const onlyTimeChanges = commandAfter(lastIssued, commands) === undefined && !isAnythingDue(start.run, untilUs)
@@ -142,7 +142,7 @@ export const seekRecording = (
     }
     const event = stepRun(run, untilUs)
     if (event === 'nothing-due') {
-      if (us !== Number.POSITIVE_INFINITY) advanceRunClock(run, untilUs)
+      if (us !== Number.POSITIVE_INFINITY) advanceClockAndEndIfDue(run, untilUs)
       break
     }
     if (event === 'no-event') continue

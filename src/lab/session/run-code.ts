@@ -4,7 +4,7 @@ import { completeKnobSettings } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { parseKnobSettings } from '../language/knob-text.ts'
 import { ScriptError } from '../language/scanner.ts'
-import { parseScript, printScheduledCommand, printScript } from '../language/script-text.ts'
+import { formatScheduledCommand, formatScript, parseScript } from '../language/script-text.ts'
 
 /** Thrown for a run code that cannot be used. `message` is one sentence that includes the remedy. */
 export class RunCodeError extends Error {
@@ -18,7 +18,7 @@ export class RunCodeError extends Error {
  * The contents of a run code, the line of text with which a run is shared and reproduced (see `formatRunCode`). The
  * names in its settings and commands are unchecked until `checkRunCodeFitsLab` is called.
  */
-export interface RunCode {
+export interface ParsedRunCode {
   /** The lab's id, or the path of its file. */
   readonly lab: string
   readonly seed: number
@@ -83,13 +83,13 @@ const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toStri
  */
 export const formatRunCode = (
   lab: Lab,
-  { atUs = null, ...run }: Omit<RunCode, 'lab' | 'hash' | 'atUs'> & { readonly atUs?: number | null },
+  { atUs = null, ...run }: Omit<ParsedRunCode, 'lab' | 'hash' | 'atUs'> & { readonly atUs?: number | null },
 ): string => {
   const settings = completeKnobSettings(lab, run.settings)
   const knobs = lab.knobs
     .filter(knob => settings[knob.name] !== knob.initial)
     .map(({ name }) => `${name}=${settings[name]}`)
-  const commands = run.commands.map(command => escapeField(printScheduledCommand(command))).join(',')
+  const commands = run.commands.map(command => escapeField(formatScheduledCommand(command))).join(',')
   const end = `${run.endUs === null ? '' : run.endUs / 1000}${atUs === null ? '' : `@${atUs / 1000}`}`
   const body = [
     `netsplit${FORMAT_VERSION}`,
@@ -149,7 +149,7 @@ const parseCommandsField = (text: string): readonly ScheduledCommand[] => {
 }
 
 /** Parses a run code without loading its lab. Throws RunCodeError if the code is damaged or has a newer format. */
-export const parseRunCode = (text: string): RunCode => {
+export const parseRunCode = (text: string): ParsedRunCode => {
   const [lab, seedText, knobs, commands, end, hash] = splitFields(text)
   const seed = Number(seedText)
   const [endUs = null, atUs = null] = end.split('@').map(ms => (ms === '' ? null : Math.round(Number(ms) * 1000)))
@@ -159,14 +159,14 @@ export const parseRunCode = (text: string): RunCode => {
 }
 
 /** The warning to show if the lab has changed since the run code was created; otherwise null. */
-export const labChangedNotice = (code: RunCode, lab: Lab): string | null =>
+export const labChangedNotice = (code: ParsedRunCode, lab: Lab): string | null =>
   code.hash === lab.hash() ? null : 'The lab has changed since this code was made, so the run may differ.'
 
 /** Throws RunCodeError if the run code mentions a node, keyboard key, knob or knob value that the lab lacks. */
-export const checkRunCodeFitsLab = (code: RunCode, lab: Lab): void => {
+export const checkRunCodeFitsLab = (code: ParsedRunCode, lab: Lab): void => {
   const settings = Object.entries(code.settings).map(([knob, value]) => `${knob}=${value}`)
   try {
-    parseScript(printScript(code.commands), lab.names)
+    parseScript(formatScript(code.commands), lab.names)
     parseKnobSettings(settings.join(' '), lab.names)
   } catch (error) {
     if (error instanceof ScriptError)

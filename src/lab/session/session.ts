@@ -5,7 +5,7 @@ import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/c
 import type { PanelPageContext } from '../panels/data-source.ts'
 import type { Picture } from '../panels/picture.ts'
 import { panelSourcesOf } from '../panels/resolve-panels.ts'
-import { isCommandHandled } from '../run/run-commands.ts'
+import { canStopAdvancingFor } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { currentRunPosition, isAnythingDue } from '../run/scheduler.ts'
@@ -70,7 +70,7 @@ export class Session extends RunView {
    * waiting for a reply.
    */
   get isIdle(): boolean {
-    if (this.run.setup.untilUs !== null) return false
+    if (this.run.constants.untilUs !== null) return false
     return !this.history.some(isOpen) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
   }
 
@@ -118,7 +118,7 @@ export class Session extends RunView {
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
     const previous = this.#recording.lastIssued
     const undoStack = pushIssuedCommand({ command, atUs: nowUs, atIndex: index, previous })
-    return this.#goTo({ us: nowUs, shouldStop: run => isCommandHandled(run, command) }, undoStack)
+    return this.#goTo({ us: nowUs, shouldStop: run => canStopAdvancingFor(run, command) }, undoStack)
   }
 
   /** Presses one of the lab's keyboard keys at the playback position. A key runs commands or cycles a knob. */
@@ -148,9 +148,9 @@ export class Session extends RunView {
   reset({
     settings,
     seed = this.seed,
-    commands = this.run.setup.commands,
+    commands = this.run.constants.commands,
   }: Pick<RunInputs, 'settings' | 'seed' | 'commands'> = {}): Session {
-    const { untilUs } = this.run.setup
+    const { untilUs } = this.run.constants
     return Session.create(this.lab, { seed, settings: { ...this.initialSettings, ...settings }, commands, untilUs })
   }
 
@@ -160,7 +160,7 @@ export class Session extends RunView {
    * `script` are not included.
    */
   get commands(): readonly ScheduledCommand[] {
-    return [...this.run.setup.commands, ...commandsUpTo(this.#undoStack.last).map(({ command }) => command)]
+    return [...this.run.constants.commands, ...commandsUpTo(this.#undoStack.last).map(({ command }) => command)]
   }
 
   /**

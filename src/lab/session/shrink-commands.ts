@@ -18,7 +18,9 @@ export const isConfirmedAtEndOfRun = ({ name, final }: Finding): boolean => fina
  * lost but might still turn up.
  */
 export const showsFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
-  runLab(lab, inputs, { findings: [finding], incrementalChecks: false }).findings.some(isConfirmedAtEndOfRun)
+  runLab(lab, inputs, { findings: [finding], tracksGoalsAndLinearizability: false }).findings.some(
+    isConfirmedAtEndOfRun,
+  )
 
 /**
  * Shrinks a run's commands until each remaining one is needed to produce the finding, and simplifies their times. It

@@ -1,4 +1,4 @@
-import { sampleFromUniformMs } from '../../sim/distribution.ts'
+import { sampleDistributionMs } from '../../sim/distribution.ts'
 import type { Distribution } from '../../sim/spec.ts'
 
 /** A `SamplingTable` divides the uniform numbers from 0 to 1 into 2^INTERVAL_BITS equal intervals. */
@@ -18,8 +18,8 @@ const INTERVAL_WIDTH = 1 << OFFSET_BITS
 const MAX_INTERPOLATION_ERROR = 1e-4
 
 /**
- * A piecewise linear approximation of `sampleFromUniformMs`, for sampling a distribution millions of times. The uniform
- * numbers from 0 to 1 are divided into equal intervals, and each array has one entry per interval.
+ * A piecewise linear approximation of `sampleDistributionMs`, for sampling a distribution millions of times. The
+ * uniform numbers from 0 to 1 are divided into equal intervals, and each array has one entry per interval.
  */
 export interface SamplingTable {
   readonly distribution: Distribution
@@ -41,7 +41,7 @@ const fractionOf = (word: number): number => (word + 0.5) / 0x100000000
  */
 export const createSamplingTable = (distribution: Distribution): SamplingTable => {
   const sampleAt = (interval: number): number =>
-    sampleFromUniformMs(distribution, fractionOf(Math.min(interval * INTERVAL_WIDTH, 0xffffffff)))
+    sampleDistributionMs(distribution, fractionOf(Math.min(interval * INTERVAL_WIDTH, 0xffffffff)))
   const startValues = new Float64Array(INTERVAL_COUNT)
   const deltas = new Float64Array(INTERVAL_COUNT)
   for (let interval = 0; interval < INTERVAL_COUNT; interval++) {
@@ -61,7 +61,7 @@ export const sampleFromTableMs = ({ distribution, startValues, deltas }: Samplin
   const interval = word >>> OFFSET_BITS
   const from = startValues[interval] as number
   const value = Number.isNaN(from)
-    ? sampleFromUniformMs(distribution, fractionOf(word))
+    ? sampleDistributionMs(distribution, fractionOf(word))
     : from + ((deltas[interval] as number) * (word & (INTERVAL_WIDTH - 1))) / INTERVAL_WIDTH
   return Math.max(value, 0)
 }

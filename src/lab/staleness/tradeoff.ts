@@ -41,7 +41,7 @@ const estimateWriteThenRead = (
 ): Pick<TradeoffPoint, 'writePlusReadMs' | 'staleFraction'> | null => {
   const nodeOf = (id: NodeId | null | undefined) => spec.nodes.find(node => node.id === id)
   const [writeCoordinator, readCoordinator] = [writer, reader].map(client =>
-    nodeOf(lab.nodes.find(({ id }) => id === client)?.at),
+    nodeOf(lab.nodes.find(({ id }) => id === client)?.homeServer),
   )
   if (writeCoordinator?.protocol.name !== quorumStore.name || readCoordinator?.protocol.name !== quorumStore.name)
     return null

@@ -4,10 +4,10 @@ import type { MessageId } from '../../kernel/ids.ts'
 import { pressedKeyOf } from '../definition/key-press.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
-import { printCommand } from '../language/command-text.ts'
-import { type NodeSet, printNodeSet } from '../language/node-set.ts'
+import { formatCommand } from '../language/command-text.ts'
+import { formatNodeSet, type NodeSet } from '../language/node-set.ts'
 
-const formatNodes = (set: NodeSet): string => printNodeSet(set).replaceAll(',', ' ')
+const formatNodes = (set: NodeSet): string => formatNodeSet(set).replaceAll(',', ' ')
 
 /** Templates for the commands that act on messages; `_` stands for the messages. */
 const MESSAGE_TEMPLATES = {
@@ -77,14 +77,14 @@ export const describeCommand = (command: Command): string => {
         '_',
         'id' in command.selector
           ? describeMessageId(command.selector.id)
-          : printCommand(command).replace(/^[a-z]+\(|\)$/g, ''),
+          : formatCommand(command).replace(/^[a-z]+\(|\)$/g, ''),
       )
     case 'link':
       return describeLinkChange(command.sides.map(formatNodes).join(command.oneWay ? ' > ' : ' | '), command.set)
     case 'request':
     case 'address':
     case 'key':
-      return printCommand(command)
+      return formatCommand(command)
     default:
       return assertNever(command)
   }

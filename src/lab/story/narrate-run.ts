@@ -6,14 +6,13 @@ import { isCut } from '../../sim/simulator.ts'
 import { pressedKeyOf } from '../definition/key-press.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
-import type { CommandLogEntry, RunSetup, RunState } from '../run/run-state.ts'
+import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
 import { DEFAULT_SENTENCES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
 import { countEventInRateCharts } from './rate-counts.ts'
 import { recordNetworkChange } from './record-network-change.ts'
 import { formatSentence } from './sentence.ts'
 import {
-  formatStoryValue,
   NO_CUT_LINKS,
   narrateAction,
   narrateEvent,
@@ -21,6 +20,7 @@ import {
   type StoryContext,
   type StoryLine,
   storyLinesWithFindings,
+  toPlaceholderValues,
 } from './story.ts'
 
 /** Returns a function that gives a node's display name in this lab: `Alice`, `n1`, `the bank`. */
@@ -29,16 +29,16 @@ export const displayNamesOf =
   (id: NodeId): string => {
     const node = lab.nodes.find(candidate => candidate.id === id)
     if (node === undefined) return id
-    return lab.called[id] ?? (node.kind === 'client' ? toDisplayName(id) : /\d/.test(id) ? id : `the ${id}`)
+    return lab.displayNames[id] ?? (node.kind === 'client' ? toDisplayName(id) : /\d/.test(id) ? id : `the ${id}`)
   }
 
 const storyContextOf = (
-  { lab, spec }: Pick<RunSetup, 'lab' | 'spec'>,
+  { lab, spec }: Pick<RunConstants, 'lab' | 'spec'>,
   history: StoryContext['history'],
 ): StoryContext => ({
   history,
   nameOf: displayNamesOf(lab),
-  serverOf: client => lab.nodes.find(({ id }) => id === client)?.at ?? null,
+  homeServerOf: client => lab.nodes.find(({ id }) => id === client)?.homeServer ?? null,
   templateFor: (key, node) =>
     lab.story[`${node} ${key}`] ??
     lab.story[key] ??
@@ -46,7 +46,7 @@ const storyContextOf = (
 })
 
 /** Describes the knob value that a command set, as in `Calls: all at once`. Undefined if it set no knob. */
-const describeKnobChange = ({ lab }: RunSetup, settings: KnobSettings, command: Command): string | undefined => {
+const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, command: Command): string | undefined => {
   const knob = lab.knobs.find(({ name, key }) =>
     command.verb === 'key' ? key === command.key : command.verb === 'set' && name === command.knob,
   )
@@ -60,16 +60,16 @@ const describeKnobChange = ({ lab }: RunSetup, settings: KnobSettings, command: 
  */
 export const narrateCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
-  const { lab } = run.setup
+  const { lab } = run.constants
   const key = pressedKeyOf(lab, command)
   const description = key?.label ?? describeCommand(command)
   // Scripted commands were not issued by the learner, so their sentences do not start with "You".
-  const isByLearner = ![...lab.script, ...run.setup.commands].some(scripted => scripted.do === command)
+  const isByLearner = ![...lab.script, ...run.constants.commands].some(scripted => scripted.do === command)
   const isRepair = command.verb === 'heal' && command.sides.length === 0
   const defaultText = isRepair
     ? 'The network is repaired'
     : formatSentence(isByLearner ? `You ${description}` : description, {})
-  const text = key?.storyTextOverride ?? describeKnobChange(run.setup, run.settings, command) ?? defaultText
+  const text = key?.storyTextOverride ?? describeKnobChange(run.constants, run.settings, command) ?? defaultText
   if (text === '') return run.story
   return narrateAction(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
 }
@@ -82,7 +82,7 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
  * faults. Without a template, the story stays unchanged.
  */
 const narrateDelayedFault = (
-  { story, commandLog, setup: { lab } }: RunState,
+  { story, commandLog, constants: { lab } }: RunState,
   { cause, atUs, index }: TraceEvent,
 ): Story => {
   if (cause.type !== 'act') return story
@@ -99,17 +99,17 @@ const narrateDelayedFault = (
  */
 export const storyAfterEvent = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story => {
   const story = recordNetworkChange(
-    narrateEvent(narrateDelayedFault(run, event), event, storyContextOf(run.setup, history)),
+    narrateEvent(narrateDelayedFault(run, event), event, storyContextOf(run.constants, history)),
     event,
     (from, to) => isCut(run.world, from, to),
   )
-  const rateCounts = countEventInRateCharts(story.rateCounts, run.setup.lab.charts, event)
+  const rateCounts = countEventInRateCharts(story.rateCounts, run.constants.lab.charts, event)
   return rateCounts === story.rateCounts ? story : { ...story, rateCounts }
 }
 
 /** Caches the latest lines of each run. The screen requests them for every frame, and usually they have not changed. */
 const linesCache = new WeakMap<
-  RunSetup,
+  RunConstants,
   { readonly story: Story; readonly findings: readonly Finding[]; readonly lines: readonly StoryLine[] }
 >()
 
@@ -119,18 +119,18 @@ const hasSameNarration = (a: Finding, b: Finding | undefined): boolean =>
 
 /** The lines of a run's story, with a line for each finding (such as a stale read) inserted in event order. */
 export const storyLinesOfRun = (
-  { setup, story, world }: RunState,
+  { constants, story, world }: RunState,
   findings: readonly Finding[],
 ): readonly StoryLine[] => {
-  const cached = linesCache.get(setup)
+  const cached = linesCache.get(constants)
   const isCacheValid =
     cached?.story.entries === story.entries &&
     cached.story.network === story.network &&
     cached.findings.length === findings.length &&
     findings.every((finding, index) => hasSameNarration(finding, cached.findings[index]))
   if (isCacheValid) return cached.lines
-  const lines = storyLinesWithFindings(story, findings, storyContextOf(setup, world.history))
-  linesCache.set(setup, { story, findings, lines })
+  const lines = storyLinesWithFindings(story, findings, storyContextOf(constants, world.history))
+  linesCache.set(constants, { story, findings, lines })
   return lines
 }
 
@@ -159,8 +159,8 @@ export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[
         DEFAULT_SENTENCES.asks ??
         ''
       const client = first.clients[0] as NodeId
-      const server = lab.nodes.find(({ id }) => id === client)?.at
-      const value = first.value === null ? [] : formatStoryValue(first.value)
+      const server = lab.nodes.find(({ id }) => id === client)?.homeServer
+      const value = first.value === null ? [] : toPlaceholderValues(first.value)
       const values = {
         client: [displayNamesOf(lab)(client)],
         at: server ? [displayNamesOf(lab)(server)] : [],

@@ -85,7 +85,7 @@ export interface StoryContext {
   templateFor(templateName: string, node: NodeId | null): string | undefined
   /** A node's display name: `Alice`, `n1`, `the bank`. */
   nameOf(node: NodeId): string
-  serverOf(client: NodeId): NodeId | null
+  homeServerOf(client: NodeId): NodeId | null
 }
 
 /** A story drops its oldest entries beyond this number, which bounds its size in a long run. */
@@ -100,9 +100,9 @@ const LOOKBACK_ENTRIES = 24
  * Gives one value per array element. Null and `[]` are data, and become the word `nothing`. Undefined is the absence of
  * data, and leaves the placeholder blank.
  */
-export const formatStoryValue = (value: Json | undefined): readonly string[] => {
+export const toPlaceholderValues = (value: Json | undefined): readonly string[] => {
   if (value === undefined) return []
-  if (Array.isArray(value)) return value.length === 0 ? ['nothing'] : value.flatMap(formatStoryValue)
+  if (Array.isArray(value)) return value.length === 0 ? ['nothing'] : value.flatMap(toPlaceholderValues)
   return [value === null ? 'nothing' : typeof value === 'object' ? JSON.stringify(value) : String(value)]
 }
 
@@ -113,7 +113,7 @@ const valuesOf = (op: Operation, context: StoryContext): TemplateValues => ({
   client: [context.nameOf(op.client)],
   kind: [op.kind],
   key: [op.key],
-  value: formatStoryValue(isRead(op) ? op.output : op.input),
+  value: toPlaceholderValues(isRead(op) ? op.output : op.input),
 })
 
 /**
@@ -142,10 +142,10 @@ const invocationEntries = (event: TraceEvent, context: StoryContext): readonly N
   if (!template) return []
   const sent = event.effects.flatMap(effect => (effect.type === 'sent' ? [effect.message] : []))
   const server =
-    sent[0]?.to ?? event.effects.find(effect => effect.type === 'lost')?.message.to ?? context.serverOf(op.client)
+    sent[0]?.to ?? event.effects.find(effect => effect.type === 'lost')?.message.to ?? context.homeServerOf(op.client)
   const values = {
     ...valuesOf(op, context),
-    value: formatStoryValue(op.input),
+    value: toPlaceholderValues(op.input),
     at: server === null ? [] : [context.nameOf(server)],
   }
   return [{ kind: 'asks', template, values, arrows: sent.slice(0, 1).map(message => createStoryArrow(message)) }]
@@ -177,7 +177,7 @@ const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: St
   const template = context.templateFor(key, null)
   if (!template) return []
   // Omit `value` unless the sentence shows it, because `isRepeatedLoss` compares all values, even unused ones.
-  const valueField = placeholdersIn(template).includes('value') ? { value: formatStoryValue(op.input) } : {}
+  const valueField = placeholdersIn(template).includes('value') ? { value: toPlaceholderValues(op.input) } : {}
   const values = { ...valueField, from: [context.nameOf(message.from)], to: [context.nameOf(message.to)] }
   return [{ kind: 'lost', template, values, arrows: [createStoryArrow(message, true)] }]
 }
@@ -192,7 +192,7 @@ const noteEntries = (
   const template = context.templateFor(text, node)
   if (!template) return []
   const fields = data !== null && typeof data === 'object' && !Array.isArray(data) ? Object.entries(data) : []
-  const fieldValues = new Map(fields.map(([name, value]) => [name, formatStoryValue(value)]))
+  const fieldValues = new Map(fields.map(([name, value]) => [name, toPlaceholderValues(value)]))
   const op = operationOf(context, fieldValues.get('op')?.[0])
   const displayValues = [...fieldValues].map(
     ([name, value]) => [name, value.map(word => context.nameOf(word as NodeId))] as const,

@@ -46,7 +46,7 @@ const mergeOccurrences = <Name extends string>(
 }
 
 /** The combined results of a sweep: runs of one lab that differ only in their seeds. */
-export interface LabRunResults {
+export interface SeedSweepResults {
   readonly count: number
   readonly findings: Readonly<OccurrencesByName<FindingName>>
   /**
@@ -63,7 +63,7 @@ export interface LabRunResults {
   readonly writeMs: LatencyHistogram
 }
 
-type Skipped = { [command: string]: LabRunResults['skipped'][string] }
+type Skipped = { [command: string]: SeedSweepResults['skipped'][string] }
 
 /**
  * Adds to the number of runs in which a command was skipped. Of the reasons for skipping it, the alphabetically first
@@ -78,7 +78,7 @@ const countSkipped = (skipped: Skipped, command: string, { runs, why }: Skipped[
 const CHECKER_STEPS_PER_RUN = 20_000
 
 /** Performs `count` runs, starting with run number `first`. Run k uses the seed `inputs.seed + k`. */
-export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: number, count: number): LabRunResults => {
+export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: number, count: number): SeedSweepResults => {
   const findings: OccurrencesByName<FindingName> = {}
   const verdicts: OccurrencesByName<Verdict['answer']> = {}
   const skipped: Skipped = {}
@@ -89,7 +89,7 @@ export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: numbe
       findings: runFindings,
       history,
       commandLog,
-    } = runLab(lab, { ...inputs, seed }, { incrementalChecks: false })
+    } = runLab(lab, { ...inputs, seed }, { tracksGoalsAndLinearizability: false })
     const thisRun = { runs: 1, seed }
     for (const name of new Set(runFindings.map(finding => finding.name))) addOccurrences(findings, name, thisRun)
     if (lab.verdicts.includes('linearizable'))
@@ -108,7 +108,7 @@ export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: numbe
 }
 
 /** Combines the results of two batches of a sweep. Their order does not matter. */
-export const mergeRunResults = (a: LabRunResults, b: LabRunResults): LabRunResults => {
+export const mergeSeedSweepResults = (a: SeedSweepResults, b: SeedSweepResults): SeedSweepResults => {
   const skipped = { ...a.skipped }
   for (const [command, more] of Object.entries(b.skipped)) countSkipped(skipped, command, more)
   return {
@@ -152,7 +152,7 @@ export interface FindingProportion extends RunProportion {
 }
 
 /** For every kind of finding, such as a stale read, the proportion of runs in which it occurred, even if that is 0. */
-export const findingProportions = ({ count, findings }: LabRunResults): readonly FindingProportion[] =>
+export const findingProportions = ({ count, findings }: SeedSweepResults): readonly FindingProportion[] =>
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
@@ -169,7 +169,7 @@ export interface NonLinearizableProportion extends RunProportion {
  * The proportion of a sweep's runs that are not linearizable. Null if no run was checked, as when the lab file does not
  * ask for that check.
  */
-export const nonLinearizableProportion = ({ count, verdicts }: LabRunResults): NonLinearizableProportion | null =>
+export const nonLinearizableProportion = ({ count, verdicts }: SeedSweepResults): NonLinearizableProportion | null =>
   Object.keys(verdicts).length === 0
     ? null
     : { ...proportionOf(verdicts.violated, count), undecided: verdicts.unknown?.runs ?? 0 }

@@ -4,7 +4,7 @@ import { resolveLab } from '../definition/resolve-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import type { StalenessTrials } from '../staleness/trials.ts'
 import { runStalenessTrials, type WarsModel } from '../staleness/wars.ts'
-import { type LabRunResults, runSeedBatch } from './lab-runs.ts'
+import { runSeedBatch, type SeedSweepResults } from './lab-runs.ts'
 
 /**
  * The work that a sweep repeats, as plain data that can be sent to a worker thread. It is either Monte Carlo `trials`
@@ -19,7 +19,7 @@ export type SweepTask =
  * lab, or a Monte Carlo trial that only samples the latencies of one write and one read. The sweep's merged result does
  * not depend on how it is split into batches.
  */
-export type SweepBatchRunner = (first: number, count: number) => StalenessTrials | LabRunResults
+export type SweepBatchRunner = (first: number, count: number) => StalenessTrials | SeedSweepResults
 
 /** Returns a function that runs batches of this sweep. A lab is resolved only once, for all batches. */
 export const createBatchRunner = (task: SweepTask): SweepBatchRunner => {

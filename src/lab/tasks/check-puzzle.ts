@@ -1,28 +1,31 @@
-import type { Goal, Knob, KnobSettings, Lab, Puzzle, RunRecipe } from '../definition/lab.ts'
+import type { DeclaredRun, Goal, Knob, KnobSettings, Lab, Puzzle } from '../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { Session } from '../session/session.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastValues } from './knob-settings.ts'
 import {
-  commandsOfPresses,
   firstFailingScenario,
-  type KeyPress,
   keyPressesIn,
   puzzleTimeLimitUs,
-  recipeOfScenario,
+  runOfScenario,
+  type TimedLabKeyPress,
+  toStaggeredCommands,
 } from './puzzle.ts'
 import { replayUntilCondition } from './replay-until-condition.ts'
 import { attemptGoal, type GoalAttempt, whyGoalIsUnreachable } from './unreachable-goal.ts'
 
 interface PuzzleAttempt {
   readonly settings: KnobSettings
-  readonly presses: readonly KeyPress[]
+  readonly presses: readonly TimedLabKeyPress[]
 }
 
 const DO_NOTHING: PuzzleAttempt = { settings: {}, presses: [] }
 const SOLUTION_PATH = ['puzzle', 'solution']
 
-const attemptOf = ({ settings, commands }: RunRecipe): PuzzleAttempt => ({ settings, presses: keyPressesIn(commands) })
+const attemptOf = ({ settings, commands }: DeclaredRun): PuzzleAttempt => ({
+  settings,
+  presses: keyPressesIn(commands),
+})
 
 const formatAttempt = ({ settings, presses }: PuzzleAttempt): string =>
   [
@@ -38,9 +41,9 @@ const failureReason = (goal: Goal, { run }: GoalAttempt): string =>
 const inputsOfAttempt = (
   lab: Lab,
   { settings, presses }: PuzzleAttempt,
-): Pick<RunRecipe, 'settings' | 'commands' | 'untilUs'> => ({
+): Pick<DeclaredRun, 'settings' | 'commands' | 'untilUs'> => ({
   settings,
-  commands: commandsOfPresses(presses),
+  commands: toStaggeredCommands(presses),
   untilUs: puzzleTimeLimitUs(lab) ?? lab.untilUs + (presses.at(-1)?.atUs ?? 0),
 })
 
@@ -117,7 +120,7 @@ const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): r
   if (!why?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
   const scenario = scenarios[why.scenarioIndex]
-  const run = scenario ? recipeOfScenario(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
+  const run = scenario ? runOfScenario(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
   if (replayUntilCondition(Session.create(lab, run), why.decisiveMoment, run.untilUs) !== null) return []
   return [
     new LabError(
@@ -185,7 +188,7 @@ export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly
   const keys = offeredKeys.filter(letter => lab.keys.some(key => key.letter === letter))
   const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && offeredKeys.includes(key))
   const isOffered = (knob: string): boolean => offeredKnobs.some(({ name }) => name === knob)
-  const notOffered = ({ settings, commands }: RunRecipe, path: DefinitionPath): readonly LabError[] =>
+  const notOffered = ({ settings, commands }: DeclaredRun, path: DefinitionPath): readonly LabError[] =>
     [
       ...keyPressesIn(commands).flatMap(({ key }) => (keys.includes(key) ? [] : `key ${key}`)),
       ...Object.keys(settings).flatMap(knob => (isOffered(knob) ? [] : `switch ${knob}`)),

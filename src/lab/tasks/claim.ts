@@ -1,9 +1,9 @@
 import type { FindingName } from '../../check/finding.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import type { Claim, Lab, RunRecipe } from '../definition/lab.ts'
+import type { Claim, DeclaredRun, Lab } from '../definition/lab.ts'
 import { countLabInterleavings } from '../explore/explore.ts'
 import { requestsToInterleave, searchStartUs } from '../explore/requests.ts'
-import { printMeasureSelector } from '../language/measure-selector.ts'
+import { formatMeasureSelector } from '../language/measure-selector.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { computeStatistic, measuredValues, statisticOf } from '../run/measure.ts'
@@ -62,12 +62,12 @@ interface SeedResults {
   readonly values: number[]
 }
 
-const runSeeds = (lab: Lab, claim: Claim, run: RunRecipe): SeedResults => {
+const runSeeds = (lab: Lab, claim: Claim, run: DeclaredRun): SeedResults => {
   const results: SeedResults = { matchingRunCount: 0, values: [], firstMismatch: null, firstMatchingSeed: null }
   const { expect, measure } = claim
   const findings = expect === null ? [] : findingsMentionedIn(expect)
   for (let seed = run.seed; seed < run.seed + claim.seedCount; seed++) {
-    const result = runLab(lab, { ...run, seed }, { findings, incrementalChecks: false })
+    const result = runLab(lab, { ...run, seed }, { findings, tracksGoalsAndLinearizability: false })
     if (expect !== null && conditionHolds(expect, result)) {
       results.matchingRunCount++
       results.firstMatchingSeed ??= seed
@@ -111,11 +111,11 @@ const describeResults = (claim: Claim, results: SeedResults, value: number | nul
     if (claim.expectedFrequency === 'never' && results.firstMatchingSeed !== null)
       parts.push(`first for seed ${results.firstMatchingSeed}`)
   }
-  if (claim.measure !== null) parts.push(`${printMeasureSelector(claim.measure)} is ${value ?? 'not measured'}`)
+  if (claim.measure !== null) parts.push(`${formatMeasureSelector(claim.measure)} is ${value ?? 'not measured'}`)
   return parts.join(', ')
 }
 
-const checkOverAllOrders = (lab: Lab, claim: Claim, run: RunRecipe, finding: FindingName): ClaimVariantResult => {
+const checkOverAllOrders = (lab: Lab, claim: Claim, run: DeclaredRun, finding: FindingName): ClaimVariantResult => {
   const requests = requestsToInterleave(lab, run.commands)
   const orderCounts =
     requests &&
@@ -139,8 +139,9 @@ const checkOverAllOrders = (lab: Lab, claim: Claim, run: RunRecipe, finding: Fin
   }
 }
 
-const checkVariant = (lab: Lab, claim: Claim, run: RunRecipe): ClaimVariantResult => {
-  if (claim.findingToCount !== null) return checkOverAllOrders(lab, claim, run, claim.findingToCount)
+const checkVariant = (lab: Lab, claim: Claim, run: DeclaredRun): ClaimVariantResult => {
+  if (claim.findingInAllInterleavings !== null)
+    return checkOverAllOrders(lab, claim, run, claim.findingInAllInterleavings)
   const results = runSeeds(lab, claim, run)
   const value = measuredValue(claim, results.values)
   return {

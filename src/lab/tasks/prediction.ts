@@ -7,7 +7,7 @@ import type { RunView } from '../run/run-view.ts'
 
 const runOf = (lab: Lab, { run, options }: Prediction): RunView => {
   const findings = options.flatMap(({ rightWhen }) => (rightWhen === null ? [] : findingsMentionedIn(rightWhen)))
-  return runLab(lab, run, { findings, incrementalChecks: false })
+  return runLab(lab, run, { findings, tracksGoalsAndLinearizability: false })
 }
 
 const holdsIn = (run: RunView, { rightWhen }: Prediction['options'][number]): boolean =>

@@ -1,15 +1,15 @@
-import type { KnobSettings, Lab, Puzzle, PuzzleScenario, RunRecipe } from '../definition/lab.ts'
+import type { DeclaredRun, KnobSettings, Lab, Puzzle, PuzzleScenario } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { attemptGoal, type GoalAttempt } from './unreachable-goal.ts'
 
 /** A press of one of the lab's keys at a simulated time. */
-export interface KeyPress {
+export interface TimedLabKeyPress {
   readonly key: string
   readonly atUs: number
 }
 
 /** The key presses among these commands. Those without a fixed time are left out. */
-export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly KeyPress[] =>
+export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly TimedLabKeyPress[] =>
   commands.flatMap(({ do: command, when }) =>
     command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : [],
   )
@@ -18,11 +18,11 @@ export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly Ke
  * The commands that these presses produce on the screen. There the clock advances by 1 µs before each press, so the
  * n-th is n µs late.
  */
-export const commandsOfPresses = (presses: readonly KeyPress[]): readonly ScheduledCommand[] =>
+export const toStaggeredCommands = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
 
 /** A learner's moves in a puzzle: the knobs that they set and the commands that they issue. */
-export type PuzzleMoves = Pick<RunRecipe, 'settings' | 'commands'>
+export type PuzzleMoves = Pick<DeclaredRun, 'settings' | 'commands'>
 
 /**
  * The number of moves in an attempt at a puzzle. Each command is one move, and so is each knob that is not at its
@@ -41,7 +41,7 @@ export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null =>
  * The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings override the
  * learner's.
  */
-export const recipeOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): RunRecipe => ({
+export const runOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): DeclaredRun => ({
   ...run,
   settings: { ...settings, ...run.settings },
 })
@@ -53,7 +53,7 @@ export const firstFailingScenario = (
   settings: KnobSettings,
 ): (GoalAttempt & { readonly scenario: PuzzleScenario }) | null => {
   for (const scenario of scenarios) {
-    const attempt = attemptGoal(lab, scenario.goal, recipeOfScenario(scenario, settings))
+    const attempt = attemptGoal(lab, scenario.goal, runOfScenario(scenario, settings))
     if (!attempt.isReached) return { ...attempt, scenario }
   }
   return null

@@ -7,9 +7,9 @@ import { type ConditionContext, conditionHolds, findingsMentionedIn } from '../r
 import { statisticOf } from '../run/measure.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
-import { advanceRunClock, stepRun } from '../run/scheduler.ts'
+import { advanceClockAndEndIfDue, stepRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
-import { goalStepStates } from './goal-steps.ts'
+import { goalPartStates } from './goal-parts.ts'
 
 /** Findings that depend on whether a write survives. Until they are `final`, later events can overturn them. */
 const TENTATIVE_FINDINGS: readonly FindingName[] = ['acked-write-lost', 'unacked-but-kept', 'dirty-read']
@@ -95,7 +95,7 @@ export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): str
   const deadEnd = goal.deadEnds.find(({ when }) => conditionHolds(when, context))
   if (deadEnd !== undefined) return deadEnd.because
   if (!canNeverHoldAgain(goal.when, context)) return null
-  const part = goalStepStates(goal, context)[goal.steps.findIndex(({ when }) => canNeverHoldAgain(when, context))]
+  const part = goalPartStates(goal, context)[goal.parts.findIndex(({ when }) => canNeverHoldAgain(when, context))]
   return `This run can no longer meet "${(part ?? goal).description}"${part?.progressText ? ` (${part.progressText})` : ''}.`
 }
 
@@ -113,7 +113,7 @@ export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttemp
   const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingsMentionedIn(when))
   const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })
   for (;;) {
-    if (stepRun(run, untilUs) === 'nothing-due') advanceRunClock(run, untilUs)
+    if (stepRun(run, untilUs) === 'nothing-due') advanceClockAndEndIfDue(run, untilUs)
     const view = new RunView(run)
     const isReached = run.goals[goal.id] !== undefined
     if (isReached || run.ended || whyGoalIsUnreachable(goal, view) !== null) return { isReached, run: view }

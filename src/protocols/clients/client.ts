@@ -27,6 +27,7 @@ import { describeCallOrReply } from '../shared/call-message.ts'
 import {
   createRetryState,
   type InFlightAttempt,
+  prepareRetry,
   type RetryState,
   type RetryTimer,
   recordAttemptReply,
@@ -36,7 +37,6 @@ import {
   retryNoteSentences,
   retryOptions,
   retryPolicyIgnoresClock,
-  scheduleRetry,
   serverAfterTimeout,
   startAttemptTimer,
   tryPassBreaker,
@@ -192,7 +192,7 @@ const retryOrGiveUp = (
 ): void => {
   memory.server = serverAfterTimeout(failedServer, memory.server, serversOf(memory.config))
   operation.currentAttempt = null
-  const next = scheduleRetry(memory, operation.request.id, operation.retries, out)
+  const next = prepareRetry(memory, operation.request.id, operation.retries, out)
   if (next === 'none' || next === 'budget spent') {
     const reason = next === 'none' ? failureReason : `${failureReason}, retry budget spent`
     completeOperation(memory, operation, { outcome: 'unknown', reason }, out)

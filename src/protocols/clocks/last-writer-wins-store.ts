@@ -20,7 +20,7 @@ import { NOTES } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
-import { describeCallOrReply, formatScalar, jsonBytes, messageInfo } from '../shared/call-message.ts'
+import { describeCallOrReply, jsonBytes, messageInfo, scalarTextOrEmpty } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
 import {
@@ -142,7 +142,7 @@ const applyIfNewer = ({ disk, memory }: Store, write: Write, out: Out): void => 
     out.sync()
     out.note(NOTES.applied, { key, op, over: current?.op ?? null })
   } else if (current.op !== op) {
-    memory.lastDroppedText = formatScalar(value)
+    memory.lastDroppedText = scalarTextOrEmpty(value)
     out.note('drops', { value, stamp: formatUsAsSeconds(write.stampUs), held: formatUsAsSeconds(current.stampUs) })
   }
 }
@@ -175,7 +175,7 @@ const serve = ({ disk, memory }: Store, from: NodeId, call: Call, now: number, o
   else {
     const { earliest, latest } = updateTimeInterval(memory, now)
     memory.pending.push({ from, call, stampUs: latest })
-    const valueText = formatScalar(call.input)
+    const valueText = scalarTextOrEmpty(call.input)
     memory.recentStamps = [
       ...memory.recentStamps.filter(recent => recent.valueText !== valueText).slice(-1),
       { valueText, stampUs: latest },
@@ -251,7 +251,7 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Partial
       'replicate',
       key.length + jsonBytes(value),
       op,
-      formatScalar(value),
+      scalarTextOrEmpty(value),
     )
   },
   noteSentences: {

@@ -4,7 +4,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 import { booleanOption } from '../options.ts'
-import { type DiskSyncState, releaseSyncedMessages, sendWhenDurable } from '../shared/disk-sync.ts'
+import { type DiskSyncState, handleSyncCompleted, sendWhenDurable } from '../shared/disk-sync.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import type { TwoPhaseCommitMessage } from './messages.ts'
 
@@ -46,4 +46,4 @@ export const noteDecisionAfterSync = (memory: Memory, op: RequestId, commits: bo
   sendWhenDurable<Announcement>(memory, announcerOf(memory, out), memory.self, { t: 'decided', op, commits })
 
 export const releaseAnnouncements = (memory: Memory, out: Out): void =>
-  releaseSyncedMessages(memory, announcerOf(memory, out))
+  handleSyncCompleted(memory, announcerOf(memory, out))

@@ -14,9 +14,9 @@ import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../op
 import { type Call, callForLocalRequest } from '../shared/call.ts'
 import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
-import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   type CommitDiskSync,
   commitAwaitSyncOption,
@@ -91,7 +91,7 @@ const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, com
   delete disk.prepared[op]
   out.cancelTimer(`ask:${op}`)
   if (commits) {
-    executeUnreplicated(disk, transaction.work, out)
+    executeAndNoteWrites(disk, transaction.work, out)
     disk.committed[op] = true
   }
   noteDecisionAfterSync(memory, op, commits, out)
@@ -106,7 +106,7 @@ const serveRead = (state: ParticipantState, pendingRead: PendingRead, out: Out):
   if (!isRead(call))
     replyToCall(memory.self, out, from, call, { outcome: 'fail', reason: 'only the coordinator takes writes' })
   else if (isLocked(state, call.key)) memory.blockedReads.push(pendingRead)
-  else replyToCall(memory.self, out, from, call, { outcome: 'ok', output: executeUnreplicated(disk, call, out) })
+  else replyToCall(memory.self, out, from, call, { outcome: 'ok', output: executeAndNoteWrites(disk, call, out) })
 }
 
 const requestDecision = ({ disk, memory }: ParticipantState, op: RequestId, out: Out): void => {

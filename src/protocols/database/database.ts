@@ -35,7 +35,7 @@ import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, 
 import {
   createDiskSyncState,
   type DiskSyncState,
-  releaseSyncedMessages,
+  handleSyncCompleted,
   sendWhenDurable,
   syncIfDirty,
 } from '../shared/disk-sync.ts'
@@ -360,7 +360,7 @@ const on = (state: Node, event: NodeEvent<DatabaseMessage, 'ship', Partial<Confi
       out.complete(event.request.id, { outcome: 'fail', reason: 'the database is asked by its clients' })
       break
     case 'synced':
-      releaseSyncedMessages(syncingNodeOf(state), out)
+      handleSyncCompleted(syncingNodeOf(state), out)
       break
     default:
       assertNever(event)

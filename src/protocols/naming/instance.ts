@@ -18,8 +18,8 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, textOption } from '../options.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
-import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { afterMs } from '../shared/timer.ts'
+import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import { describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
 
 export const serviceInstanceOptions = defineOptions({
@@ -93,7 +93,7 @@ const receive = ({ disk, memory }: Instance, from: NodeId, m: NamingMessage, out
     case 'use': {
       if (!admitCallOrSendReset(memory.connections, from, m, out)) break
       const { id: op, kind, key, input } = m.call
-      const output = executeUnreplicated(disk, { op, kind, key, input }, out)
+      const output = executeAndNoteWrites(disk, { op, kind, key, input }, out)
       if (disk.applied === 1) out.note('first call', { op })
       out.sync()
       out.send(from, { t: 'used', conn: m.conn, op, result: { outcome: 'ok', output } })

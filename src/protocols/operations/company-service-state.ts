@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import type { Call } from '../shared/call.ts'
-import type { UnreplicatedStore } from '../shared/execute-unreplicated.ts'
+import type { UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import type { CaRotationProgress, RootCasByPeer } from './certificate-rotation.ts'
 import type { CompanyServiceConfig } from './company-service-config.ts'
 import type { InterCompanyMessage } from './messages.ts'

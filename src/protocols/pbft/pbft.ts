@@ -28,7 +28,7 @@ import { msToUs } from '../../kernel/time.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
-import { applyCommand, findCachedResult } from '../shared/kv-machine.ts'
+import { executeAtMostOnce, findCachedResult } from '../shared/kv-machine.ts'
 import {
   receiveCheckpoint,
   receiveStateTransfer,
@@ -244,7 +244,7 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
   // The key-value state machine, which other protocols use too, records a Raft-style term with each write. Pass 0 as
   // the term instead of the view. Another replica may execute the same request in a later view, and its state must
   // still have the same digest.
-  const result = applyCommand(disk.machine, command, { term: 0, index: n }, (changedKey, writeOp, overwrittenOp) =>
+  const result = executeAtMostOnce(disk.machine, command, { term: 0, index: n }, (changedKey, writeOp, overwrittenOp) =>
     out.note(NOTES.applied, { key: changedKey, op: writeOp, over: overwrittenOp, index: n }),
   )
   disk.pending = disk.pending.filter(({ payload }) => payload.client !== client || payload.seq > seq)

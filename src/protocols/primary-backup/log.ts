@@ -1,6 +1,6 @@
 import { copyJson, type Json } from '../../kernel/json.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
-import { applyCommand, type KvCommand, type StoredValue } from '../shared/kv-machine.ts'
+import { executeAtMostOnce, type KvCommand, type StoredValue } from '../shared/kv-machine.ts'
 import { compareEpochs, type Epoch, type EpochStart, type PrimaryBackupLogEntry } from './messages.ts'
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
@@ -72,7 +72,7 @@ export const appendAndApply = (
   const before: { [key: string]: StoredValue | null } = {}
   for (const key of writtenKeys(command)) before[key] = copyJson(storedValueOf(disk, key))
   disk.log.push({ index: lastLogIndex, epoch: { ...epoch }, command: copyJson(command), before })
-  const result = applyCommand(disk.machine, command, { term: epoch.n, index: lastLogIndex }, (key, op, over) =>
+  const result = executeAtMostOnce(disk.machine, command, { term: epoch.n, index: lastLogIndex }, (key, op, over) =>
     out.note(NOTES.applied, { key, op, over, index: lastLogIndex }),
   )
   memory.diskSync.dirty = true

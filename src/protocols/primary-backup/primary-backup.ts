@@ -42,7 +42,7 @@ import type { Protocol } from '../../kernel/protocol.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { callForLocalRequest } from '../shared/call.ts'
-import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-sync.ts'
+import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { relayReply, takeUnsentCalls } from '../shared/forwarding.ts'
 import { receiveFenced, receivePrimarySnapshot, receiveReplicate, tryFollowPrimary } from './backup.ts'
 import { commitAndReplyToWrites, receivePrimaryBackupCall } from './clients.ts'
@@ -156,7 +156,7 @@ const reconfigure = (state: PrimaryBackupState, config: Partial<PrimaryBackupCon
 
 const handleSynced = (state: PrimaryBackupState, now: number, out: Out): void => {
   const { disk, memory } = state
-  releaseSyncedMessages(memory, out)
+  handleSyncCompleted(memory, out)
   const isEpochDurable = compareEpochs(memory.diskSync.durablePosition.epoch, disk.epoch) === 0
   if (disk.isPrimary && !memory.hasStartedLeading && isEpochDurable) startLeading(state, now, out)
   replicateToBackups(state, out)

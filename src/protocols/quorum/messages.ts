@@ -10,7 +10,7 @@ import {
   totalItemBytes,
 } from '../shared/anti-entropy.ts'
 import type { Call, CallReply } from '../shared/call.ts'
-import { describeCallOrReply, formatScalar, messageInfo } from '../shared/call-message.ts'
+import { describeCallOrReply, messageInfo, scalarTextOrEmpty } from '../shared/call-message.ts'
 import { itemDigest, type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
 type ReplicaRequest = {
@@ -85,7 +85,7 @@ export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
       const label = `store ${m.key}=${JSON.stringify(value)} for ${m.slot}`
       if (m.op !== null) return messageInfo(label, 'replicate', itemBytes(m.item), m.op)
       if (!isHandoff(m)) return messageInfo(label, 'repair', itemBytes(m.item))
-      return messageInfo(`handoff ${label}`, 'repair', itemBytes(m.item), null, formatScalar(value))
+      return messageInfo(`handoff ${label}`, 'repair', itemBytes(m.item), null, scalarTextOrEmpty(value))
     }
     case 'stored':
       return messageInfo(`stored ${m.key}`, 'acknowledge', 0, m.op)

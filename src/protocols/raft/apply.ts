@@ -1,6 +1,6 @@
 import { copyJson } from '../../kernel/json.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
-import { applyCommand } from '../shared/kv-machine.ts'
+import { executeAtMostOnce } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { discardThrough, entryAt, termAt } from './log.ts'
 import type { RaftEntry } from './messages.ts'
@@ -26,7 +26,7 @@ const applyEntry = ({ memory }: RaftState, out: RaftOutbox, index: number, { ter
   const result =
     command === null
       ? undefined
-      : applyCommand(memory.machine, command, { term, index }, (key, op, over) =>
+      : executeAtMostOnce(memory.machine, command, { term, index }, (key, op, over) =>
           out.note(NOTES.applied, { key, op, over, index }),
         )
   // Pending writes with lower indices were skipped by an installed snapshot, so their outcome is unknown here.

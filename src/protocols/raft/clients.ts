@@ -4,7 +4,7 @@ import { isRead } from '../../kernel/operation.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Call } from '../shared/call.ts'
 import { redirectOrForward, takeUnsentCalls } from '../shared/forwarding.ts'
-import { applyCommand, commandOf, findCachedResult, type KvMachineState, readValue } from '../shared/kv-machine.ts'
+import { commandOf, executeAtMostOnce, findCachedResult, type KvMachineState, readValue } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { broadcastAppendEntries, propose } from './leader.ts'
@@ -62,7 +62,7 @@ const speculativeState = ({ disk, memory }: RaftState): KvMachineState => {
   const machine = copyJson(memory.machine)
   for (let index = memory.lastApplied + 1; index <= lastLogIndex(disk); index += 1) {
     const entry = entryAt(disk, index)
-    if (entry?.command) applyCommand(machine, entry.command, { term: entry.term, index }, () => {})
+    if (entry?.command) executeAtMostOnce(machine, entry.command, { term: entry.term, index }, () => {})
   }
   return machine
 }
@@ -79,7 +79,7 @@ const handleWrite = (state: RaftState, from: NodeId, call: Call, now: number, ou
   const position = { index: lastLogIndex(disk) + 1, term: disk.currentTerm }
   if (memory.config.writes === 'committed') memory.pendingWrites.push({ op, attempt, to: from, ...position })
   else {
-    const result = applyCommand(speculativeState(state), commandOf(call), position, (key, _, over) =>
+    const result = executeAtMostOnce(speculativeState(state), commandOf(call), position, (key, _, over) =>
       out.note(NOTES.applied, { key, op, over, index: position.index }),
     )
     if (result.is !== 'expired') replyToCall(memory.self, out, from, call, { outcome: 'ok', output: result.output })

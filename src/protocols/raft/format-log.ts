@@ -1,4 +1,4 @@
-import { formatScalar } from '../shared/call-message.ts'
+import { scalarTextOrEmpty } from '../shared/call-message.ts'
 import { entryAt, lastLogIndex } from './log.ts'
 import type { RaftEntry } from './messages.ts'
 import type { RaftDisk } from './state.ts'
@@ -12,7 +12,7 @@ const MAX_ENTRIES_SHOWN = 5
  */
 const formatEntry = ({ term, command }: RaftEntry): string => {
   if (command === null) return String(term)
-  const value = formatScalar(command.input) || command.kind
+  const value = scalarTextOrEmpty(command.input) || command.kind
   return typeof command.input === 'number' ? `${term}:${value}` : `${term}${value}`
 }
 

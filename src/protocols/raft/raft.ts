@@ -42,7 +42,7 @@ import type { Protocol } from '../../kernel/protocol.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { callForLocalRequest } from '../shared/call.ts'
-import { releaseSyncedMessages, syncIfDirty } from '../shared/disk-sync.ts'
+import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { relayReply } from '../shared/forwarding.ts'
 import { receiveRaftCall, serveConfirmedReads } from './clients.ts'
@@ -150,7 +150,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
       memory.config = raftOptions.withDefaults(event.config)
       break
     case 'synced':
-      releaseSyncedMessages(memory, out)
+      handleSyncCompleted(memory, out)
       if (memory.role !== 'leader') break
       advanceCommit(state, out)
       serveConfirmedReads(state, event.now, out)

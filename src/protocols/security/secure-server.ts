@@ -38,8 +38,8 @@ import {
   textOption,
 } from '../options.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
-import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { parseNameValuePairs } from '../shared/name-value.ts'
+import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   type AccessToken,
   describeSecureMessage,
@@ -226,7 +226,7 @@ const expireNonces = ({ disk, memory }: Server, now: number): void => {
  */
 const executeRequest = ({ disk, memory }: Server, request: SecureRequest, now: number, out: Out): Json => {
   const { issuesFor } = memory.config
-  if (issuesFor === '') return executeUnreplicated(disk, request, out)
+  if (issuesFor === '') return executeAndNoteWrites(disk, request, out)
   return out.sign({ user: request.as, to: issuesFor, untilUs: now + TOKEN_LIFETIME_US } satisfies AccessToken)
 }
 

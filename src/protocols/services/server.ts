@@ -26,10 +26,10 @@ import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../op
 import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
 import { type CallReply, callForLocalRequest } from '../shared/call.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
-import { executeUnreplicated, type UnreplicatedStore } from '../shared/execute-unreplicated.ts'
 import { cacheResponse, findCachedResult, type KvMachineState } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   createWorkQueue,
   enqueueJob,
@@ -125,7 +125,7 @@ const executeAndReply = (state: ServerState, job: Job, out: Out): void => {
   const { disk } = state
   const { call } = job
   const { session } = call
-  const output = executeUnreplicated(disk, call, out)
+  const output = executeAndNoteWrites(disk, call, out)
   if (session !== null) {
     cacheResponse(disk, session, output, MAX_CACHED_REPLIES)
     armKeyExpiry(state, session.client, session.seq, out)

@@ -36,12 +36,12 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import {
   createRetryState,
   type InFlightAttempt,
+  prepareRetry,
   type RetryTimer,
   recordAttemptReply,
   recordAttemptTimeout,
   refillRetryBudget,
   retryNoteSentences,
-  scheduleRetry,
   serverAfterTimeout,
   startAttemptTimer,
   tryPassBreaker,
@@ -344,7 +344,7 @@ const handleTimeout = (
   recordAttemptTimeout(memory, attempt, now)
   memory.currentBackend = serverAfterTimeout(attempt.to, memory.currentBackend, memory.config.downstream)
   progress.inFlight = null
-  const next = scheduleRetry(memory, worker, progress.downstreamAttemptCount - 1, out)
+  const next = prepareRetry(memory, worker, progress.downstreamAttemptCount - 1, out)
   if (next === 'now') callBackend(memory, worker, progress, now, out)
   else if (next !== 'after a pause') finishJob(memory, worker, progress, null, now, out)
 }

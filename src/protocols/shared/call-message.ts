@@ -22,7 +22,7 @@ export const formatCall = ({ kind, key, input }: Pick<Call, 'kind' | 'key' | 'in
 export const formatOk = (output: Json): string => (output === null ? 'ok' : REPLY_PREFIXES.ok + JSON.stringify(output))
 
 /** Null, arrays and objects give an empty string. */
-export const formatScalar = (value: Json): string => (typeof value === 'object' ? '' : String(value))
+export const scalarTextOrEmpty = (value: Json): string => (typeof value === 'object' ? '' : String(value))
 
 const describeCall = ({ op, kind, key, input, attempt }: Call): MessageInfo => {
   const label = `${formatCall({ kind, key, input })}${attempt > 1 ? ` (attempt ${attempt})` : ''}`
@@ -31,7 +31,7 @@ const describeCall = ({ op, kind, key, input, attempt }: Call): MessageInfo => {
     'request',
     key.length + jsonBytes(input),
     op,
-    input === null ? undefined : formatScalar(input),
+    input === null ? undefined : scalarTextOrEmpty(input),
   )
 }
 
@@ -44,7 +44,7 @@ const describeReply = ({ op, result }: CallReply): MessageInfo => {
         'reply',
         jsonBytes(output),
         op,
-        output === null ? 'OK' : formatScalar(output),
+        output === null ? 'OK' : scalarTextOrEmpty(output),
       )
     }
     case 'fail':

@@ -92,7 +92,7 @@ export const syncIfDirty = <Message, LogPosition>(
  * Handles the `synced` event: advances the durable position, and sends the messages that waited for it. If others wait
  * for a later sync, sets `dirty` so that `syncIfDirty` starts one.
  */
-export const releaseSyncedMessages = <Message, LogPosition>(
+export const handleSyncCompleted = <Message, LogPosition>(
   { diskSync }: SyncingNode<Message, LogPosition>,
   out: Sender<Message>,
 ): void => {

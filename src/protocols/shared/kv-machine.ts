@@ -61,7 +61,9 @@ export type WriteListener = (key: string, op: RequestId, overwrittenOp: RequestI
  * The result of applying a command. `repeated`: the output came from the session table, and nothing was executed.
  * `expired`: the command is too old to tell whether it has run before, so it must not run, and it gets no reply.
  */
-export type ApplyResult = { readonly is: 'executed' | 'repeated'; readonly output: Json } | { readonly is: 'expired' }
+export type AtMostOnceResult =
+  | { readonly is: 'executed' | 'repeated'; readonly output: Json }
+  | { readonly is: 'expired' }
 
 // Keys and client names are arbitrary strings, such as `constructor`, so only own properties count.
 const storedAt = (machine: KvMachineState, key: string): StoredValue | undefined =>
@@ -76,7 +78,7 @@ export const readValue = (machine: KvMachineState, key: string): Json => storedA
 export const findCachedResult = (
   machine: KvMachineState,
   idempotencyKey: IdempotencyKey | null,
-): ApplyResult | undefined => {
+): AtMostOnceResult | undefined => {
   if (idempotencyKey === null) return undefined
   const clientSession = sessionOf(machine, idempotencyKey.client)
   if (clientSession === undefined) return undefined
@@ -177,12 +179,12 @@ export const executeCommand = (
 }
 
 /** Executes a command, unless its idempotency key is `repeated` or `expired`. Without a key, it always runs. */
-export const applyCommand = (
+export const executeAtMostOnce = (
   machine: KvMachineState,
   command: KvCommand,
   position: { term: number; index: number },
   onWrite: WriteListener,
-): ApplyResult => {
+): AtMostOnceResult => {
   const { session: idempotencyKey } = command
   const cached = findCachedResult(machine, idempotencyKey)
   if (cached !== undefined) return cached

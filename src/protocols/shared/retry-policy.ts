@@ -185,7 +185,7 @@ export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, rep
  * - `after a pause`: the caller must send it when the timer `pause:<name>`, which is set here, fires.
  * - `none` or `budget spent`: the request has used up its retries, or the caller its retry budget.
  */
-export const scheduleRetry = (
+export const prepareRetry = (
   { config, retry }: Caller,
   name: string,
   retriesSoFar: number,

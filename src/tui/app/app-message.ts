@@ -10,7 +10,7 @@ import type { Replay } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
-import type { LabRunResults } from '../../lab/sweep/lab-runs.ts'
+import type { SeedSweepResults } from '../../lab/sweep/lab-runs.ts'
 import type { ExistingSolutionState } from '../existing-solution/existing-solution.ts'
 import type { LoadedQuizItem } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
@@ -54,7 +54,7 @@ export type AppMessage =
       readonly type: 'lesson-loaded'
       readonly lesson: Lesson
       readonly lab: Lab
-      readonly shouldOpen: boolean
+      readonly shouldShow: boolean
       readonly page?: number | undefined
       readonly route?: Extract<AppEffect, { type: 'open-lesson' }>['route'] | undefined
     }
@@ -85,7 +85,7 @@ export type AppMessage =
       readonly lessons: readonly { readonly lesson: Lesson; readonly lab: Lab }[]
     }
   /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */
-  | { readonly type: 'sweep-progress'; readonly runs: LabRunResults }
+  | { readonly type: 'sweep-progress'; readonly runs: SeedSweepResults }
   /** Reports how far the sandbox has got in its search for a run with a given finding, such as a stale read. */
   | { readonly type: 'search-progress'; readonly soFar: FindingSearchProgress }
   | { readonly type: 'gallery-run-opened'; readonly entry: GalleryEntry; readonly lab: Lab; readonly run: RunInputs }

@@ -4,7 +4,7 @@ import { ComparisonScreen } from '../atlas/comparison-screen.tsx'
 import { AtlasSystemScreen } from '../atlas/system-screen.tsx'
 import { ExerciseScreen } from '../exercise/exercise-screen.tsx'
 import { ExistingSolutionScreen } from '../existing-solution/existing-solution-screen.tsx'
-import { HelpTextScreen } from '../home/help-text-screen.tsx'
+import { FurtherReadingScreen } from '../home/further-reading-screen.tsx'
 import { MenuScreen } from '../home/menu-screen.tsx'
 import { IncidentScreen } from '../incident/incident-screen.tsx'
 import { LessonScreen } from '../lesson/lesson-screen.tsx'
@@ -66,7 +66,7 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
   }
   const covered = underlyingScreenOf(model)
   if (screen.kind === 'help' && screen.openText !== null && covered.lesson !== null)
-    return <HelpTextScreen context={model} state={covered.lesson} helpMenu={screen} />
+    return <FurtherReadingScreen context={model} state={covered.lesson} helpMenu={screen} />
   return <MenuScreen context={model} state={screen} underlying={covered} lastLesson={model.lastLesson} send={send} />
 }
 

@@ -1,7 +1,7 @@
 import { editState } from '../edit-state.ts'
 import { isTextView } from '../exercise/exercise-state.ts'
-import { isLastPageOfSection } from '../lesson/lesson-state.ts'
-import { stopLabIfPlaying } from '../stage/running-lab.ts'
+import { endsMainPathOrLesson } from '../lesson/lesson-state.ts'
+import { pauseLabIfPlaying } from '../stage/running-lab.ts'
 import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /** Whether the screen's own key handler gets the escape key. If not, escape calls `goBack`. */
@@ -38,14 +38,14 @@ export const goBack = (model: AppModel): AppModel => {
       const { state } = screen
       const isRoute = state.lesson.route !== undefined
       // A route goes on after a lesson's last page, to its next lesson or its quiz.
-      const hasMoreToRead = isRoute || !isLastPageOfSection(state)
-      draft.lastLesson = hasMoreToRead ? { ...state, running: stopLabIfPlaying(state.running) } : null
+      const hasMoreToRead = isRoute || !endsMainPathOrLesson(state)
+      draft.lastLesson = hasMoreToRead ? { ...state, running: pauseLabIfPlaying(state.running) } : null
       if (isRoute) draft.notice = 'You left the route. In it, backspace goes back a page.'
       else if (hasMoreToRead && state.page > 0) draft.notice = 'You left the lesson. In it, backspace goes back a page.'
     }
     if (screen.kind === 'incident') draft.suspendedIncidents[screen.state.simulation.incident.id] = screen.state
     if (screen.kind !== 'sandbox') return
-    draft.sandboxes[screen.state.name] = screen.state
+    draft.sandboxes[screen.state.labId] = screen.state
     if (screen.state.running.session.index > 0)
       draft.notice = 'This run is kept until you quit. It resumes when you open the same sandbox again.'
   })

@@ -21,7 +21,7 @@ export const isKeyBound = (model: AppModel, id: string): boolean => {
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   if (keyActionOf(id, keyScopesOf(screen)) !== undefined) return true
   if (screen.kind === 'quiz')
-    return [QUIZ_RETRY_KEY, QUIZ_ROUND_KEY].includes(id) || isCertaintyOrMinusKey(screen.state.quiz, id)
+    return [QUIZ_RETRY_KEY, QUIZ_ROUND_KEY].includes(id) || isCertaintyOrMinusKey(screen.state.currentQuestion, id)
   if (screen.kind === 'lesson') {
     const { task } = screen.state
     return task.kind === 'questions'

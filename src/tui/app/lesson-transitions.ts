@@ -2,14 +2,14 @@ import type { Lesson } from '../../course/lesson/lesson.ts'
 import { findRoute, lessonOnRoute } from '../../course/route/route.ts'
 import type { ExerciseTransition } from '../exercise/exercise-keys.ts'
 import { goingDeeperPages, MOVE_ON_ENTRY } from '../home/going-deeper.ts'
-import { followingLesson } from '../home/next-lesson.ts'
+import { lessonToOpenAfter } from '../home/next-lesson.ts'
 import { runWithEarlierGoalsSolved } from '../lesson/expected-run.ts'
 import type { LessonTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf, openPage, resumePageIndex } from '../lesson/lesson-state.ts'
 import { currentPositionEvent } from '../lesson/turn-page.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
-import { trackEndedBy } from '../review/track-recap.ts'
+import { trackToRecapAfter } from '../review/track-recap.ts'
 import { lessonBeforeExercise, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { withSavedVotes } from '../workshop/vote.ts'
 import type { AppMessageOf, UpdateResult } from './app-message.ts'
@@ -82,9 +82,9 @@ export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExer
   const exercise = nextPlannedExercise(model, lesson, finishedExercise)
   if (exercise !== undefined) return [model, [{ type: 'open-exercise', id: exercise.id }]]
   const [, ...others] = model.screens
-  const next = followingLesson(model, lesson)
+  const next = lessonToOpenAfter(model, lesson)
   const finished: AppModel = { ...model, lastLesson: null, screens: [HOME_SCREEN, ...others] }
-  const track = trackEndedBy(model, lesson)
+  const track = trackToRecapAfter(model, lesson)
   if (track !== undefined)
     return [finished, [{ type: 'load-track-recap', track, progress: model.progress, next: next ?? null }]]
   return next === undefined ? [popScreen(finished), []] : [finished, [{ type: 'open-lesson', id: next.id }]]
@@ -104,7 +104,7 @@ const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
  * false, no screen opens. The lesson is then only stored in `lastLesson`, from which the home screen draws its preview.
  */
 export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): UpdateResult => {
-  const { lab, shouldOpen, route } = message
+  const { lab, shouldShow, route } = message
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
@@ -124,7 +124,7 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
     ),
     model,
   )
-  if (!shouldOpen) return [{ ...model, lastLesson: state }, []]
+  if (!shouldShow) return [{ ...model, lastLesson: state }, []]
   const alreadyOpen = model.screens.find(
     screen => screen.kind === 'lesson' && screen.state.lesson.id === lesson.id && !screen.state.lesson.route,
   )

@@ -7,7 +7,7 @@ import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
 import { MOVE_ON_ENTRY } from '../home/going-deeper.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
 import { puzzleEntries } from '../home/puzzles.ts'
-import { pressLessonLetter } from '../lesson/lesson-keys.ts'
+import { pressLessonLabKey } from '../lesson/lesson-keys.ts'
 import { pressSandboxLabKey } from '../sandbox/sandbox-keys.ts'
 import type { UpdateResult } from './app-message.ts'
 import { advanceAfterLesson, applyLessonTransition } from './lesson-transitions.ts'
@@ -37,7 +37,7 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
     case 'puzzles': {
       const lesson = allLessons(model.course).find(({ id }) => id === value)
       // A lesson's puzzle is the last page of its main path.
-      return [model, lesson === undefined ? [] : [{ type: 'open-lesson', id: value, page: lesson.pages }]]
+      return [model, lesson === undefined ? [] : [{ type: 'open-lesson', id: value, page: lesson.mainPageCount }]]
     }
     case 'optional-pages':
       if (value === MOVE_ON_ENTRY) return advanceAfterLesson(popScreen(model), screen.lesson)
@@ -130,7 +130,7 @@ const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: strin
   const [kind, name = ''] = value.split(' ')
   if (kind === 'system') return [openAtlasSystem(back, name), []]
   if (kind === 'letter' && below.kind === 'lesson')
-    return applyLessonTransition(back, pressLessonLetter(below.state, name))
+    return applyLessonTransition(back, pressLessonLabKey(below.state, name))
   if (kind === 'letter' && below.kind === 'sandbox')
     return [replaceCurrentScreen(back, { kind: 'sandbox', state: pressSandboxLabKey(below.state, name).state }), []]
   return [model, []]

@@ -152,13 +152,13 @@ export const underlyingScreenOf = ({ screens }: AppModel): UnderlyingScreen => {
   const screen = screens.at(-2) ?? HOME_SCREEN
   return {
     lesson: screen.kind === 'lesson' ? screen.state : null,
-    lab: runningLabOf(screen)?.session.lab,
+    lab: stagedRunOf(screen)?.session.lab,
     scopes: keyScopesOf(screen),
   }
 }
 
 /** The run on the stage of a lesson or a sandbox. Undefined for any other screen. */
-export const runningLabOf = (screen: AppScreen): RunningLab | undefined =>
+export const stagedRunOf = (screen: AppScreen): RunningLab | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
 
 /**
@@ -198,5 +198,5 @@ export const isScreenPlaying = (model: AppModel): boolean => {
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
   if (screen.kind === 'quiz') return screen.state.predictionPage?.running.playing ?? false
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)
-  return runningLabOf(screen)?.playing ?? false
+  return stagedRunOf(screen)?.playing ?? false
 }

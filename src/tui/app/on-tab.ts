@@ -12,14 +12,14 @@ export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null =>
   if (screen.kind === 'lesson') {
     const to = nextLessonTabDestination(screen.state, model)
     if (to !== null) {
-      const state = { ...screen.state, stageMode: to.view }
+      const state = { ...screen.state, stageMode: to.stageMode }
       return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
     }
   }
   if (screen.kind === 'sandbox') {
     const to = nextSandboxTabDestination(screen.state, model)
     if (to !== null) {
-      const state = { ...screen.state, stageMode: to.view, selection: null }
+      const state = { ...screen.state, stageMode: to.stageMode, selection: null }
       return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
     }
   }

@@ -3,7 +3,7 @@ import { describeReviewStatus, pickReviewQuestions } from '../../course/review/d
 import { runPresetExperiments } from '../atlas/atlas-state.ts'
 import { initialIncidentState, isIncidentSolved } from '../incident/incident-state.ts'
 import {
-  requestQuestion,
+  loadQuestionEffects,
   startOrResumeFullQuiz,
   startOrResumeTopicQuiz,
   startTopicQuiz,
@@ -40,7 +40,7 @@ export const openGoToScreen = (model: AppModel): AppModel =>
 
 const showQuiz = (model: AppModel, state: TopicQuiz): UpdateResult => {
   const notice = state.questionIndex > 0 ? 'The quiz continues where you left it.' : model.notice
-  return [pushScreen({ ...model, notice }, { kind: 'quiz', state }), requestQuestion(state)]
+  return [pushScreen({ ...model, notice }, { kind: 'quiz', state }), loadQuestionEffects(state)]
 }
 
 /**

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
-import type { LabRunResults, SeedSweep } from '../../lab/sweep/lab-runs.ts'
+import type { SeedSweep, SeedSweepResults } from '../../lab/sweep/lab-runs.ts'
 import type { Settings } from '../../progress/settings.ts'
 import { keyActionOf } from '../keymap.ts'
 import type { FindingSearchProgress, FindingSearchTask } from '../sandbox/finding-search.ts'
@@ -34,7 +34,7 @@ export interface AppPorts {
    */
   exportRun(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
   /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
-  sweep(task: SeedSweep, signal: AbortSignal): AsyncIterable<LabRunResults>
+  sweep(task: SeedSweep, signal: AbortSignal): AsyncIterable<SeedSweepResults>
   /**
    * Searches for a run that shows `task.finding`, and repeatedly yields its progress. It first varies the seed of the
    * sandbox's current run, and then tries combinations of faults.

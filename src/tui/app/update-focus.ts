@@ -1,4 +1,4 @@
-import { type AppModel, currentScreen, isScreenPlaying, runningLabOf } from './model.ts'
+import { type AppModel, currentScreen, isScreenPlaying, stagedRunOf } from './model.ts'
 
 /**
  * What `proseIdOf` returns while the prose pane shows a puzzle's explanation. It is a fixed, arbitrary string, so that
@@ -28,7 +28,7 @@ const proseIdOf = (model: AppModel): string => {
   return `${model.screens.length} ${kind} ${page} ${step}`
 }
 
-const sessionOf = (model: AppModel): unknown => runningLabOf(currentScreen(model))?.session
+const sessionOf = (model: AppModel): unknown => stagedRunOf(currentScreen(model))?.session
 
 const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')

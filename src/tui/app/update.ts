@@ -2,7 +2,7 @@ import { onAtlasSystemKey, onComparisonKey } from '../atlas/atlas-keys.ts'
 import { onExerciseKey } from '../exercise/exercise-keys.ts'
 import { tickExercise } from '../exercise/exercise-state.ts'
 import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts'
-import { helpTextScrollAfterKey } from '../home/help-text-screen.tsx'
+import { furtherReadingScrollAfterKey } from '../home/further-reading-screen.tsx'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { exerciseKeyHints } from '../lesson/exercise-offer.ts'
@@ -17,7 +17,7 @@ import { onSandboxClick, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
 import { isTooSmall, layoutOf, stageStartColumn } from '../screen/layout.ts'
-import { paneStartRow } from '../screen/screen.tsx'
+import { paneTopRowAfterNotice } from '../screen/screen.tsx'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
 import type { Key } from '../terminal/key.ts'
@@ -46,7 +46,7 @@ import {
   popScreen,
   pushScreen,
   replaceCurrentScreen,
-  runningLabOf,
+  stagedRunOf,
   underlyingScreenOf,
 } from './model.ts'
 import { onTabKey } from './on-tab.ts'
@@ -157,7 +157,7 @@ const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: Key)
       state: sharedRunCode,
       notice = null,
       effects = [],
-    } = onShareKey(model.sharedRunCode, key.id, runningLabOf(screen)?.session.lab, views)
+    } = onShareKey(model.sharedRunCode, key.id, stagedRunOf(screen)?.session.lab, views)
     return [{ ...model, sharedRunCode, notice }, effects]
   }
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]
@@ -217,7 +217,7 @@ const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): U
     case 'quiz':
       return applyTransition(model, screen.kind, onTopicQuizKey(screen.state, key, model))
     case 'help': {
-      const scrolledRows = helpTextScrollAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
+      const scrolledRows = furtherReadingScrollAfterKey(screen, underlyingScreenOf(model).lesson, key, model)
       return [replaceCurrentScreen({ ...model, focus: 'prose' }, { ...screen, scrolledRows }), []]
     }
     default:
@@ -252,7 +252,12 @@ const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppMo
   const layout = layoutOf(model.size)
   if (model.sharedRunCode !== null || screen.kind !== 'sandbox' || !layout.isSideBySide || model.theme.screenReader)
     return model
-  const state = onSandboxClick(screen.state, layout, column - stageStartColumn(layout), row - paneStartRow(model))
+  const state = onSandboxClick(
+    screen.state,
+    layout,
+    column - stageStartColumn(layout),
+    row - paneTopRowAfterNotice(model),
+  )
   return replaceCurrentScreen(model, { kind: 'sandbox', state })
 }
 

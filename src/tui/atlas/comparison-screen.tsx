@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type ExperimentResult, formatExperimentResult } from '../../course/atlas/experiment.ts'
+import { type ExperimentRow, formatExperimentResponse } from '../../course/atlas/experiment.ts'
 import { blankLine, fitToWidth, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import type { ScreenContext, ViewProps } from '../screen/context.ts'
@@ -14,13 +14,13 @@ const centreLine = (text: Line, width: number): Line => [
   ...text,
 ]
 
-const resultAt = ({ partitioned }: PresetExperiments, row: number): ExperimentResult =>
-  partitioned.results[row] as ExperimentResult
+const resultAt = ({ partitioned }: PresetExperiments, row: number): ExperimentRow =>
+  partitioned.results[row] as ExperimentRow
 
 const describeComparison = ({ leftAndRight }: ComparisonState): readonly Line[] =>
   leftAndRight[0].partitioned.results.map(({ phase, request }, row) => {
     const responses = leftAndRight.map(
-      side => `${side.preset.lab.title}: ${formatExperimentResult(resultAt(side, row))}.`,
+      side => `${side.preset.lab.title}: ${formatExperimentResponse(resultAt(side, row))}.`,
     )
     return line(`${phase}, ${request}. ${responses.join(' ')}`)
   })

@@ -1,4 +1,4 @@
-import { type AtlasExperiment, type ExperimentResult, formatExperimentResult } from '../../course/atlas/experiment.ts'
+import { type AtlasExperiment, type ExperimentRow, formatExperimentResponse } from '../../course/atlas/experiment.ts'
 import type { Line, Span } from '../line.ts'
 import { drawMap } from '../stage/map.ts'
 import { mapOfRun } from '../stage/map-of-run.ts'
@@ -13,17 +13,17 @@ export const REQUEST_CELL_COLUMNS = 25
  * phase that repeats the row above is left blank, unless the output is for a screen reader.
  */
 export const experimentRequestCell = (
-  { phase, request }: ExperimentResult,
-  previous: ExperimentResult | undefined,
+  { phase, request }: ExperimentRow,
+  previous: ExperimentRow | undefined,
   { screenReader }: Theme,
 ): Line => [
   { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_COLUMNS), style: 'dim' },
   { text: request.padEnd(REQUEST_CELL_COLUMNS - PHASE_COLUMNS) },
 ]
 
-export const experimentResultCell = (result: ExperimentResult): Span => ({
-  text: formatExperimentResult(result),
-  style: result.tone,
+export const experimentResultCell = (result: ExperimentRow): Span => ({
+  text: formatExperimentResponse(result),
+  style: result.style,
 })
 
 /** Draws an atlas experiment's map, without messages, at the time of the result at `resultIndex`. */
@@ -37,7 +37,13 @@ export const drawExperimentMap = (
   const sessionAtResult = session.seek({ us: results[resultIndex]?.atUs ?? session.nowUs })
   return drawMap(
     {
-      ...mapOfRun({ session: sessionAtResult, playing: false, showsBackgroundTraffic: false, story: [], fromUs: 0 }),
+      ...mapOfRun({
+        session: sessionAtResult,
+        playing: false,
+        showsBackgroundTraffic: false,
+        story: [],
+        setupEndUs: 0,
+      }),
       messages: [],
     },
     width,

@@ -5,8 +5,14 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { Transition } from '../screen/transition.ts'
-import { applyPlaybackAction, type Playback, stopPlayback } from '../stage/playback.ts'
-import { currentExerciseTips, type ExerciseState, hasPassedExercise, isTextView, withReplay } from './exercise-state.ts'
+import { applyPlaybackAction, type Playback, pausePlayback } from '../stage/playback.ts'
+import {
+  currentExerciseTips,
+  type ExerciseState,
+  hasPassedExercise,
+  isTextView,
+  startReplay,
+} from './exercise-state.ts'
 import { isAtReplayEnd, jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
 import { textViewLines } from './text-views.ts'
 
@@ -19,7 +25,7 @@ export interface ExerciseTransition extends Transition<ExerciseState> {
 }
 
 const showView = (state: ExerciseState, view: ExerciseState['view']): ExerciseTransition => ({
-  state: { ...state, view, panelGroupIndex: 0, scroll: 0 },
+  state: { ...state, view, panelGroupIndex: 0, scrolledRows: 0 },
   focus: 'prose',
 })
 
@@ -39,15 +45,15 @@ const onTextViewKey = (state: ExerciseState, { action }: PressedKey, context: Sc
   const maxScroll = Math.max(0, textViewLines(state, context).length - rows)
   const leave: ExerciseTransition = { ...showView(state, 'run'), focus: state.view === 'step' ? 'stage' : 'prose' }
   const scrollBy = (by: number): ExerciseTransition => ({
-    state: { ...state, scroll: Math.max(0, Math.min(maxScroll, state.scroll + by)) },
+    state: { ...state, scrolledRows: Math.max(0, Math.min(maxScroll, state.scrolledRows + by)) },
   })
   if (action === 'up' || action === 'down') return scrollBy(action === 'up' ? -1 : 1)
   if (action === 'back' || action === 'previous') return leave
   if (state.view === 'step' && state.playback !== null && (action === 'left' || action === 'right'))
-    return { state: { ...state, scroll: 0, playback: applyPlaybackAction(replayDriver, state.playback, action) } }
+    return { state: { ...state, scrolledRows: 0, playback: applyPlaybackAction(replayDriver, state.playback, action) } }
   if (state.view === 'step' && action === 'details') return leave
   if (action !== 'next' && action !== 'run') return { state }
-  if (state.scroll < maxScroll) return scrollBy(rows - 2)
+  if (state.scrolledRows < maxScroll) return scrollBy(rows - 2)
   return state.view === 'solution'
     ? (openNextExerciseOfProject(state, context) ?? { state, leaves: 'back', advancesInPlan: true })
     : leave
@@ -68,9 +74,9 @@ const onReplayKey = (
   const moved = applyPlaybackAction(replayDriver, playback, action)
   if (moved !== null) return watch(moved)
   if (action === 'toggle-verbose') return watch({ ...playback, isFolded: !playback.isFolded })
-  if (action === 'details') return showView({ ...state, playback: stopPlayback(replayDriver, playback) }, 'step')
+  if (action === 'details') return showView({ ...state, playback: pausePlayback(replayDriver, playback) }, 'step')
   if (action === 'next-failing-run')
-    return { state: withReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
+    return { state: startReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
   if (action === 'undo')
     return { state: { ...state, playback: undoStack.at(-1) ?? playback, undoStack: undoStack.slice(0, -1) } }
   const key = judgingSetup.exercise.keys.find(candidate => candidate.key === id)
@@ -78,7 +84,7 @@ const onReplayKey = (
   // Rerun the scenario with this key's fault added at the current time, or at time 0 if the run is already over.
   const scenario = withKeyPressFault(playback.replay.scenario, key, isAtReplayEnd(playback) ? 0 : playback.nowUs / 1000)
   return {
-    ...watch(stopPlayback(replayDriver, playback)),
+    ...watch(pausePlayback(replayDriver, playback)),
     effects: [{ type: 'replay-exercise', judgingSetup, text: attempt.text, scenario }],
   }
 }

@@ -34,7 +34,7 @@ const nextInPlanLabel = (context: ScreenContext, exercise: string): string | nul
  * instructions.
  */
 export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): ReactNode => {
-  const { judgingSetup, attempt, playback, view, scroll, undoStack } = state
+  const { judgingSetup, attempt, playback, view, scrolledRows, undoStack } = state
   const { id, title, keys } = judgingSetup.exercise
   const { exercises } = context.course
   const { rows, isWide } = layoutOf(context.size)
@@ -54,7 +54,7 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
   if (isTextView(state)) {
     const lines = textViewLines(state, context)
     const next =
-      scroll + rows < lines.length
+      scrolledRows + rows < lines.length
         ? 'read on'
         : view === 'task'
           ? 'watch it run'
@@ -64,7 +64,7 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
     return (
       <Screen
         {...common}
-        fullWidth={lines.slice(scroll, scroll + rows)}
+        fullWidth={lines.slice(scrolledRows, scrolledRows + rows)}
         keys={[...hint('enter', next), ...hint('e', 'edit'), ...advanceHints]}
         commonKeyHints={[
           ...hint('← →', 'step', view === 'step'),

@@ -21,7 +21,7 @@ export interface ExerciseState {
   /** Which group of `statePanelGroupsOf` the `run` view shows. */
   readonly panelGroupIndex: number
   /** The first visible row, in the views that show a full-width text (see `isTextView`). */
-  readonly scroll: number
+  readonly scrolledRows: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
   readonly playback: Playback<ReplayCursor> | null
   /** The index into `attempt.verdict.replays` of the replay that is on the stage. */
@@ -47,7 +47,7 @@ export const startExercise = (judgingSetup: JudgingSetup, inheritsPreviousFile: 
   attempt: { version: 0, text: '', isStarter: true, verdict: PENDING_VERDICT },
   view: 'task',
   panelGroupIndex: 0,
-  scroll: 0,
+  scrolledRows: 0,
   playback: null,
   replayIndex: 0,
   undoStack: [],
@@ -99,7 +99,7 @@ export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseS
  * learner has injected into the previous replay are discarded. If the learner's code failed with an error, the replay
  * opens at its end, where the error happens.
  */
-export const withReplay = (state: ExerciseState, replayIndex: number): ExerciseState => {
+export const startReplay = (state: ExerciseState, replayIndex: number): ExerciseState => {
   const next = { ...state, replayIndex, undoStack: [], playback: null }
   const replay = state.attempt.verdict.replays[replayIndex]
   if (replay === undefined) return next
@@ -120,7 +120,7 @@ export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): Exe
   // The judge may first report a violated rule, and only later find that the learner's code fails with an error. The
   // replay on the stage is then replaced.
   const hasNewError = attempt.verdict.codeError !== null && state.attempt.verdict.codeError === null
-  return isNew || hasNewError || state.playback === null ? withReplay(next, 0) : next
+  return isNew || hasNewError || state.playback === null ? startReplay(next, 0) : next
 }
 
 /**

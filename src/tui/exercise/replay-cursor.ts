@@ -1,7 +1,7 @@
 import type { Replay } from '../../exercise/judge/verdict.ts'
 import type { ClusterState, RecordedEnvelope, ReplayStep } from '../../exercise/run/recording.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { type Playback, type PlaybackDriver, startPlayback, stopPlayback } from '../stage/playback.ts'
+import { type Playback, type PlaybackDriver, pausePlayback, startPlayback } from '../stage/playback.ts'
 
 /**
  * A position in a recorded run, with the flags that affect how the story up to that position is told. A recording is a
@@ -32,11 +32,11 @@ const IDLE_EDGE_US = 1e6
 
 /** The indexes of the steps that the story shows. The cursor stops only at these. */
 export const visibleStepsOf = memoizeLast(({ steps }: Replay, isFolded: boolean): readonly number[] =>
-  steps.flatMap(({ foldedText }, index) => (isFolded && foldedText === null ? [] : index)),
+  steps.flatMap(({ summaryText }, index) => (isFolded && summaryText === null ? [] : index)),
 )
 
 /** The cursor's index into `visibleStepsOf`, or -1 before the first visible step. */
-export const cursorPositionOf = ({ replay, isFolded, step }: ReplayCursor): number =>
+export const positionAmongVisibleSteps = ({ replay, isFolded, step }: ReplayCursor): number =>
   visibleStepsOf(replay, isFolded).findLastIndex(stepIndex => stepIndex <= step)
 
 /** Finds the latest visible step, at or before the cursor, that passes `test`. */
@@ -60,7 +60,8 @@ export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >
  */
 export const envelopesInFlight = ({ replay, nowUs, isFolded }: ReplayCursor): readonly RecordedEnvelope[] =>
   replay.envelopes.filter(
-    ({ sentUs, arrivesUs, isBackground }) => sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(isFolded && isBackground),
+    ({ sentUs, arrivesUs, isHiddenInSummary }) =>
+      sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(isFolded && isHiddenInSummary),
   )
 
 /**
@@ -77,7 +78,7 @@ const cursorAt = (replay: Replay, isFolded: boolean, position: number, hasSteppe
 }
 
 const toStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
-  cursorAt(cursor.replay, cursor.isFolded, cursorPositionOf(cursor) + direction, direction < 0)
+  cursorAt(cursor.replay, cursor.isFolded, positionAmongVisibleSteps(cursor) + direction, direction < 0)
 
 export const replayDriver: PlaybackDriver<ReplayCursor> = {
   withoutPlaybackState: ({ replay, step, nowUs, isFolded, hasSteppedBack }) => ({
@@ -87,13 +88,13 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
     isFolded,
     hasSteppedBack,
   }),
-  storyLineCount: cursor => cursorPositionOf(cursor) + 1,
+  storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
   showsBackgroundTraffic: () => false,
   fixedPaceUsPerS: () => 0,
   latenciesUs: cursor => envelopesInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
   advance: (cursor, { us, speedup }) => {
     const { replay, nowUs, isFolded } = cursor
-    const position = cursorPositionOf(cursor)
+    const position = positionAmongVisibleSteps(cursor)
     const at = (offset: number): ReplayCursor => cursorAt(replay, isFolded, position + offset)
     const isIdle = nowUs - at(0).nowUs >= IDLE_EDGE_US
     const targetUs = Math.max(nowUs + us, isIdle ? at(1).nowUs - IDLE_EDGE_US : 0)
@@ -104,7 +105,7 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
       limit.nowUs <= targetUs
         ? limit
         : { ...limit, step: replay.steps.findLastIndex(({ atUs }) => atUs <= targetUs), nowUs: targetUs }
-    return { run, isAtVisibleEvent: cursorPositionOf(run) > position }
+    return { run, isAtVisibleEvent: positionAmongVisibleSteps(run) > position }
   },
   isDone: isAtReplayEnd,
   stepEvent: toStep,
@@ -117,7 +118,7 @@ type StoryFolding = Pick<ReplayCursor, 'isFolded'>
 export const playReplayFrom = (replay: Replay, step: number, { isFolded }: StoryFolding): Playback<ReplayCursor> => {
   const position = visibleStepsOf(replay, isFolded).findLastIndex(stepIndex => stepIndex <= step)
   const cursor = cursorAt(replay, isFolded, position)
-  return isAtReplayEnd(cursor) ? stopPlayback(replayDriver, cursor) : startPlayback(replayDriver, cursor)
+  return isAtReplayEnd(cursor) ? pausePlayback(replayDriver, cursor) : startPlayback(replayDriver, cursor)
 }
 
 export const jumpToReplayEnd = (replay: Replay, folding: StoryFolding): Playback<ReplayCursor> =>

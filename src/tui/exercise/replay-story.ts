@@ -1,5 +1,5 @@
 import type { Replay } from '../../exercise/judge/verdict.ts'
-import { type FoldedLine, foldedStoryOf } from '../../exercise/replay/folded-story.ts'
+import { type SummaryRow, summaryRowsOf } from '../../exercise/replay/summary-rows.ts'
 import { type ClusterState, formatReplayStep, type RecordedEnvelope } from '../../exercise/run/recording.ts'
 import { messageId, nodeId } from '../../kernel/ids.ts'
 import { formatCount } from '../../kernel/plural.ts'
@@ -69,12 +69,12 @@ const STORY_KIND_BY_STEP_KIND = {
  */
 const storyLinesOf = memoizeLast(
   (replay: Replay, isFolded: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
-    const narrated: readonly FoldedLine[] = isFolded
-      ? foldedStoryOf(replay)
-      : replay.steps.map((entry, step) => ({ ...entry, step }))
+    const narrated: readonly SummaryRow[] = isFolded
+      ? summaryRowsOf(replay)
+      : replay.steps.map((entry, stepIndex) => ({ ...entry, stepIndex }))
     return narrated.map((entry, position) => {
-      const step = replay.steps[entry.step ?? -1]
-      const index = entry.step ?? narrated[position + 1]!.step!
+      const step = replay.steps[entry.stepIndex ?? -1]
+      const index = entry.stepIndex ?? narrated[position + 1]!.stepIndex!
       // A state change refers to the message that caused it. Unless the story is folded, that message has a step of its
       // own, so leave the arrow to that step rather than draw it twice.
       const envelope = step?.kind === 'change' && !isFolded ? null : step?.envelope
@@ -85,7 +85,7 @@ const storyLinesOf = memoizeLast(
         good: replay.rule === null,
         text: showsCodeLineNumbers ? formatReplayStep(entry) : entry.text,
         arrows: envelope ? [arrowOf(envelope, index)] : [],
-        ...faultsOf(clusterStateAt(replay, entry.step ?? Math.max(0, index - 1))),
+        ...faultsOf(clusterStateAt(replay, entry.stepIndex ?? Math.max(0, index - 1))),
       }
     })
   },

@@ -12,8 +12,8 @@ import { picturePanel } from '../stage/picture-panel.ts'
 import { stringWidth } from '../width.ts'
 import {
   clusterStateAt,
-  cursorPositionOf,
   latestVisibleStep,
+  positionAmongVisibleSteps,
   type ReplayCursor,
   visibleStepsOf,
 } from './replay-cursor.ts'
@@ -49,7 +49,7 @@ export const machineDisplayName = ({ machines }: Exercise, id: string): string =
 export const currentAndPreviousStates = (cursor: ReplayCursor): readonly [States, States] => {
   const { replay, step, nowUs, isFolded } = cursor
   const { machineStates } = clusterStateAt(replay, step, nowUs)
-  const previous = visibleStepsOf(replay, isFolded)[cursorPositionOf(cursor) - 1]
+  const previous = visibleStepsOf(replay, isFolded)[positionAmongVisibleSteps(cursor) - 1]
   return [machineStates, previous === undefined ? machineStates : clusterStateAt(replay, previous).machineStates]
 }
 

@@ -1,4 +1,4 @@
-import { toPrintable } from '../../check/format.ts'
+import { replaceUnprintable } from '../../check/format.ts'
 import { CLASS_NAME_KEY, containerKindOf, isSnapshotContainer } from '../../exercise/replay/snapshot.ts'
 import { type DiskEntry, EMPTY_MACHINE_STATE, type MachineState } from '../../exercise/run/recording.ts'
 import { formatCount } from '../../kernel/plural.ts'
@@ -98,7 +98,7 @@ export const machineStateRows = (
   const parts = [pairs.map(pair => variableCells(...pair, isNarrow)), pairs.map(pair => diskCells(...pair, isNarrow))]
   return parts.flatMap(columns =>
     [...new Set(columns.flatMap(cells => [...cells.keys()]))].map(name => ({
-      name: toPrintable(name),
+      name: replaceUnprintable(name),
       cells: columns.map(cells => cells.get(name)),
     })),
   )

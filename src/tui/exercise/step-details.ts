@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import { toPrintable } from '../../check/format.ts'
+import { replaceUnprintable } from '../../check/format.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { formatSnapshot } from '../../exercise/replay/format-snapshot.ts'
 import { formatReplayStep, type MessageBody } from '../../exercise/run/recording.ts'
@@ -23,7 +23,7 @@ const bodyLines = ({ title, json, fullLength }: MessageBody, columns: number): L
     line(title, 'title'),
     ...text.split('\n').flatMap(row => {
       const indent = ' '.repeat(2 + Math.min(20, row.length - row.trimStart().length))
-      return wrapAfterMarker(indent, line(toPrintable(row.trim()), 'accent'), columns)
+      return wrapAfterMarker(indent, line(replaceUnprintable(row.trim()), 'accent'), columns)
     }),
     ...(isComplete ? [] : wrapText(line(note, 'dim'), columns)),
   ]
@@ -52,11 +52,11 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
  */
 export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
-  const text = formatReplayStep({ ...step, text: (cursor.isFolded && step.foldedText) || step.text })
+  const text = formatReplayStep({ ...step, text: (cursor.isFolded && step.summaryText) || step.text })
   const { inspectProblem } = cursor.replay
   const parts = [
     wrapAfterMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),
-    step.message === null ? [] : bodyLines(step.message, columns),
+    step.messageBody === null ? [] : bodyLines(step.messageBody, columns),
     inspectProblem === null ? [] : wrapText(line(inspectProblem, 'bad'), columns, columns),
     stateLines(exercise, cursor, columns),
   ]

@@ -1,10 +1,10 @@
 import { allLessons, type OptionalPage } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
-import { TRACK_RECAP_TITLE, trackEndedBy } from '../review/track-recap.ts'
+import { TRACK_RECAP_TITLE, trackToRecapAfter } from '../review/track-recap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
 import { type NextStep, nextPlannedExercise } from '../workshop/plan-order.ts'
-import { followingLesson } from './next-lesson.ts'
+import { lessonToOpenAfter } from './next-lesson.ts'
 
 /** The value of the menu entry that skips a lesson's optional pages and goes on to whatever follows the lesson. */
 export const MOVE_ON_ENTRY = 'move-on'
@@ -16,7 +16,7 @@ export const MOVE_ON_ENTRY = 'move-on'
 export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPage[] =>
   allLessons(course)
     .find(({ id }) => id === lesson)
-    ?.optionalPages.filter(({ isAnswer }) => !isAnswer) ?? []
+    ?.optionalPages.filter(({ revealsPredictionAnswer }) => !revealsPredictionAnswer) ?? []
 
 /**
  * What comes after a lesson: an exercise in the workshop's plan, the recap at the end of a track, or the next lesson.
@@ -25,8 +25,8 @@ export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): rea
 export const nextStepAfter = (context: ScreenContext, lesson: string, finishedExercise?: string): NextStep | null => {
   if (nextPlannedExercise(context, lesson, finishedExercise))
     return { label: finishedExercise === undefined ? 'the exercise' : 'another exercise' }
-  if (trackEndedBy(context, lesson)) return { label: TRACK_RECAP_TITLE }
-  const next = followingLesson(context, lesson)
+  if (trackToRecapAfter(context, lesson)) return { label: TRACK_RECAP_TITLE }
+  const next = lessonToOpenAfter(context, lesson)
   return next === undefined ? null : { label: next.title, isLesson: true }
 }
 

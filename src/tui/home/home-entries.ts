@@ -6,7 +6,7 @@ import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import { savedIncidentResult } from '../incident/incident-state.ts'
 import { reviewEntries } from '../review/review.ts'
-import { trackRecapEntries } from '../review/track-recap.ts'
+import { recapMenuEntriesOf } from '../review/track-recap.ts'
 import { describeRoute, routeEntries } from '../route/route-entries.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -136,7 +136,7 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
   const entriesOf = (track: Track): MenuEntries => [
     trackEntry(context, track),
     ...(track.id === expandedId
-      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...trackRecapEntries(context, track)]
+      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...recapMenuEntriesOf(context, track)]
       : []),
   ]
   const activities = [

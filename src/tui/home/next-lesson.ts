@@ -39,7 +39,7 @@ export const lessonToContinue = (course: CourseIndex, progress: Progress): Lesso
  * For a learner on their own, finished lessons are skipped. No lesson is skipped if the user has a role in a workshop,
  * or if the course is limited to a workshop's lessons. That keeps the class together.
  */
-export const followingLesson = (
+export const lessonToOpenAfter = (
   { course, progress, workshop }: ScreenContext,
   id: string,
 ): LessonSummary | undefined => {

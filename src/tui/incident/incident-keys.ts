@@ -4,8 +4,8 @@ import {
   actionForRemedy,
   applyMitigation,
   applyOrUndoRemedy,
+  areRecentRequestsHealthy,
   availableMitigations,
-  hasRecovered,
   type IncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
 import { REMEDY_NAMES, type RemedyName, remedyNeedsDb } from '../../course/incidents/shop.ts'
@@ -39,7 +39,7 @@ const showEffectOfAction = (
   const state: IncidentState = {
     ...before,
     simulation,
-    simulationForEvidence: hasRecovered(simulation) ? before.simulationForEvidence : simulation,
+    simulationForEvidence: areRecentRequestsHealthy(simulation) ? before.simulationForEvidence : simulation,
     step: { kind: isFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
     shownEvidence: 'dashboard',
     guessedCauses: [...before.guessedCauses, ...guesses],

@@ -6,8 +6,8 @@ import { describeAlert } from '../../course/incidents/evidence.ts'
 import { isIncidentDate } from '../../course/incidents/incident.ts'
 import {
   actionForRemedy,
+  areRecentRequestsHealthy,
   availableMitigations,
-  hasRecovered,
   INCIDENT_ROUND_MS,
   type IncidentSimulation,
   inMetricsWindow,
@@ -62,7 +62,7 @@ const debriefProse = ({ course }: ScreenContext, { simulation, guessedCauses, st
     const lessons = allLessons(course).filter(({ id }) => id === cause.lesson)
     const paragraphs = [
       `Still to repair: ${describeLastingDamage(simulation)}`,
-      `To prevent it: ${cause.prevent}`,
+      `To prevent it: ${cause.preventionAdvice}`,
       ...lessons.map(({ title }) => `There is more in ${lead} "${title}".`),
     ]
     return { heading: 'What is left to do', paragraphs, keys }
@@ -82,7 +82,7 @@ const describeSituation = (simulation: IncidentSimulation): Pick<IncidentProse, 
       heading: 'The pager goes off',
       paragraphs: [describeAlert(simulation), 'You are on call. Limit the harm, then find the cause.'],
     }
-  if (hasRecovered(simulation))
+  if (areRecentRequestsHealthy(simulation))
     return {
       heading: 'Customers are fine for now',
       paragraphs: [

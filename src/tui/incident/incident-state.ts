@@ -2,7 +2,7 @@ import type { IncidentCause } from '../../course/incidents/causes.ts'
 import { EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
 import { incidentCommandLine, incidentOf } from '../../course/incidents/incident.ts'
 import {
-  hasRecovered,
+  areRecentRequestsHealthy,
   type IncidentSimulation,
   startIncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
@@ -61,7 +61,7 @@ export const savedIncidentResult = (progress: Progress, id: string): string | un
 
 /** Whether the shop has recovered without relying on a database being kept out of rotation. */
 export const isFullyRecovered = (simulation: IncidentSimulation): boolean =>
-  simulation.drainedDb === null && hasRecovered(simulation)
+  simulation.drainedDb === null && areRecentRequestsHealthy(simulation)
 
 /** Whether the shop has fully recovered, and the dashboard's animation has caught up with the simulation. */
 export const isIncidentSolved = ({ simulation, shownMs }: IncidentState): boolean =>

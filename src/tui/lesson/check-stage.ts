@@ -6,7 +6,7 @@ import { layoutOf } from '../screen/layout.ts'
 import { type RunningLab, withSession } from '../stage/running-lab.ts'
 import { drawStage, layOutStage } from '../stage/stage.ts'
 import { createTheme } from '../theme.ts'
-import { goalSolutionRun } from './expected-run.ts'
+import { undoableSolutionSession } from './expected-run.ts'
 import { createPredictionRun, currentPageOf, type LessonState } from './lesson-state.ts'
 import { createPuzzleRun, simulateAllScenarios } from './puzzle-state.ts'
 
@@ -28,13 +28,13 @@ const advanceLabTo = (running: RunningLab, untilUs: number): RunningLab =>
  */
 const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] => {
   const fresh = { ...running, story: [] }
-  if (task.kind === 'goal') return task.goals.map(goal => withSession(fresh, goalSolutionRun(lab, goal)))
+  if (task.kind === 'goal') return task.goals.map(goal => withSession(fresh, undoableSolutionSession(lab, goal)))
   if (task.kind === 'predict')
     return [advanceLabTo(createPredictionRun(lab, task.prediction, false), task.prediction.run.untilUs)]
   if (task.kind === 'answer') return []
   if (task.kind !== 'puzzle')
     return [advanceLabTo(running, Math.min(lab.untilUs, running.session.nowUs + MAX_PLAYED_US))]
-  if (task.puzzle.kind === 'break') return [withSession(fresh, goalSolutionRun(task.lab, task.puzzle))]
+  if (task.puzzle.kind === 'break') return [withSession(fresh, undoableSolutionSession(task.lab, task.puzzle))]
   const { settings } = task.puzzle.solution
   const tried = simulateAllScenarios(task, settings)
   return tried.scenarioResults.map(({ run }, scenarioIndex) =>
@@ -48,13 +48,13 @@ const fitError = (running: RunningLab, { views }: Page): string | undefined => {
   const all = layOutStage(running, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { views })
   const names = shownNames(views, 'panel').map(name => `panel=${name}`)
   const needs = all.map(({ panel }) => ({
-    label: panel.kind === 'panel' ? names.shift() : panel.kind,
+    label: panel.section === 'panel' ? names.shift() : panel.section,
     min: panel.heightRange(width).min,
   }))
   if (needs.reduce((sum, { min }) => sum + min, 0) > rows)
     return `the stage has ${rows} rows, but ${needs.map(({ label, min }) => `${label} needs ${min}`).join(' and ')}; show fewer views, or make the panel smaller`
   for (const [index, { panel, height }] of slots.entries()) {
-    if (panel.kind !== 'panel') continue
+    if (panel.section !== 'panel') continue
     const truncatedRow = panel
       .draw(width, height, theme)
       .map(plainText)
@@ -71,7 +71,7 @@ const fitError = (running: RunningLab, { views }: Page): string | undefined => {
  * text on the stage, or names something in a panel.
  */
 const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): boolean => {
-  const { session, fromUs: setupEndUs } = running
+  const { session, setupEndUs } = running
   const { names, definition } = session.lab
   const known = new Set<string>([
     ...names.servers,

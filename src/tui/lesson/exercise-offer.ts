@@ -3,7 +3,7 @@ import { EXERCISE_FOLDER } from '../../exercise/judging-setup.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
-import { currentPageOf, isLastPageOfSection, type LessonState } from './lesson-state.ts'
+import { currentPageOf, endsMainPathOrLesson, type LessonState } from './lesson-state.ts'
 
 type ExerciseKeyHint = KeyHint & { readonly id: string }
 
@@ -18,7 +18,7 @@ export const exerciseKeyHints = (
   { course, progress, hasExplicitExerciseFolder }: ScreenContext,
 ): readonly ExerciseKeyHint[] => {
   const { lesson, task } = state
-  if (!isLastPageOfSection(state) || (task.kind === 'questions' && task.quiz !== null)) return []
+  if (!endsMainPathOrLesson(state) || (task.kind === 'questions' && task.quiz !== null)) return []
   const ofLesson = course.exercises.filter(({ after }) => after === lesson.id)
   const firstUnpassedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
     exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]

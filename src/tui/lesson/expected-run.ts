@@ -2,7 +2,7 @@ import { foldProgress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Goal, Lab } from '../../lab/definition/lab.ts'
 import { Session } from '../../lab/session/session.ts'
-import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
+import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { type RunningLab, withSession } from '../stage/running-lab.ts'
 import { inheritsRun, openPage } from './lesson-state.ts'
 
@@ -10,7 +10,7 @@ import { inheritsRun, openPage } from './lesson-state.ts'
  * Runs a goal's solution up to the moment when the goal is reached. The commands are issued one by one, so that the
  * learner can undo them.
  */
-export const goalSolutionRun = (lab: Lab, goal: Goal): Session => {
+export const undoableSolutionSession = (lab: Lab, goal: Goal): Session => {
   const { settings, seed, commands, untilUs } = goal.solution
   return commands
     .reduce((session, command) => session.issueCommand(command), Session.create(lab, { settings, seed }))
@@ -25,5 +25,7 @@ export const runWithEarlierGoalsSolved = (lesson: Lesson, lab: Lab, page: number
   if (!inheritsRun(lesson, page)) return null
   const before = openPage(lesson, lab, page - 1, foldProgress([]), runWithEarlierGoalsSolved(lesson, lab, page - 1))
   const goal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
-  return goal === undefined ? before.running : withSession({ ...before.running, story: [] }, goalSolutionRun(lab, goal))
+  return goal === undefined
+    ? before.running
+    : withSession({ ...before.running, story: [] }, undoableSolutionSession(lab, goal))
 }

@@ -1,4 +1,4 @@
-import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
+import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
 import { repeatsPage } from './prediction-setup.ts'
 
@@ -20,7 +20,8 @@ export const describeRightAnswer = ({ task }: LessonState): string | null => {
  */
 export const explainOutcome = (state: LessonState): string | null => {
   const { task, running } = state
-  if (task.kind === 'goal') return task.goals.findLast(goal => isGoalReached(goal, running.session))?.reason ?? null
+  if (task.kind === 'goal')
+    return task.goals.findLast(goal => isGoalReached(goal, running.session))?.successExplanation ?? null
   const why = task.kind === 'answer' && task.chosenIndex !== task.correctIndex ? chosenOptionOf(task)?.why : undefined
   return why === undefined || repeatsPage(why, currentPageOf(state)) ? null : `About your answer: ${why}`
 }

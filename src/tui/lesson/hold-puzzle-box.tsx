@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import type { GoalStep } from '../../lab/definition/lab.ts'
-import { goalStepStates } from '../../lab/tasks/goal-steps.ts'
+import type { GoalPart } from '../../lab/definition/lab.ts'
+import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { canNeverHoldAgain } from '../../lab/tasks/unreachable-goal.ts'
 import { HangingIndent } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
@@ -26,14 +26,14 @@ interface Props {
  * learner's knob settings must meet the condition in every scenario that includes it. If all those scenarios have
  * passed, the condition is marked as passed at once. Otherwise it is marked only once the run on the stage is over.
  */
-const RequiredCondition = ({ task, running, step }: Props & { readonly step: GoalStep }): ReactNode => {
+const RequiredCondition = ({ task, running, step }: Props & { readonly step: GoalPart }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task
   const { session } = running
   const { glyph } = useTheme()
-  const scenarioNumbers = puzzle.scenarios.flatMap(({ goal }, index) => (goal.steps.includes(step) ? index + 1 : []))
+  const scenarioNumbers = puzzle.scenarios.flatMap(({ goal }, index) => (goal.parts.includes(step) ? index + 1 : []))
   const [conditionState] =
     scenarioResults.length > 0 && scenarioNumbers.includes(scenarioIndex + 1)
-      ? goalStepStates({ ...puzzle, steps: [step] }, session)
+      ? goalPartStates({ ...puzzle, parts: [step] }, session)
       : []
   const isJudged = isScenarioOver(task, running) && (session.ended || canNeverHoldAgain(step.when, session))
   const holdsInAllItsScenarios = scenarioNumbers.every(number => scenarioResults[number - 1]?.isReached)
@@ -65,7 +65,7 @@ export const MakeItHoldPuzzleBox = ({ task, running }: Props): ReactNode => (
       <StyledText style="strong">{task.puzzle.description}</StyledText>
     </HangingIndent>
     <Box flexDirection="column" paddingLeft={2}>
-      {task.puzzle.steps.map(step => (
+      {task.puzzle.parts.map(step => (
         <RequiredCondition key={step.description} task={task} running={running} step={step} />
       ))}
     </Box>

@@ -12,7 +12,7 @@ import { layoutOf } from '../screen/layout.ts'
 import { showsRun } from '../stage/requested-sections.ts'
 import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
 import { type NextStep, shortNextLabel } from '../workshop/plan-order.ts'
-import { currentPageOf, isFirstPage, isLastPageOfSection, type LessonState } from './lesson-state.ts'
+import { currentPageOf, endsMainPathOrLesson, isFirstPage, type LessonState } from './lesson-state.ts'
 import type { PuzzleTask } from './puzzle-state.ts'
 
 /**
@@ -106,7 +106,7 @@ const enterLabelsOf = (
   afterLesson: NextStep | null,
 ): { readonly label: string; readonly short: string } => {
   const isAsking = state.task.kind === 'questions' && state.task.quiz !== null
-  if (isLastPageOfSection(state) && !isAsking)
+  if (endsMainPathOrLesson(state) && !isAsking)
     return afterLesson === null
       ? { label: HOME_LABEL, short: HOME_LABEL }
       : { label: `next: ${afterLesson.label}`, short: shortNextLabel(context, afterLesson) }
@@ -135,7 +135,9 @@ export const lessonCommonKeyHints = (
   //   `at`.
   // - The page tells the learner to press **space**.
   const invitesPlaying =
-    page.keys.length > 0 || (page.at === null && (page.start !== null || state.page === 0)) || mentionsSpace(page)
+    page.keys.length > 0 ||
+    (page.jumpToCondition === null && (page.startScript !== null || state.page === 0)) ||
+    mentionsSpace(page)
   const plays = task.kind === 'goal' || (invitesPlaying && showsRun(page.views, state.lab))
   const canRestart = plays && running.session.commands.length > 0
   // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key

@@ -4,27 +4,27 @@ import { CERTAINTY_FAIRLY_SURE } from '../../course/quiz/grade.ts'
 import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { Goal } from '../../lab/definition/lab.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
+import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import { editState } from '../edit-state.ts'
 import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { isQuestionUntouched } from '../quiz/question.ts'
 import { onQuizItemKey } from '../quiz/quiz-keys.ts'
-import { advanceToNextItem, includesAnswerBeingSaved, showFeedback, startQuiz } from '../quiz/quiz-state.ts'
+import { advanceToNextItem, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredItems } from '../quiz/result.tsx'
 import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
 import {
   createRunningLab,
-  isAutoStopped,
+  isAutoPaused,
+  pauseLabIfPlaying,
   playLab,
   type RunningLab,
-  stopLabIfPlaying,
   tickLab,
 } from '../stage/running-lab.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import { createPredictionRun, currentPageOf, type LessonState, withTask } from './lesson-state.ts'
-import { onPuzzleAction, pressPuzzleKey, tickPuzzle } from './puzzle-keys.ts'
+import { onPuzzleControlKey, onPuzzleMoveKey, tickPuzzle } from './puzzle-keys.ts'
 import { goalTipText, unreachedGoalNotice } from './tips.ts'
 import { type PageTransition, turnPage } from './turn-page.ts'
 
@@ -79,7 +79,7 @@ const onRunChanged = (state: LessonState, running: RunningLab, notice?: string):
     !areGoalsUnreachable(state, state.running.session)
   )
     return {
-      state: refreshTip({ ...next, running: stopLabIfPlaying(running) }),
+      state: refreshTip({ ...next, running: pauseLabIfPlaying(running) }),
       notice: unreachedGoalNotice(goal, session, currentPageOf(state).keys),
     }
   if (newlyReached.length === 0)
@@ -88,8 +88,10 @@ const onRunChanged = (state: LessonState, running: RunningLab, notice?: string):
   return {
     // A goal's explanation (`reason`) is shown in the same row as notices. Drop any notice, because it would hide the
     // explanation.
-    notice: newlyReached.some(({ reason }) => reason !== null) ? null : (noticeField.notice ?? null),
-    state: withTask({ ...next, running: stopLabIfPlaying(running) }, task, { reached, tipsShown: 0, tipText: null }),
+    notice: newlyReached.some(({ successExplanation }) => successExplanation !== null)
+      ? null
+      : (noticeField.notice ?? null),
+    state: withTask({ ...next, running: pauseLabIfPlaying(running) }, task, { reached, tipsShown: 0, tipText: null }),
     events: newlyReached.map(({ id }) => ({
       kind: 'goal-reached',
       lesson: state.lesson.id,
@@ -114,7 +116,7 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   const transition = editState(onRunChanged(state, running), draft => {
     draft.state.hasWarnedAboutSkipping = state.hasWarnedAboutSkipping
   })
-  const goal = running !== state.running && isAutoStopped(running) ? firstOpenGoal(transition.state) : undefined
+  const goal = running !== state.running && isAutoPaused(running) ? firstOpenGoal(transition.state) : undefined
   if (goal === undefined) return transition
   return {
     ...transition,
@@ -258,7 +260,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action === 'next') return advanceLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
   if (task.kind === 'puzzle' && action !== undefined && action !== 'view' && action !== 'copy')
-    return onPuzzleAction({ ...state, task, hasWarnedAboutSkipping: false }, action)
+    return onPuzzleControlKey({ ...state, task, hasWarnedAboutSkipping: false }, action)
   if (action === 'tip') return showNextTip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
   if (action === 'view') return { state }
@@ -269,14 +271,15 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   const letter =
     currentPageOf(state).keys.find(pageKey => pageKey === key.id) ??
     currentPageOf(state).keys.find(pageKey => isSameLetter(pageKey, key.id))
-  if (task.kind === 'puzzle') return pressPuzzleKey({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
-  return letter === undefined ? { state } : pressLessonLetter(state, letter)
+  if (task.kind === 'puzzle')
+    return onPuzzleMoveKey({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
+  return letter === undefined ? { state } : pressLessonLabKey(state, letter)
 }
 
 const isSameLetter = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase()
 
 /** Presses a key that the lab defines, even one that the page does not list (the help menu offers those). */
-export const pressLessonLetter = (state: LessonState, letter: string): LessonTransition =>
+export const pressLessonLabKey = (state: LessonState, letter: string): LessonTransition =>
   applyLabTransition(state, onLabKey(state.running, letter))
 
 /**
@@ -306,6 +309,6 @@ export const onLessonEventsRecorded = (state: LessonState, events: readonly NewP
     return isThisPrediction && !task.isVoting ? startPredictionRun(state) : state
   }
   if (task.kind === 'questions' && task.quiz !== null && includesAnswerBeingSaved(events, task.quiz))
-    return withTask(state, task, { quiz: showFeedback(task.quiz) })
+    return withTask(state, task, { quiz: withGradedAnswer(task.quiz) })
   return state
 }

@@ -106,13 +106,13 @@ const stageCacheEntry = memoizeLast((..._inputs: readonly unknown[]): { lines?: 
  * ticks do not change it.
  */
 const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, rows: number): readonly Line[] => {
-  const { session, story, playing, showsBackgroundTraffic, fromUs } = state.running
+  const { session, story, playing, showsBackgroundTraffic, setupEndUs } = state.running
   const entry = stageCacheEntry(
     session,
     story,
     playing,
     showsBackgroundTraffic,
-    fromUs,
+    setupEndUs,
     state.task,
     state.stageMode,
     page,

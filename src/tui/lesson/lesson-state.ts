@@ -2,7 +2,7 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { questionsOn } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { labOf } from '../../course/loading/lab-runner.ts'
+import { labOf } from '../../course/loading/lab-validator.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { isOpen } from '../../kernel/operation.ts'
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
@@ -18,7 +18,13 @@ import { savedIncidentResult } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { type ItemResult, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
 import { resolveQuizItems } from '../quiz/resolved-items.ts'
-import { createRunningLab, openingUs, type RunningLab, stopLabIfPlaying, withSession } from '../stage/running-lab.ts'
+import {
+  createRunningLab,
+  pauseLabIfPlaying,
+  type RunningLab,
+  setupEndUsOf,
+  withSession,
+} from '../stage/running-lab.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import { describeRelevantKnobs, initialFaults } from './prediction-setup.ts'
 import { createPuzzleRun, type PuzzleTask, startPuzzle } from './puzzle-state.ts'
@@ -107,7 +113,7 @@ export const withTask = <T extends TaskState>(state: LessonState, task: T, chang
  * Whether this is the last page of the main path or the last optional page. Pages that a workshop or a route leaves out
  * (`skipped`) do not count.
  */
-export const isLastPageOfSection = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
+export const endsMainPathOrLesson = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
 
 /** Whether no page comes before this one, apart from those that a workshop or a route leaves out (`skipped`). */
@@ -188,7 +194,7 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
  * `openingUs`) have already taken effect.
  */
 export const upcomingPredictionCommands = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
-  run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= openingUs(lab))
+  run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUsOf(lab))
 
 /** Creates the run that a prediction is about, ready to be played from its beginning. */
 export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgroundTraffic: boolean): RunningLab =>
@@ -255,18 +261,18 @@ const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab 
     const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, run.commands)
     const running = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
     const finished = withSession(running, running.session.advanceTo(run.untilUs))
-    return stopLabIfPlaying(withSession(finished, seekToCondition(finished.session, page.at)))
+    return pauseLabIfPlaying(withSession(finished, seekToCondition(finished.session, page.jumpToCondition)))
   }
-  if (page.start === null && before !== null)
-    return { ...stopLabIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
-  const setup = parseKnobsAndScript(page.start ?? '', lab.names)
+  if (page.startScript === null && before !== null)
+    return { ...pauseLabIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
+  const setup = parseKnobsAndScript(page.startScript ?? '', lab.names)
   const running = createRunningLab(lab, setup, page.showsBackgroundTraffic)
-  if (page.at === null)
+  if (page.jumpToCondition === null)
     return isWritingInitialData(running)
       ? createRunningLab(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(running))
       : running
   const finished = withSession(running, running.session.advanceTo(lab.untilUs))
-  return withSession(finished, seekToCondition(finished.session, page.at))
+  return withSession(finished, seekToCondition(finished.session, page.jumpToCondition))
 }
 
 /** Whether the previous page is a puzzle. A puzzle has its own lab, so the page after it cannot continue its run. */
@@ -274,9 +280,12 @@ const followsPuzzle = ({ pages }: Lesson, page: number): boolean => pages[page -
 
 /** Whether a page continues the previous page's run. */
 export const inheritsRun = (lesson: Lesson, page: number): boolean => {
-  const { start, task } = pageAt(lesson, page)
+  const { startScript, task } = pageAt(lesson, page)
   return (
-    page > 0 && !followsPuzzle(lesson, page) && start === null && !['predict', 'answer', 'puzzle'].includes(task.kind)
+    page > 0 &&
+    !followsPuzzle(lesson, page) &&
+    startScript === null &&
+    !['predict', 'answer', 'puzzle'].includes(task.kind)
   )
 }
 
@@ -334,11 +343,7 @@ export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
   const isMidwayThroughOptionalPage = lesson.pages.some(
     ({ id, optional }) => optional && id === page && !pagesRead.includes(id),
   )
-  const storedId = lesson.isShortened
-    ? excerptPage
-    : status === 'finished' && !isMidwayThroughOptionalPage
-      ? null
-      : page
+  const storedId = lesson.isExcerpt ? excerptPage : status === 'finished' && !isMidwayThroughOptionalPage ? null : page
   const index = indexOfStoredId(lesson.pages, storedId)
   return index >= 0 && !lesson.pages[index]?.skipped ? index : lesson.pages.findIndex(({ skipped }) => !skipped)
 }
@@ -358,10 +363,10 @@ export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab,
   const before = currentPageOf(state)
   const found = lesson.pages.findIndex(page => page.id === before.id)
   const index = found < 0 ? Math.min(state.page, lesson.pages.length - 1) : found
-  const setup = ({ task, start, at, showsBackgroundTraffic }: Page): unknown => [
+  const setup = ({ task, startScript, jumpToCondition, showsBackgroundTraffic }: Page): unknown => [
     task,
-    start,
-    at,
+    startScript,
+    jumpToCondition,
     showsBackgroundTraffic,
   ]
   const isSameLab = isSameJsonInKeyOrder([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])

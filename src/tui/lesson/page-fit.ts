@@ -17,9 +17,9 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
   // Ink may carry a space over to the start of the next row, so allow one column less.
   const rowsOf = (text: string, indent: number): number =>
     wrapText(withNoBreakSpaces(text), columns - indent - 1).length
-  const goalRows = ({ id, description, steps }: Goal): number => {
+  const goalRows = ({ id, description, parts }: Goal): number => {
     const isReached = task.kind === 'goal' && task.reached.includes(id)
-    const texts = steps.flatMap(step =>
+    const texts = parts.flatMap(step =>
       isReached || step.progressTemplate === null ? step.description : [step.description, step.progressTemplate],
     )
     return texts.reduce(

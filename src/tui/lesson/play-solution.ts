@@ -1,7 +1,7 @@
 import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
-import { playLab, stopLab } from '../stage/running-lab.ts'
+import { pauseLab, playLab } from '../stage/running-lab.ts'
 import type { LessonState } from './lesson-state.ts'
-import { pressPuzzleKey, tickPuzzle } from './puzzle-keys.ts'
+import { onPuzzleMoveKey, tickPuzzle } from './puzzle-keys.ts'
 import { createPuzzleRun, type PuzzleTask } from './puzzle-state.ts'
 
 const TICK_MS = 100
@@ -34,7 +34,7 @@ export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTask): bo
       watch(MAX_WATCH_MS, state.running.session.nowUs + atUs - lastUs)
       watch(REACTION_MS)
     }
-    state = pressPuzzleKey({ ...state, running: stopLab(state.running) }, key).state
+    state = onPuzzleMoveKey({ ...state, running: pauseLab(state.running) }, key).state
     lastUs = atUs
   }
   state = { ...state, running: playLab(state.running) }

@@ -2,21 +2,21 @@ import { formatCount } from '../../kernel/plural.ts'
 import type { KnobSettings } from '../../lab/definition/lab.ts'
 import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { isGoalReached } from '../../lab/tasks/goal-steps.ts'
+import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import {
-  commandsOfPresses,
   countPuzzleMoves,
   explainKnownMistake,
   keyPressesIn,
   type PuzzleMoves,
   puzzleTimeLimitUs,
+  toStaggeredCommands,
 } from '../../lab/tasks/puzzle.ts'
 import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import type { KeyAction } from '../keymap.ts'
 import type { Transition } from '../screen/transition.ts'
 import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
-import { createRunningLab, isAutoStopped, playLab, stopLab, tickLab, withSession } from '../stage/running-lab.ts'
+import { createRunningLab, isAutoPaused, pauseLab, playLab, tickLab, withSession } from '../stage/running-lab.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import {
   createPuzzleRun,
@@ -106,11 +106,11 @@ const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
   const mistake =
     explainMissingWait(task.puzzle, session) ?? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
   if (!isAttemptOver(task, session)) {
-    if (!isAutoStopped(running) || task.isShowingExplanation) return { state }
+    if (!isAutoPaused(running) || task.isShowingExplanation) return { state }
     const next = mistake === null ? 'Make a move, or press t for a tip.' : 'Go on, or press ! to start again.'
     return { state, notice: `${mistake ?? 'Nothing more happens by itself.'} ${next}` }
   }
-  const stoppedState = { ...state, running: stopLab(running) }
+  const stoppedState = { ...state, running: pauseLab(running) }
   if (isGoalReached(task.puzzle, session)) {
     const transition = recordSolution(stoppedState)
     return { ...transition, state: showExplanation(transition.state) }
@@ -128,7 +128,7 @@ const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
 const checkScenarioPlayback = (state: PuzzleState): PuzzleTransition => {
   const { task, running } = state
   if (!isScenarioOver(task, running) && !isAtDecisiveMoment(task, running.session)) return { state }
-  const stoppedState = { ...state, task: { ...task, stopCondition: null }, running: stopLab(running) }
+  const stoppedState = { ...state, task: { ...task, stopCondition: null }, running: pauseLab(running) }
   const failedIndex = task.scenarioResults.findIndex(({ isReached }) => !isReached)
   if (failedIndex < 0) return recordSolution(stoppedState)
   if (task.scenarioResults[task.scenarioIndex]?.isReached)
@@ -193,7 +193,7 @@ const showSolution = (state: PuzzleState): PuzzleState => {
   const task = { ...state.task, ...FRESH_PUZZLE_ATTEMPT, isShowingSolution: true, hasSeenSolution: true }
   const { settings, commands } = task.puzzle.solution
   if (task.puzzle.kind === 'hold') return testSettingsAndPlay({ ...state, task }, settings).state
-  const run = { settings, commands: commandsOfPresses(keyPressesIn(commands)), untilUs: puzzleTimeLimitUs(task.lab) }
+  const run = { settings, commands: toStaggeredCommands(keyPressesIn(commands)), untilUs: puzzleTimeLimitUs(task.lab) }
   return { ...state, task, running: playLab(createRunningLab(task.lab, run, state.running.showsBackgroundTraffic)) }
 }
 
@@ -207,7 +207,7 @@ const showNextTip = (state: PuzzleState): PuzzleTransition => {
 }
 
 /** Handles one of the keymap's fixed keys, such as run, undo or tip, on a puzzle's page. */
-export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTransition => {
+export const onPuzzleControlKey = (state: PuzzleState, action: KeyAction): PuzzleTransition => {
   const { task, running } = state
   const { session } = running
   if (action === 'tip') return showNextTip(state)
@@ -224,7 +224,7 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
       state: {
         ...state,
         task: { ...task, isShowingExplanation: false },
-        running: stopLab(withSession(running, session.undo().seek({ us }))),
+        running: pauseLab(withSession(running, session.undo().seek({ us }))),
       },
     }
   }
@@ -235,14 +235,14 @@ export const onPuzzleAction = (state: PuzzleState, action: KeyAction): PuzzleTra
  * Handles a key that is not in the keymap. A key that the page lists acts on the run or changes a knob. Otherwise a
  * digit plays the test scenario with that number, if there is one.
  */
-export const pressPuzzleKey = (state: PuzzleState, keyId: string): PuzzleTransition => {
+export const onPuzzleMoveKey = (state: PuzzleState, keyId: string): PuzzleTransition => {
   const { task, running } = state
   const scenarioIndex = Number(keyId) - 1
   if (!currentPageOf(state).keys.includes(keyId))
     return scenarioIndex in task.puzzle.scenarios
       ? testSettingsAndPlay(state, learnerSettingsOf(state), scenarioIndex)
       : { state }
-  if (task.isShowingSolution || task.isShowingExplanation) return pressPuzzleKey(restartAttempt(state), keyId)
+  if (task.isShowingSolution || task.isShowingExplanation) return onPuzzleMoveKey(restartAttempt(state), keyId)
   if (task.lab.knobs.some(({ key }) => key === keyId))
     return { state: restartAttempt({ ...state, running: onLabKey(running, keyId).running }) }
   return isAttemptOver(task, running.session)
@@ -265,7 +265,7 @@ export const tickPuzzle = (state: PuzzleState, elapsedMs: number): PuzzleTransit
   const running = tickLab(state.running, elapsedMs, isOver)
   if (
     finishedScenarioRun === undefined ||
-    !isAutoStopped(running) ||
+    !isAutoPaused(running) ||
     isScenarioOver(task, running) ||
     isAtDecisiveMoment(task, running.session)
   )

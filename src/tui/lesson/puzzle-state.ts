@@ -1,7 +1,7 @@
 import type { LessonProgress } from '../../course/learner/progress.ts'
 import type { KnobSettings, Lab, Puzzle } from '../../lab/definition/lab.ts'
 import type { Condition } from '../../lab/language/condition.ts'
-import { puzzleTimeLimitUs, recipeOfScenario } from '../../lab/tasks/puzzle.ts'
+import { puzzleTimeLimitUs, runOfScenario } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, type GoalAttempt } from '../../lab/tasks/unreachable-goal.ts'
 import { createRunningLab, type RunningLab } from '../stage/running-lab.ts'
 
@@ -66,7 +66,7 @@ export const createPuzzleRun = (
   const scenario = puzzle.scenarios[scenarioIndex]
   return createRunningLab(
     lab,
-    scenario ? recipeOfScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
+    scenario ? runOfScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
     showBackgroundTraffic,
   )
 }
@@ -77,7 +77,7 @@ export const createPuzzleRun = (
  */
 export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): PuzzleTask => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
-    attemptGoal(task.lab, scenario.goal, recipeOfScenario(scenario, settings)),
+    attemptGoal(task.lab, scenario.goal, runOfScenario(scenario, settings)),
   )
   const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
   return {

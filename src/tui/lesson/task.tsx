@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { Goal } from '../../lab/definition/lab.ts'
-import { goalStepStates } from '../../lab/tasks/goal-steps.ts'
+import { goalPartStates } from '../../lab/tasks/goal-parts.ts'
 import { countPuzzleMoves } from '../../lab/tasks/puzzle.ts'
 import { canNeverHoldAgain } from '../../lab/tasks/unreachable-goal.ts'
 import { Choices } from '../prose/choices.tsx'
@@ -28,8 +28,8 @@ const GoalBox = ({
   readonly state: LessonState
 }): ReactNode => {
   const { glyph } = useTheme()
-  const steps = goalStepStates(goal, state.running.session)
-  const isStepUnreachable = goal.steps.map(({ when }) => !isReached && canNeverHoldAgain(when, state.running.session))
+  const steps = goalPartStates(goal, state.running.session)
+  const isStepUnreachable = goal.parts.map(({ when }) => !isReached && canNeverHoldAgain(when, state.running.session))
   const symbol = isReached ? glyph.ok : steps.some(({ done }) => done) ? glyph.half : glyph.open
   return (
     <Box flexDirection="column">

@@ -3,7 +3,7 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
 import type { Transition } from '../screen/transition.ts'
 import { runWithEarlierGoalsSolved } from './expected-run.ts'
-import { currentPageOf, isLastPageOfSection, type LessonState, openPage } from './lesson-state.ts'
+import { currentPageOf, endsMainPathOrLesson, type LessonState, openPage } from './lesson-state.ts'
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
 export interface PageTransition extends Transition<LessonState> {
@@ -51,7 +51,7 @@ export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
   kind: 'position',
   lesson: state.lesson.id,
   page: currentPageOf(state).id,
-  ...(state.lesson.isShortened && { excerpt: true }),
+  ...(state.lesson.isExcerpt && { excerpt: true }),
   ...(state.lesson.route !== undefined && { route: state.lesson.route }),
 })
 
@@ -64,8 +64,8 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
   const jumpTarget = exitPageOfOptionalGroup(state, direction, progress)
-  const finish: readonly NewProgressEvent[] = lesson.isShortened ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
-  if (direction === 1 && jumpTarget === null && isLastPageOfSection(state))
+  const finish: readonly NewProgressEvent[] = lesson.isExcerpt ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
+  if (direction === 1 && jumpTarget === null && endsMainPathOrLesson(state))
     return { state, events: [read, ...finish], goesForwardFromLastPage: true }
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction

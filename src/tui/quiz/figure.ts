@@ -5,7 +5,7 @@ import type { SpanBar } from '../../lab/panels/shapes/spans.ts'
 import { type Line, line } from '../line.ts'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
-import { spansPanel } from '../stage/shapes/spans.ts'
+import { timeSpansPanel } from '../stage/shapes/spans.ts'
 import { spaceTimePanel } from '../stage/space-time-diagram.ts'
 import { stringWidth } from '../width.ts'
 
@@ -35,7 +35,7 @@ const historyPanel = (history: History): Panel => {
   }))
   // The answer depends on which operations overlap in time, so a screen reader gets the exact times.
   return {
-    ...spansPanel({ kind: 'spans', axis: { kind: 'order', text: 'time' }, rows }),
+    ...timeSpansPanel({ kind: 'spans', axis: { kind: 'order', text: 'time' }, rows }),
     describe: () => history.map(describeTimedOperation),
   }
 }

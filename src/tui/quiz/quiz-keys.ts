@@ -11,15 +11,15 @@ import {
   currentQuizItem,
   includesAnswerBeingSaved,
   type QuizState,
-  showFeedback,
+  withGradedAnswer,
 } from './quiz-state.ts'
 import {
   advanceToNextQuestion,
   canStartQuizRound,
   firstTryResults,
   lessonIdForAnswer,
+  loadQuestionEffects,
   mistakesOf,
-  requestQuestion,
   retryMistakes,
   startOrResumeQuizRound,
   stopTopicQuiz,
@@ -57,7 +57,10 @@ export const QUIZ_ROUND_KEY = 'r'
 /** The key on the result screen that asks the wrongly answered questions again. */
 export const QUIZ_RETRY_KEY = '!'
 
-const withQuestionLoading = (state: TopicQuiz): Transition<TopicQuiz> => ({ state, effects: requestQuestion(state) })
+const withQuestionLoading = (state: TopicQuiz): Transition<TopicQuiz> => ({
+  state,
+  effects: loadQuestionEffects(state),
+})
 
 const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
   if (action === 'next' || action === 'back') return { state, leaves: 'back' }
@@ -85,10 +88,10 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
     const stopped = stopTopicQuiz(state, progress)
     return firstTryResults(stopped).length > 0 ? { state: stopped } : { state, leaves: 'back' }
   }
-  if (state.quiz === null) return { state }
-  if (state.quiz.feedback === null) {
-    const { quiz, events } = onQuizItemKey(state.quiz, id, lessonIdForAnswer(state.source), progress)
-    return { state: { ...state, quiz }, events }
+  if (state.currentQuestion === null) return { state }
+  if (state.currentQuestion.feedback === null) {
+    const { quiz, events } = onQuizItemKey(state.currentQuestion, id, lessonIdForAnswer(state.source), progress)
+    return { state: { ...state, currentQuestion: quiz }, events }
   }
   if (id === 'space') return { state: playQuizRun(state) }
   if (action !== 'next') return { state }
@@ -101,6 +104,6 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
  * the question is a prediction, plays its run.
  */
 export const onQuizProgressRecorded = (state: TopicQuiz, events: readonly NewProgressEvent[]): TopicQuiz =>
-  state.quiz !== null && includesAnswerBeingSaved(events, state.quiz)
-    ? playQuizRun({ ...state, quiz: showFeedback(state.quiz) })
+  state.currentQuestion !== null && includesAnswerBeingSaved(events, state.currentQuestion)
+    ? playQuizRun({ ...state, currentQuestion: withGradedAnswer(state.currentQuestion) })
     : state

@@ -32,8 +32,8 @@ const titleOf = ({ topic, source, resultsBeforeRetry }: TopicQuiz): string => {
 }
 
 /** Names the lesson that teaches the current question, if any. Null until the question is answered. */
-const describeTeachingLesson = ({ source, quiz }: TopicQuiz, { course }: ScreenContext): string | null => {
-  if (source === null || !quiz?.feedback) return null
+const describeTeachingLesson = ({ source, currentQuestion }: TopicQuiz, { course }: ScreenContext): string | null => {
+  if (source === null || !currentQuestion?.feedback) return null
   const { title, page } = teachingLessonOf(course, source)
   // If no page teaches the question, `title` only names the lesson or track whose quiz holds it.
   return page === undefined ? null : `From the lesson "${sanitizeLine(title)}"`
@@ -50,13 +50,13 @@ const resultKeyHints = (state: TopicQuiz, context: ScreenContext): readonly KeyH
 }
 
 const commonKeyHintsOf = (state: TopicQuiz): readonly KeyHint[] => {
-  const { quiz, source, predictionPage } = state
+  const { currentQuestion, source, predictionPage } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   if (source === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
   const stop = { key: 'esc', label: 'stop for now' }
-  if (quiz === null) return [stop]
-  return quiz.feedback === null
-    ? [...submitKeyHints(quiz), ...round, stop]
+  if (currentQuestion === null) return [stop]
+  return currentQuestion.feedback === null
+    ? [...submitKeyHints(currentQuestion), ...round, stop]
     : [{ key: 'enter', label: predictionPage ? 'explain' : 'next' }, stop]
 }
 
@@ -67,7 +67,7 @@ const roundLabel = (state: TopicQuiz): string => {
 
 /** The screen of a stand-alone quiz or of the spaced-repetition review: the current question or the final result. */
 export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode => {
-  const { quiz, source, sources, topic, predictionPage, questionIndex } = state
+  const { currentQuestion, source, sources, topic, predictionPage, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
   const position = `question ${questionIndex + 1}${sources.length > 0 ? ` of ${sources.length}` : ''}`
@@ -88,20 +88,20 @@ export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode 
         keys={resultKeyHints(state, context)}
       />
     )
-  if (quiz === null)
+  if (currentQuestion === null)
     return <Screen {...common} prose={<StyledText style="dim">Preparing the run.</StyledText>} keys={[]} />
   return (
     <Screen
       {...common}
       prose={
         <QuestionProse
-          quiz={quiz}
+          quiz={currentQuestion}
           isSideBySide={layout.isSideBySide}
           rows={layout.rows}
           isRunOnStage={predictionPage !== undefined}
         />
       }
-      proseColumns={predictionPage ? layout.proseColumns : questionColumns(quiz, layout)}
+      proseColumns={predictionPage ? layout.proseColumns : questionColumns(currentQuestion, layout)}
       aside={
         predictionPage?.task.kind === 'predict'
           ? predictionPage.task.knobSummary
@@ -110,9 +110,13 @@ export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode 
       stage={
         predictionPage
           ? drawLessonStage(predictionPage, currentPageOf(predictionPage), size, theme)
-          : drawQuestionStage(quiz, layout, theme)
+          : drawQuestionStage(currentQuestion, layout, theme)
       }
-      keys={predictionPage && quiz.feedback ? [{ key: 'space', label: 'play the run again' }] : questionKeyHints(quiz)}
+      keys={
+        predictionPage && currentQuestion.feedback
+          ? [{ key: 'space', label: 'play the run again' }]
+          : questionKeyHints(currentQuestion)
+      }
     />
   )
 }

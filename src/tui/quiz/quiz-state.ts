@@ -93,7 +93,7 @@ export const startQuiz = (
 
 /** How many times the learner has answered this question of the lesson with the id `lesson`. */
 export const countItemAttempts = (progress: Progress, lesson: string, { id }: ResolvedQuizItem): number =>
-  lessonProgress(progress, lesson).answers.get(id)?.attempts ?? 0
+  lessonProgress(progress, lesson).answers.get(id)?.attemptCount ?? 0
 
 export const currentQuizItem = (quiz: QuizState): ResolvedQuizItem => {
   const item = quiz.items[quiz.itemIndex]
@@ -106,7 +106,7 @@ export const includesAnswerBeingSaved = (events: readonly NewProgressEvent[], qu
   events.some(event => event.kind === 'answered' && event.item === currentQuizItem(quiz).id)
 
 /** Grades the submitted answer, and adds it to `feedback` and `results`. Call it once the answer has been saved. */
-export const showFeedback = (quiz: QuizState): QuizState => {
+export const withGradedAnswer = (quiz: QuizState): QuizState => {
   if (!quiz.answerBeingSaved) return quiz
   const itemGrade = gradeAnswer(currentQuizItem(quiz), quiz.answerBeingSaved.answer)
   const { certainty } = quiz.answerBeingSaved

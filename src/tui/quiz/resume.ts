@@ -1,5 +1,5 @@
 import { lessonProgress } from '../../course/learner/progress.ts'
-import { latestQuizPass } from '../../course/quiz/latest-pass.ts'
+import { answersOfLatestSitting } from '../../course/quiz/answer-history.ts'
 import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { withTask } from '../lesson/lesson-state.ts'
@@ -21,7 +21,7 @@ export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { rol
   const { items, id } = task.quiz
   const timesAsked = items.map(item => (role === 'alone' ? countItemAttempts(progress, lesson.id, item) : 0))
   const set = { id: lesson.id, quizItems: items.map(item => item.id) }
-  const latestAnswers = latestQuizPass([set], undefined, progress)
+  const latestAnswers = answersOfLatestSitting([set], undefined, progress)
   const isRedone = latestAnswers.length === items.length && lessonProgress(progress, lesson.id).status === 'finished'
   const earlierAnswers = isRedone || id === RETRY_QUIZ_ID || role === 'instructor' ? [] : latestAnswers
   const results: ItemResult[] = []

@@ -1,6 +1,6 @@
 import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
-import { type AnswerEvent, answersTo, latestQuizPass } from '../../course/quiz/latest-pass.ts'
+import { type AnswerEvent, answersOfLatestSitting, answersTo } from '../../course/quiz/answer-history.ts'
 import {
   generatedQuestionAt,
   pseudoLessonIdFor,
@@ -33,7 +33,7 @@ export interface TopicQuiz {
   /** Identifies the current question. Null once the quiz is over and shows its result screen. */
   readonly source: QuestionSource | null
   /** A quiz of just the current question. Null while that question is loading, and on the result screen. */
-  readonly quiz: QuizState | null
+  readonly currentQuestion: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
   /**
@@ -72,7 +72,7 @@ const sourceAt = (
 
 /**
  * Starts a quiz of the questions that `sources` identifies or, if there are none, an endless quiz of the topic's
- * generated questions. The first question still has to be loaded, with `requestQuestion`.
+ * generated questions. The first question still has to be loaded, with `loadQuestionEffects`.
  */
 export const startTopicQuiz = (
   topic: QuizTopic,
@@ -85,7 +85,7 @@ export const startTopicQuiz = (
   questionIndex: 0,
   weakLessonsPage: 0,
   source: sourceAt(topic, sources, 0, progress),
-  quiz: null,
+  currentQuestion: null,
   results: [],
 })
 
@@ -102,7 +102,7 @@ const resumeWithAnswers = (
 
 /** Starts or resumes a quiz of all the topic's questions, as opposed to a short round of some of them. */
 export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuiz => {
-  const latestAnswers = latestQuizPass(topic.handWrittenSets, topic.id, progress)
+  const latestAnswers = answersOfLatestSitting(topic.handWrittenSets, topic.id, progress)
   const remaining = remainingTopicQuestions(
     topic,
     progress,
@@ -137,18 +137,18 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
 /**
  * Whether the learner can start a round now, that is, a short quiz of a few questions. Only a large topic has rounds.
  */
-export const canStartQuizRound = ({ topic, id, source, quiz }: TopicQuiz): boolean =>
+export const canStartQuizRound = ({ topic, id, source, currentQuestion }: TopicQuiz): boolean =>
   topic.hasRounds === true &&
   // A round is offered on the result screen, where there is no current question (`source`). It is also offered during
   // the full quiz, which has the topic's id, until the learner begins to answer the current question.
-  (source === null || (id === topic.id && quiz !== null && isQuestionUntouched(quiz.question)))
+  (source === null || (id === topic.id && currentQuestion !== null && isQuestionUntouched(currentQuestion.question)))
 
 /** Empty once the quiz is over. */
-export const requestQuestion = ({ source }: TopicQuiz): readonly AppEffect[] =>
+export const loadQuestionEffects = ({ source }: TopicQuiz): readonly AppEffect[] =>
   source === null ? [] : [{ type: 'load-question', source }]
 
 const isLoadingQuestion = (state: TopicQuiz, source: QuestionSource): boolean =>
-  state.quiz === null && state.source !== null && JSON.stringify(state.source) === JSON.stringify(source)
+  state.currentQuestion === null && state.source !== null && JSON.stringify(state.source) === JSON.stringify(source)
 
 /** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
 export const onQuestionLoaded = (
@@ -161,36 +161,37 @@ export const onQuestionLoaded = (
   const timesAsked = [countItemAttempts(progress, lessonIdForAnswer(source), item)]
   return {
     ...state,
-    quiz: startQuiz([{ ...item, isGenerated: source.kind === 'generated' }], { id: state.id, timesAsked }) ?? null,
+    currentQuestion:
+      startQuiz([{ ...item, isGenerated: source.kind === 'generated' }], { id: state.id, timesAsked }) ?? null,
     predictionPage: item.predictionPage,
   }
 }
 
 /** Moves from an answered question to the next one, or to the result screen. */
 export const advanceToNextQuestion = (state: TopicQuiz, progress: Progress): TopicQuiz => {
-  const { topic, sources, source, quiz } = state
-  if (source === null || quiz === null) return state
+  const { topic, sources, source, currentQuestion } = state
+  if (source === null || currentQuestion === null) return state
   const questionIndex = state.questionIndex + 1
-  const results = quiz.results.map(result => ({
+  const results = currentQuestion.results.map(result => ({
     ...result,
     source,
-    misconceptions: result.right ? [] : misconceptionsOf(quiz),
+    misconceptions: result.right ? [] : misconceptionsOf(currentQuestion),
   }))
   return {
     ...state,
     questionIndex,
     results: [...state.results, ...results],
     source: sourceAt(topic, sources, questionIndex, progress),
-    quiz: null,
+    currentQuestion: null,
   }
 }
 
 /** Stops the quiz early. All answers so far count, including one whose feedback is still on the screen. */
 export const stopTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz => ({
-  ...(state.quiz?.feedback ? advanceToNextQuestion(state, progress) : state),
+  ...(state.currentQuestion?.feedback ? advanceToNextQuestion(state, progress) : state),
   source: null,
   predictionPage: undefined,
-  quiz: null,
+  currentQuestion: null,
 })
 
 /** The lesson id under which an answer is saved. A generated question has no lesson, and gets a made-up id. */

@@ -1,7 +1,7 @@
 import { questionSets } from '../../course/catalogue/course.ts'
 import type { QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { describeReviewStatus, dueQuestions, QUESTIONS_PER_REVIEW } from '../../course/review/due.ts'
-import { needsReview, questionHistories } from '../../course/review/question-history.ts'
+import { questionHistories, wasEverMissedOrGuessed } from '../../course/review/question-history.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { MenuEntries } from '../screen/menu.tsx'
@@ -16,7 +16,7 @@ export const REVIEW_TOPIC: QuizTopic = {
 }
 
 const hasAnythingToReview = ({ course, progress }: ScreenContext): boolean =>
-  questionHistories(questionSets(course.tracks), progress).some(needsReview)
+  questionHistories(questionSets(course.tracks), progress).some(wasEverMissedOrGuessed)
 
 /**
  * The effect that recomputes when each question is next due for review. Empty if there is nothing to review, because

@@ -11,7 +11,7 @@ import type { Layout } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { Transition } from '../screen/transition.ts'
 import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
-import { playLab, type RunningLab, stopLabIfPlaying, withSession } from '../stage/running-lab.ts'
+import { pauseLabIfPlaying, playLab, type RunningLab, withSession } from '../stage/running-lab.ts'
 import { hitTestStage } from '../stage/stage.ts'
 import type { FindingSearchMode } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
@@ -95,7 +95,7 @@ const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
 
 /** Shows the run as it would have gone without the command at this index, and keeps the original to go back to. */
 const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition => {
-  const original = state.leftOut?.original ?? state.running
+  const original = state.counterfactual?.original ?? state.running
   const command = original.session.commands[index]
   if (command === undefined) return { state, notice: 'There is no fault to leave out yet.' }
   const { without, divergence } = runWithoutCommand(original.session, index)
@@ -103,16 +103,16 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
     divergence === null
       ? 'It makes no difference so far.'
       : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
-  const running = stopLabIfPlaying({ ...original, session: without, story: without.story })
+  const running = pauseLabIfPlaying({ ...original, session: without, story: without.story })
   const notice = `Without "${describeCommandInLab(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
-  return change(state, { selection: null, leftOut: { index, original }, running }, notice)
+  return change(state, { selection: null, counterfactual: { index, original }, running }, notice)
 }
 
 const onLeftOutCommandKey = (state: SandboxState, { action }: PressedKey): SandboxTransition | null => {
-  if (state.leftOut === null) return null
-  const { index, original } = state.leftOut
+  if (state.counterfactual === null) return null
+  const { index, original } = state.counterfactual
   if (action === 'leave-out-latest-fault' || action === 'back')
-    return change(state, { leftOut: null, running: original })
+    return change(state, { counterfactual: null, running: original })
   if (action === 'up') return leaveOutCommand(state, Math.max(0, index - 1))
   return action === 'down' ? leaveOutCommand(state, Math.min(original.session.commands.length - 1, index + 1)) : null
 }
@@ -185,7 +185,7 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
 }
 
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
-  const paused = { ...state, running: stopLabIfPlaying(state.running) }
+  const paused = { ...state, running: pauseLabIfPlaying(state.running) }
   if (action === 'next') return moveSelection(paused, 1)
   if (action === 'letters') return change(paused, { mode: { kind: 'letters' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.running.session) })
@@ -202,7 +202,7 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   if (action === 'leave-out-latest-fault')
     return leaveOutCommand(state, defaultCommandToLeaveOut(state.running.session))
   if (action === 'restart')
-    return applyLabTransition({ ...state, leftOut: null }, onRunControlKey(state.running, action))
+    return applyLabTransition({ ...state, counterfactual: null }, onRunControlKey(state.running, action))
   if (action === 'copy') return { state, runCodeToShare: state.running.session.runCode() }
   return action === undefined
     ? pressSandboxLabKey(state, id)
@@ -221,5 +221,5 @@ export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y
   const hit = hitTestStage(state.running, layout, x, y, sandboxStageOptions(state.running, state, layout))
   const selection =
     selectableItems(state.running).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null
-  return { ...state, selection, menuPage: 0, running: stopLabIfPlaying(state.running) }
+  return { ...state, selection, menuPage: 0, running: pauseLabIfPlaying(state.running) }
 }

@@ -110,13 +110,13 @@ const filterByCausality = (story: StoryView, session: Session): StoryView => {
 }
 
 const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
-  const { running, selection, mode, leftOut } = state
+  const { running, selection, mode, counterfactual } = state
   const { session } = running
   if (mode.kind === 'findings') return [{ key: '0-9', label: 'choose' }]
   if (mode.kind === 'search') return [{ key: '*', label: 'stop looking' }]
   if (mode.kind === 'sweep') return [{ key: '%', label: 'back to this run' }]
   if (mode.kind === 'letters') return [{ key: 'a-z', label: 'pick by letter' }]
-  if (leftOut !== null)
+  if (counterfactual !== null)
     return [
       { key: 'v', label: 'the whole run again' },
       { key: '↑ ↓', label: 'leave out another' },
@@ -165,7 +165,7 @@ const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): 
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
 export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): ReactNode => {
-  const { running, selection, mode, leftOut, isStoryCausallyFiltered, stageMode } = state
+  const { running, selection, mode, counterfactual, isStoryCausallyFiltered, stageMode } = state
   const { session } = running
   const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
@@ -182,9 +182,9 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
       : []),
     {
       key: 'esc',
-      label: hasNoMenu && mode.kind === 'run' && leftOut === null && stageMode === 'page' ? 'leave' : 'close',
+      label: hasNoMenu && mode.kind === 'run' && counterfactual === null && stageMode === 'page' ? 'leave' : 'close',
     },
-    ...(hasNoMenu && leftOut === null ? toolKeyHints(state) : []),
+    ...(hasNoMenu && counterfactual === null ? toolKeyHints(state) : []),
     ...tabHints(nextSandboxTabDestination(state, context), stageMode, layout.isSideBySide),
     { key: '?', label: 'more' },
   ]

@@ -7,11 +7,11 @@ import { keyActionOf } from '../keymap.ts'
 import {
   createRunningLab,
   type DrawableLab,
+  pauseLab,
   playLab,
   type RunningLab,
-  stopLab,
   tickLab,
-  tickLabWithoutAutoStop,
+  tickLabWithoutAutoPause,
   withSession,
 } from '../stage/running-lab.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
@@ -39,14 +39,14 @@ export const RUN_MODE: SandboxMode = { kind: 'run' }
 
 /** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
-  readonly name: string
+  readonly labId: string
   readonly running: RunningLab
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
   readonly selection: MapSelection | null
   readonly menuPage: number
   readonly mode: SandboxMode
   /** Set while the stage shows the run without one of its commands: that command's index, and the original run. */
-  readonly leftOut: { readonly index: number; readonly original: RunningLab } | null
+  readonly counterfactual: { readonly index: number; readonly original: RunningLab } | null
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
   /** A sandbox has no lesson page, so `page` stands for its own usual panels (see `sandboxStageOptions`). */
@@ -62,14 +62,14 @@ const advanceToTime = (running: RunningLab, atUs: number | null): RunningLab =>
 
 /** Opens a sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
 export const openSandbox = (lab: Lab, run: RunInputs, atUs: number | null = null): SandboxState => ({
-  name: lab.id,
+  labId: lab.id,
   // A restart replays `running.script`. Leave it empty, so that a learner who opens somebody else's run code can
   // restart the lab without that person's commands.
   running: { ...advanceToTime(createRunningLab(lab, run), atUs), script: [] },
   selection: null,
   menuPage: 0,
   mode: RUN_MODE,
-  leftOut: null,
+  counterfactual: null,
   isStoryCausallyFiltered: false,
   stageMode: 'page',
   replacedRuns: [],
@@ -102,11 +102,11 @@ const tickDemo = ({ stopAtGoal }: SandboxDemo, before: RunningLab, elapsedMs: nu
   if (stopAtGoal === undefined) {
     // A demo's script may press a lab key, and playback must not stop until that key's delayed commands have run.
     if (countPendingKeyCommands(running) === 0 || running.session.ended) return running
-    return withoutSpeedup(running.playing ? running : tickLabWithoutAutoStop(before, elapsedMs))
+    return withoutSpeedup(running.playing ? running : tickLabWithoutAutoPause(before, elapsedMs))
   }
   const hasLearnerActed = before.session.canUndo
   if (!running.playing || hasLearnerActed || stopAtGoal in before.session.goals) return running
-  return stopAtGoal in running.session.goals ? stopLab(running) : withoutSpeedup(running)
+  return stopAtGoal in running.session.goals ? pauseLab(running) : withoutSpeedup(running)
 }
 
 /** Advances the sandbox's playback by `elapsedMs` of real time. */
@@ -116,9 +116,12 @@ export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxStat
 }
 
 /** Opens a fresh sandbox on the run that a search has found, and keeps the previous run for undo. */
-export const showFoundRun = ({ running, leftOut, replacedRuns }: SandboxState, run: RunInputs): SandboxState => ({
+export const showFoundRun = (
+  { running, counterfactual, replacedRuns }: SandboxState,
+  run: RunInputs,
+): SandboxState => ({
   ...openSandbox(running.session.lab, run),
-  replacedRuns: [...replacedRuns, leftOut?.original ?? running],
+  replacedRuns: [...replacedRuns, counterfactual?.original ?? running],
 })
 
 /** Everything that can be selected: servers, clients, messages in flight (unless hidden) and links. */

@@ -4,11 +4,11 @@ import type { Session } from '../../lab/session/session.ts'
 import { FINDING_SUMMARIES } from '../../lab/story/default-sentences.ts'
 import {
   findingProportions,
-  type LabRunResults,
   latencyPercentilesOf,
   nonLinearizableProportion,
   type RunProportion,
   type SeedSweep,
+  type SeedSweepResults,
 } from '../../lab/sweep/lab-runs.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -22,7 +22,7 @@ export interface SweepMode {
   readonly kind: 'sweep'
   readonly sweep: SeedSweep
   /** The combined results of the seeds that have been run so far; null until the first batch is done. */
-  readonly results: LabRunResults | null
+  readonly results: SeedSweepResults | null
 }
 
 const SWEEP_RUN_COUNT = 1000
@@ -43,18 +43,18 @@ const percent = (share: number): number => Math.round(share * 100)
 const barOf = (label: string, { runs, p, lo, hi }: RunProportion): readonly ChartBar[] =>
   runs === 0 ? [] : [{ label, value: p, valueText: `${percent(lo)} to ${percent(hi)} %` }]
 
-const findingBars = (runs: LabRunResults, violatesConsistency: boolean): readonly ChartBar[] =>
+const findingBars = (runs: SeedSweepResults, violatesConsistency: boolean): readonly ChartBar[] =>
   findingProportions(runs)
     .filter(found => found.breaksPromise === violatesConsistency)
     .flatMap(found => barOf(FINDING_SUMMARIES[found.finding], found))
 
-const violationBars = (runs: LabRunResults): readonly ChartBar[] => {
+const violationBars = (runs: SeedSweepResults): readonly ChartBar[] => {
   const violations = nonLinearizableProportion(runs)
   const bars = [...(violations === null ? [] : barOf('not linearizable', violations)), ...findingBars(runs, true)]
   return bars.length > 0 ? bars : [{ label: 'none found', value: 0, valueText: '' }]
 }
 
-const latencyBars = ({ readMs, writeMs }: LabRunResults): readonly ChartBar[] =>
+const latencyBars = ({ readMs, writeMs }: SeedSweepResults): readonly ChartBar[] =>
   Object.entries({ reads: latencyPercentilesOf(readMs), writes: latencyPercentilesOf(writeMs) }).flatMap(
     ([name, latency]) =>
       latency === null
@@ -65,14 +65,14 @@ const latencyBars = ({ readMs, writeMs }: LabRunResults): readonly ChartBar[] =>
           ],
   )
 
-const viewsOf = (runs: LabRunResults | null): readonly ChartView[] => [
+const viewsOf = (runs: SeedSweepResults | null): readonly ChartView[] => [
   { title: 'broken promises', bars: runs === null ? [] : violationBars(runs), max: 1 },
   { title: 'allowed even with strong consistency', bars: runs === null ? [] : findingBars(runs, false), max: 1 },
   { title: 'how long requests took', bars: runs === null ? [] : latencyBars(runs) },
 ]
 
 /** Warns about the command that was skipped most often, because skipped commands make the percentages misleading. */
-const warningOf = (runs: LabRunResults | null): string | null => {
+const warningOf = (runs: SeedSweepResults | null): string | null => {
   const [worst] = Object.entries(runs?.skipped ?? {}).sort(([, a], [, b]) => b.runs - a.runs)
   if (worst === undefined) return null
   const [command, { runs: count, why }] = worst

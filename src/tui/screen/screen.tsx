@@ -83,7 +83,8 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
  * `Layout.paneTopRow`, or less if a long notice in `context` pushes the panes up. Assumes that the page's key hints
  * take one row, as even an empty list of them does.
  */
-export const paneStartRow = (context: ScreenContext): number => 1 + layOutFooter({ context, keys: [] }).blankRows
+export const paneTopRowAfterNotice = (context: ScreenContext): number =>
+  1 + layOutFooter({ context, keys: [] }).blankRows
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */
 export const Screen = (props: ScreenProps): ReactNode => {

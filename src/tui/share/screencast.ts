@@ -9,10 +9,10 @@ import { storyForViews } from '../stage/logs.ts'
 import { isStaticPanel } from '../stage/requested-sections.ts'
 import {
   createRunningLab,
+  pauseLab,
   playLab,
   type RunningLab,
-  stopLab,
-  tickLabWithoutAutoStop,
+  tickLabWithoutAutoPause,
   withSession,
 } from '../stage/running-lab.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
@@ -82,10 +82,10 @@ export const recordScreencast = (
     // Playback speeds up with the time already played (`watchedMs`), so hold that at 0 for the first `NORMAL_SPEED_MS`.
     running = { ...running, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
     frames.push({ atMs, rows: rowsOf(running) })
-    running = tickLabWithoutAutoStop(running, FRAME_MS)
+    running = tickLabWithoutAutoPause(running, FRAME_MS)
   }
   const last = withSession(running, running.session.advanceTo(untilUs))
-  return [...frames, { atMs, rows: rowsOf(stopLab(last)) }]
+  return [...frames, { atMs, rows: rowsOf(pauseLab(last)) }]
 }
 
 /** Formats frames as an asciinema recording (asciicast v2): a header line, then a line for each piece of output. */

@@ -2,10 +2,10 @@ import { win32 } from 'node:path'
 import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { runLab } from '../../lab/run/run-lab.ts'
-import { formatRunCode, type RunCode } from '../../lab/session/run-code.ts'
+import { formatRunCode, type ParsedRunCode } from '../../lab/session/run-code.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import { openingUs } from '../stage/running-lab.ts'
+import { setupEndUsOf } from '../stage/running-lab.ts'
 import { toMermaid, toShiviz } from './diagrams.ts'
 import { recordScreencast, SCREENCAST_SIZE, toAsciicast } from './screencast.ts'
 import { rowsToSvg, toAnimatedSvg } from './svg.ts'
@@ -39,18 +39,18 @@ const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWit
  */
 export const exportRun = (
   lab: Lab,
-  code: Omit<RunCode, 'lab' | 'hash' | 'atUs'>,
+  code: Omit<ParsedRunCode, 'lab' | 'hash' | 'atUs'>,
   format: ShareFormat,
   views: readonly ViewName[] = [],
 ): string => {
   const { seed, settings, commands, endUs } = code
   const inputs = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
-  const run = runLab(lab, inputs, { trace: true, collectsDisplayData: true, incrementalChecks: false })
+  const run = runLab(lab, inputs, { trace: true, collectsDisplayData: true, tracksGoalsAndLinearizability: false })
   if (format === 'mermaid') return toMermaid(run)
   if (format === 'shiviz') return toShiviz(run)
   const title = `netsplit: ${sanitizeLine(lab.title)}`
   if (format === 'summary') {
-    const visibleStory = run.story.filter(({ atUs }) => atUs >= openingUs(lab))
+    const visibleStory = run.story.filter(({ atUs }) => atUs >= setupEndUsOf(lab))
     return [
       title,
       ...summaryOf(visibleStory),

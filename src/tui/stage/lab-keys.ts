@@ -6,10 +6,10 @@ import type { KeyAction } from '../keymap.ts'
 import { applyPlaybackAction } from './playback.ts'
 import {
   labPlaybackDriver,
+  pauseLab,
   playLab,
   type RunningLab,
   restartLab,
-  stopLab,
   willActWithoutInput,
   withSession,
 } from './running-lab.ts'
@@ -36,11 +36,11 @@ export const onRunControlKey = (running: RunningLab, action: KeyAction): LabTran
   switch (action) {
     case 'undo':
       return session.canUndo
-        ? { running: stopLab(withSession(running, session.undo())) }
+        ? { running: pauseLab(withSession(running, session.undo())) }
         : { running, notice: 'There is nothing to undo.' }
     case 'redo':
       return session.canRedo
-        ? { running: stopLab(withSession(running, session.redo())) }
+        ? { running: pauseLab(withSession(running, session.redo())) }
         : { running, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
     case 'restart':
       return withRestartNotice(restartLab(running, session.settings), 'The run starts again with the same settings.')
@@ -94,7 +94,7 @@ export const onLabKey = (running: RunningLab, letter: string): LabTransition => 
   const next = session.advanceTo(session.nowUs + 1).press(letter)
   const entry = next.commandLog.at(-1)
   const moved = withSession(running, next)
-  const pressed = running.playing || running.autoStopped ? playLab(moved, true) : moved
+  const pressed = running.playing || running.autoPaused ? playLab(moved, true) : moved
   return entry?.state === 'skipped' && entry.why !== null
     ? { running: pressed, notice: `Nothing happened: ${entry.why.replace(/\.$/, '')}.` }
     : { running: pressed }

@@ -16,7 +16,7 @@ const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly Nod
   // Two clients of a single server go on either side of it, so that their messages do not cross.
   if (servers.length === 1 && clients.length === 2) return clients.toSpliced(1, 0, ...servers)
   const serverIndexOf = (client: NodeId): number => {
-    const server = lab.nodes.find(({ id }) => id === client)?.at ?? null
+    const server = lab.nodes.find(({ id }) => id === client)?.homeServer ?? null
     return server === null ? 0 : servers.indexOf(server)
   }
   const atLeft = (client: NodeId): boolean => serverIndexOf(client) < Math.max(1, servers.length / 2)
@@ -27,10 +27,10 @@ const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: read
   const lanes = laneOrderOf(lab, servers, clients).map(
     (id): Lane => ({ id, name: clients.includes(id) ? toDisplayName(id) : id }),
   )
-  const homeServerOf = (id: string): string => lab.nodes.find(node => node.id === id)?.at ?? id
+  const homeServerOf = (id: string): string => lab.nodes.find(node => node.id === id)?.homeServer ?? id
   return {
     lanes,
-    arrowLabelOverrides: lab.words,
+    arrowLabelOverrides: lab.valueLabels,
     laneCutsOf: memoizeLast((cuts: CutLinks) => computeLaneCuts(cuts, lanes, servers, homeServerOf)),
   }
 })

@@ -1,8 +1,8 @@
-import type { MapView, NodePair } from './map-view.ts'
+import type { LinkEnds, MapView } from './map-view.ts'
 import { connectedGroupsOf, type PartitionWall } from './walls.ts'
 
 /** Two nodes (machines or clients) that need a line between them on the map. */
-export interface MapConnection extends NodePair {
+export interface MapConnection extends LinkEnds {
   /**
    * Whether the link works, or how it is cut.
    *
@@ -23,7 +23,7 @@ export interface MapConnection extends NodePair {
 }
 
 /** A key for a pair of nodes that is the same in both directions. */
-export const pairKey = ({ from, to }: NodePair): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
+export const pairKey = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
 /**
  * The fewest fully connected machines that are joined by one shared line (a bus). With that many, a line for each pair
@@ -39,7 +39,7 @@ const MIN_FAN_LINKS = 3
 const MAX_CUT_LINES = 3
 
 /** Greedily finds disjoint cliques (fully connected sets) of at least `MIN_BUS_MACHINES` machines. */
-const findCliques = (ids: readonly string[], pairs: readonly NodePair[]): readonly (readonly string[])[] => {
+const findCliques = (ids: readonly string[], pairs: readonly LinkEnds[]): readonly (readonly string[])[] => {
   const linked = new Set(pairs.map(pairKey))
   const cliques: string[][] = []
   for (const first of ids) {

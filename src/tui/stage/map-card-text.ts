@@ -63,9 +63,9 @@ const defaultCardLines = (view: NodeView, translate: (of: string) => string): re
 
 /** Looks up a text, such as a role, a value or a message label, in `words`, the lab file's table of replacements. */
 export const wordTranslatorOf =
-  ({ words }: Lab) =>
+  ({ valueLabels }: Lab) =>
   (word: string): string =>
-    words[word] ?? word
+    valueLabels[word] ?? word
 
 /** Splits lines at line breaks, sanitises them, and drops the blank ones. */
 export const cleanCardLines = (lines: readonly string[]): readonly string[] =>
@@ -110,8 +110,8 @@ const LINES_PER_WRAPPED_VALUE = 3
  * height. It counts a line for each template such as `price {price}` (more if the template wraps a value), plus the
  * line breaks in the tallest of the lab's replacement texts (`words`).
  */
-export const maxCardLines = ({ nodes, words }: Lab, templatesByRole: Lab['cards']): number => {
-  const breaks = Math.max(0, ...Object.values(words).map(word => word.split('\n').length - 1))
+export const maxCardLines = ({ nodes, valueLabels }: Lab, templatesByRole: Lab['cards']): number => {
+  const breaks = Math.max(0, ...Object.values(valueLabels).map(word => word.split('\n').length - 1))
   const count = (role: string): number =>
     templatesByRole[role]?.reduce(
       (sum, line) => sum + (line.includes('|wrap}') ? LINES_PER_WRAPPED_VALUE : 1),

@@ -18,9 +18,9 @@ import { wallClockUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { cardLinesOf, cleanCardLines, fillCardTemplate, maxCardLines, wordTranslatorOf } from './map-card-text.ts'
-import type { MapCard, MapClient, MapMessage, MapView, NodePair } from './map-view.ts'
+import type { LinkEnds, MapCard, MapClient, MapMessage, MapView } from './map-view.ts'
 import { networkLinksOfRun } from './network-of-run.ts'
-import { currentStoryLineIndex, type DrawableLab, openingUs } from './running-lab.ts'
+import { currentStoryLineIndex, type DrawableLab, setupEndUsOf } from './running-lab.ts'
 
 const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
   const status = session.status(id)
@@ -94,12 +94,13 @@ const cardOf = (
   const view = withInboxAddedToQueue(withClockOffset(session, id), session, id)
   const fault = faultOf(session, id)
   const status = session.status(id)
-  const lines = fault === 'down' ? cleanCardLines([lab.words.down ?? '']) : cardLinesOf(lab, id, view, cardTemplates)
+  const lines =
+    fault === 'down' ? cleanCardLines([lab.valueLabels.down ?? '']) : cardLinesOf(lab, id, view, cardTemplates)
   return {
     id,
     name: id,
     spot: lab.map[id] ?? { x: 0.5, y: 0.5 },
-    lines: lines.length > 0 ? lines : [sanitizeLine(lab.words[status] || STATUS_TEXTS[status])],
+    lines: lines.length > 0 ? lines : [sanitizeLine(lab.valueLabels[status] || STATUS_TEXTS[status])],
     isLeader: view.authority !== undefined,
     fault,
     hasJustChanged: event?.effects.some(effect => effect.type === 'note' && effect.node === id) === true,
@@ -123,7 +124,7 @@ const REQUEST_STATE_TEXTS: { readonly [state: string]: string } = {
  * ignored.
  */
 const latestRequestOf = ({ lab, history }: Session, client: string): Operation | undefined => {
-  const clientOps = history.filter(op => op.client === client && (op.returnedUs ?? Infinity) > openingUs(lab))
+  const clientOps = history.filter(op => op.client === client && (op.returnedUs ?? Infinity) > setupEndUsOf(lab))
   return clientOps.findLast(isOpen) ?? clientOps.at(-1)
 }
 
@@ -155,11 +156,11 @@ const mapClientOf = (
     id,
     name: toDisplayName(id),
     spot: lab.map[id] ?? { x: 0, y: 0.5 },
-    homeServer: node?.at ?? null,
+    homeServer: node?.homeServer ?? null,
     statusText:
       session.status(id) === 'paused'
         ? 'frozen'
-        : sanitizeLine(lab.words[state] ?? (customText || (readText ?? REQUEST_STATE_TEXTS[state] ?? state))),
+        : sanitizeLine(lab.valueLabels[state] ?? (customText || (readText ?? REQUEST_STATE_TEXTS[state] ?? state))),
     style: isStale ? 'bad' : (REQUEST_STATE_STYLES[state] ?? 'plain'),
     ...selectionStateOf(selectionState, { type: 'node', node: id }),
   }
@@ -191,7 +192,7 @@ const mapClientsOf = (
     const waiting = crowd.filter(id => requestStateOf(latestRequestOf(session, id)) === 'waits').length
     return {
       ...mapClient,
-      name: session.lab.called[first] ?? `${first}-${crowd.at(-1)}`,
+      name: session.lab.displayNames[first] ?? `${first}-${crowd.at(-1)}`,
       statusText: waiting === 0 ? 'idle' : formatCount(waiting, 'waits', 'wait'),
       style: waiting > 0 ? 'plain' : 'dim',
     }
@@ -288,7 +289,7 @@ export const mapOfRun = (
   const { workingLinks, cuts } = networkLinksOfRun(session, running.showsBackgroundTraffic)
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
-  const withRepresentatives = <Link extends NodePair>(link: Link): Link => ({
+  const withRepresentatives = <Link extends LinkEnds>(link: Link): Link => ({
     ...link,
     from: shownAs(link.from),
     to: shownAs(link.to),
@@ -305,7 +306,7 @@ export const mapOfRun = (
         return selected || letter !== null ? [{ from, to, selected, letter }] : []
       }),
     ),
-    placeNames: lab.titles,
+    placeNames: lab.placeNames,
     zones: zonesOf(session),
     highlightedIds: highlightedNames.map(shownAs),
     dimmedIds: dimmedMachinesOf(session, highlightedNames),

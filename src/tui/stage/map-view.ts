@@ -58,19 +58,19 @@ export interface MapMessage {
 }
 
 /** The two nodes of a link. Their order matters only where a subtype says so. */
-export interface NodePair {
+export interface LinkEnds {
   readonly from: string
   readonly to: string
 }
 
 /** A link that is cut in the direction from `from` to `to`. */
-export interface MapCut extends NodePair {
+export interface MapCut extends LinkEnds {
   /** True if the nodes would not be linked even without the cut, and have no recent traffic. */
   readonly isBetweenNonNeighbours?: boolean
 }
 
 /** An uncut link between two nodes that are configured to talk to each other, or have exchanged messages. */
-export interface WorkingLink extends NodePair {
+export interface WorkingLink extends LinkEnds {
   /**
    * Whether a message is on the link, or was sent over it within the last simulated second. Background traffic counts
    * only while it is shown.
@@ -81,7 +81,7 @@ export interface WorkingLink extends NodePair {
 }
 
 /** A link that the learner has selected, or can select by typing a letter. */
-interface SelectableLink extends NodePair {
+interface SelectableLink extends LinkEnds {
   readonly selected: boolean
   /** The letter that the learner can type to select this link. Null unless the sandbox is offering such letters. */
   readonly letter: string | null

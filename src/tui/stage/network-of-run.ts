@@ -164,7 +164,7 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
       add(from, to, areLinked(a, b))
     }
   for (const client of clients) {
-    const at = nodes.get(client)?.at ?? null
+    const at = nodes.get(client)?.homeServer ?? null
     for (const server of servers) {
       if (at === null ? areLinked(client, server) : at === server) add(client, server, true)
       else if (hasSent(client, server)) add(client, server, false)

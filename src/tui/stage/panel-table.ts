@@ -16,7 +16,7 @@ import {
   isDiagramOrChart,
   requestedSections,
   requiredSections,
-  type StageSectionKind,
+  type StageSection,
   showsRun,
 } from './requested-sections.ts'
 import type { DrawableLab } from './running-lab.ts'
@@ -46,11 +46,11 @@ export interface StageContext {
 }
 
 /** A panel, with the section of the stage that it belongs to. */
-export interface StagePanel extends Panel {
-  readonly kind: StageSectionKind
+export interface SectionPanel extends Panel {
+  readonly section: StageSection
 }
 
-const asksFor = ({ views }: StageContext, kind: StageSectionKind): boolean => requestedSections(views).includes(kind)
+const asksFor = ({ views }: StageContext, kind: StageSection): boolean => requestedSections(views).includes(kind)
 const hasDiagramOrChart = ({ views }: StageContext): boolean => requestedSections(views).some(isDiagramOrChart)
 
 /** The height of the map in an 80x24 terminal. The texts on the machines' cards are written to fit this height. */
@@ -86,10 +86,7 @@ const MIN_STORY_ROWS = 4
 const mapMinHeightOverride = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || hasDiagramOrChart(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
-const pageContextOf = ({
-  running: { fromUs: setupEndUs, session },
-  highlightedNames,
-}: StageContext): PanelPageContext => ({
+const pageContextOf = ({ running: { setupEndUs, session }, highlightedNames }: StageContext): PanelPageContext => ({
   setupEndUs,
   colourOf: name =>
     lookup(session.lab.definition.colours ?? {}, name) ?? (highlightedNames.includes(name) ? 'highlight' : undefined),
@@ -103,7 +100,7 @@ const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
  * For each section of the stage, the function that builds its panels. The order of the entries is the order of the
  * sections on the stage, from top to bottom.
  */
-const SECTION_BUILDERS: { readonly [name in StageSectionKind]: (context: StageContext) => readonly Panel[] } = {
+const SECTION_BUILDERS: { readonly [name in StageSection]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
     const view = mapOfRun(context.running, context.selectionState, context.views, context.highlightedNames)
     // A map that only fills spare rows is worth showing only if two lines of text fit on each card.
@@ -131,7 +128,7 @@ const SECTION_BUILDERS: { readonly [name in StageSectionKind]: (context: StageCo
   },
 }
 
-const SECTION_KINDS = Object.keys(SECTION_BUILDERS) as readonly StageSectionKind[]
+const SECTION_KINDS = Object.keys(SECTION_BUILDERS) as readonly StageSection[]
 
 /**
  * The sections to show in addition to those that the page asks for. A page that does not show the run gets none.
@@ -139,7 +136,7 @@ const SECTION_KINDS = Object.keys(SECTION_BUILDERS) as readonly StageSectionKind
  * The map has no spoken form, so a screen reader gets the story, unless the space-time diagram (`lanes`) already lists
  * the events. For other users, see `StageContext.fillsSpareRows`.
  */
-const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSectionKind[] => {
+const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
   const { views, running, layout, fillsSpareRows = layout.isTall } = context
   if (!showsRun(views, running.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
@@ -154,7 +151,7 @@ const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly
  * With the stage beside the prose, the map moves up to rank 0, because charts shrink more gracefully than the map. It
  * stays at 1 if the page shows one of the lab's own diagrams (`panel=NAME`).
  */
-const allocationOrderOf = (context: StageContext, kind: StageSectionKind): number => {
+const allocationOrderOf = (context: StageContext, kind: StageSection): number => {
   if (kind === 'story') return 2
   return kind === 'map' && (asksFor(context, 'panel') || !context.layout.isSideBySide) ? 1 : 0
 }
@@ -163,16 +160,16 @@ const allocationOrderOf = (context: StageContext, kind: StageSectionKind): numbe
  * Creates the stage's panels, from top to bottom. Each of the page's `views` asks for a section, a large screen or a
  * screen reader may add more, and each section has one or more panels. `layOutStack` decides which of them fit.
  */
-export const createStagePanels = (context: StageContext, screenReader: boolean): readonly StagePanel[] => {
+export const createStagePanels = (context: StageContext, screenReader: boolean): readonly SectionPanel[] => {
   const required = requiredSections(context.views)
   const wanted = [...requestedSections(context.views), ...addedSectionsOf(context, screenReader)]
-  return SECTION_KINDS.filter(kind => wanted.includes(kind)).flatMap(kind =>
-    SECTION_BUILDERS[kind](context).map(
-      (panel): StagePanel => ({
+  return SECTION_KINDS.filter(kind => wanted.includes(kind)).flatMap(section =>
+    SECTION_BUILDERS[section](context).map(
+      (panel): SectionPanel => ({
         ...panel,
-        kind,
-        allocationOrder: allocationOrderOf(context, kind),
-        isOptional: !required.includes(kind),
+        section,
+        allocationOrder: allocationOrderOf(context, section),
+        isOptional: !required.includes(section),
       }),
     ),
   )

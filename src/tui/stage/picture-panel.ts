@@ -6,7 +6,7 @@ import { branchesPanel } from './shapes/branches.ts'
 import { gaugesPanel } from './shapes/gauges.ts'
 import { gridPanel } from './shapes/grid.ts'
 import { poolPanel } from './shapes/pool.ts'
-import { spansPanel } from './shapes/spans.ts'
+import { timeSpansPanel } from './shapes/spans.ts'
 import { statesPanel } from './shapes/states.ts'
 import { textPanel } from './shapes/text.ts'
 import { treePanel } from './shapes/tree.ts'
@@ -18,7 +18,7 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
     gauges: gaugesPanel,
     grid: gridPanel,
     pool: poolPanel,
-    spans: spansPanel,
+    spans: timeSpansPanel,
     text: textPanel,
     states: statesPanel,
     branches: branchesPanel,

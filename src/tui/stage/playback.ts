@@ -27,10 +27,10 @@ export type PlayingRun<Run> = Run & PlaybackTimers & { readonly playing: true; r
  * `autoPaused` is true if the run ran out of things to show, and false if the learner paused it. Only an auto-paused
  * run resumes when the learner presses a key that the lab defines.
  */
-export type StoppedRun<Run> = Run & { readonly playing: false; readonly autoStopped: boolean }
+export type PausedRun<Run> = Run & { readonly playing: false; readonly autoPaused: boolean }
 
 /** A run with its playback state. `Run` is what is being played: a live simulation, or a position in a replay. */
-export type Playback<Run> = PlayingRun<Run> | StoppedRun<Run>
+export type Playback<Run> = PlayingRun<Run> | PausedRun<Run>
 
 /** How far a run should advance in one tick (one frame of the animation). */
 export interface AdvanceRequest {
@@ -82,10 +82,10 @@ export const startPlayback = <Run>(
   playing: true,
 })
 
-export const stopPlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): StoppedRun<Run> => ({
+export const pausePlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): PausedRun<Run> => ({
   ...driver.withoutPlaybackState(run),
   playing: false,
-  autoStopped: false,
+  autoPaused: false,
 })
 
 /**
@@ -100,12 +100,12 @@ export const applyPlaybackAction = <Run>(
   if (action === 'run')
     return !playback.playing || playback.spaceKeepsPlaying
       ? startPlayback<Run>(driver, playback)
-      : stopPlayback<Run>(driver, playback)
+      : pausePlayback<Run>(driver, playback)
   if (action === 'left' || action === 'right')
-    return stopPlayback(driver, driver.stepEvent(playback, action === 'left' ? -1 : 1))
+    return pausePlayback(driver, driver.stepEvent(playback, action === 'left' ? -1 : 1))
   if (action !== 'up' && action !== 'down') return null
   const next = driver.stepStoryLine(playback, action === 'up' ? -1 : 1)
-  return next === playback ? playback : stopPlayback(driver, next)
+  return next === playback ? playback : pausePlayback(driver, next)
 }
 
 /** The real seconds that a message should take to cross the screen, whatever its simulated latency. */
@@ -185,7 +185,7 @@ const MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC = 4
  * driver sets a fixed pace, playback waits `READING_MS` after each new story line, and hurries while there is nothing
  * to see.
  */
-export const tickPlaybackWithoutAutoStop = <Run>(
+export const tickPlaybackWithoutAutoPause = <Run>(
   driver: PlaybackDriver<Run>,
   run: PlayingRun<Run>,
   elapsedMs: number,
@@ -217,8 +217,8 @@ export const tickPlayback = <Run>(
   elapsedMs: number,
 ): Playback<Run> => {
   if (!run.playing) return run
-  const next = tickPlaybackWithoutAutoStop<Run>(driver, run, elapsedMs)
+  const next = tickPlaybackWithoutAutoPause<Run>(driver, run, elapsedMs)
   return run.readingLeftMs <= 0 && driver.isDone(next)
-    ? { ...stopPlayback<Run>(driver, next), autoStopped: true }
+    ? { ...pausePlayback<Run>(driver, next), autoPaused: true }
     : next
 }

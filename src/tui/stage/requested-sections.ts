@@ -12,11 +12,11 @@ import type { Lab } from '../../lab/definition/lab.ts'
  */
 type DiagramOrChart = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 
-export type StageSectionKind = 'map' | 'story' | DiagramOrChart
+export type StageSection = 'map' | 'story' | DiagramOrChart
 
-export const isDiagramOrChart = (kind: StageSectionKind): kind is DiagramOrChart => kind !== 'map' && kind !== 'story'
+export const isDiagramOrChart = (kind: StageSection): kind is DiagramOrChart => kind !== 'map' && kind !== 'story'
 
-const sectionOf = (view: ViewName): StageSectionKind | undefined => {
+const sectionOf = (view: ViewName): StageSection | undefined => {
   if (view === 'story' || view === 'logs' || view === 'ids' || view === 'causes') return 'story'
   if (view === 'map' || view === 'lanes' || view === 'tradeoff' || view === 'bars') return view
   return view.startsWith('panel=') ? 'panel' : undefined
@@ -26,7 +26,7 @@ const sectionOf = (view: ViewName): StageSectionKind | undefined => {
  * The sections of the stage that a page's `show:` list asks for, without duplicates. Several entries can lead to one
  * section. For example, `logs` and `causes` are both forms of the story.
  */
-export const requestedSections = (showList: readonly ViewName[]): readonly StageSectionKind[] => [
+export const requestedSections = (showList: readonly ViewName[]): readonly StageSection[] => [
   ...new Set(showList.map(sectionOf).filter(name => name !== undefined)),
 ]
 
@@ -37,7 +37,7 @@ export const requestedSections = (showList: readonly ViewName[]): readonly Stage
  * two sections, and just those are required, so that old pages look as their authors saw them. The rule depends only on
  * the `show:` list, so it applies to new pages too, unless they have a `panel=NAME`.
  */
-export const requiredSections = (showList: readonly ViewName[]): readonly StageSectionKind[] => {
+export const requiredSections = (showList: readonly ViewName[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
   if (requested.includes('panel')) return requested
   const main = (['lanes', 'tradeoff', 'bars'] as const).find(name => requested.includes(name))

@@ -10,21 +10,21 @@ import type { StoryLine } from '../../lab/story/story.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import {
   type AdvanceRequest,
+  type PausedRun,
   type Playback,
   type PlaybackDriver,
   type PlayingRun,
-  type StoppedRun,
+  pausePlayback,
   seemsToLoopForever,
   startPlayback,
-  stopPlayback,
   tickPlayback,
-  tickPlaybackWithoutAutoStop,
+  tickPlaybackWithoutAutoPause,
 } from './playback.ts'
 
 /** A run of a lab, with what the stage needs to show it. */
 interface DisplayedRun {
   /** When the learner starts watching, in simulated time. Earlier events are set-up, and are left out of the story. */
-  readonly fromUs: number
+  readonly setupEndUs: number
   /** The simulation, at the moment that is on the screen. */
   readonly session: Session
   /** The commands that are scheduled whenever the run starts or restarts, such as those of a page's demonstration. */
@@ -48,33 +48,33 @@ const withoutPlaybackState = ({
   script,
   showsBackgroundTraffic,
   story,
-  fromUs,
+  setupEndUs,
 }: DisplayedRun): DisplayedRun => ({
   session,
   script,
   showsBackgroundTraffic,
   story,
-  fromUs,
+  setupEndUs,
 })
 
 /** For `spaceKeepsPlaying`, see `SPACE_KEEPS_PLAYING_MS`. */
 export const playLab = (run: DisplayedRun, spaceKeepsPlaying = false): PlayingRun<DisplayedRun> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 
-export const stopLab = (run: DisplayedRun): StoppedRun<DisplayedRun> => stopPlayback(labPlaybackDriver, run)
+export const pauseLab = (run: DisplayedRun): PausedRun<DisplayedRun> => pausePlayback(labPlaybackDriver, run)
 
 /** Unlike `pauseLab`, this keeps the `autoPaused` flag of a run that is already paused. */
-export const stopLabIfPlaying = (running: RunningLab): StoppedRun<DisplayedRun> =>
-  running.playing ? stopLab(running) : running
+export const pauseLabIfPlaying = (running: RunningLab): PausedRun<DisplayedRun> =>
+  running.playing ? pauseLab(running) : running
 
 /** Whether playback paused by itself because there was nothing more to see. */
-export const isAutoStopped = (running: RunningLab): boolean => !running.playing && running.autoStopped
+export const isAutoPaused = (running: RunningLab): boolean => !running.playing && running.autoPaused
 
 /**
  * The simulated time at which the learner starts watching the run. A lab sets it later than 0 to skip its set-up, such
  * as the first leader election.
  */
-export const openingUs = (lab: Lab): number => lab.openAtMs * 1000
+export const setupEndUsOf = (lab: Lab): number => lab.openAtMs * 1000
 
 const storyAfterSetup = ({ story }: Session, setupEndUs: number): readonly StoryLine[] =>
   setupEndUs === 0 ? story : story.filter(({ atUs }) => atUs > setupEndUs)
@@ -87,7 +87,7 @@ export const createRunningLab = (
   lab: Lab,
   inputs: RunInputs = {},
   showsBackgroundTraffic = false,
-  setupEndUs = openingUs(lab),
+  setupEndUs = setupEndUsOf(lab),
 ): RunningLab => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
@@ -95,7 +95,7 @@ export const createRunningLab = (
  * because only the script sets those, and the restart replays the script.
  */
 export const restartLab = (
-  { session, script, showsBackgroundTraffic, fromUs }: RunningLab,
+  { session, script, showsBackgroundTraffic, setupEndUs }: RunningLab,
   settings: KnobSettings,
 ): RunningLab => {
   const learnerSettings = session.lab.knobs.filter(({ key }) => key !== null).map(({ name }) => [name, settings[name]])
@@ -103,7 +103,7 @@ export const restartLab = (
     session.reset({ settings: Object.fromEntries(learnerSettings), commands: script }),
     script,
     showsBackgroundTraffic,
-    fromUs,
+    setupEndUs,
   )
 }
 
@@ -111,10 +111,10 @@ const openSession = (
   start: Session,
   script: RunningLab['script'],
   showsBackgroundTraffic: boolean,
-  fromUs: number,
+  setupEndUs: number,
 ): RunningLab => {
-  const session = start.advanceTo(fromUs)
-  return stopLab({ session, script, showsBackgroundTraffic, fromUs, story: storyAfterSetup(session, fromUs) })
+  const session = start.advanceTo(setupEndUs)
+  return pauseLab({ session, script, showsBackgroundTraffic, setupEndUs, story: storyAfterSetup(session, setupEndUs) })
 }
 
 /**
@@ -122,7 +122,7 @@ const openSession = (
  * where the lines about later events stay visible.
  */
 export const withSession = <Run extends DisplayedRun>(run: Run, session: Session): Run => {
-  const story = storyAfterSetup(session, run.fromUs)
+  const story = storyAfterSetup(session, run.setupEndUs)
   const isBefore = run.story.length > story.length && areShallowEqual(run.session.commands, session.commands)
   return { ...run, session, story: isBefore || areShallowEqual(run.story, story) ? run.story : story }
 }
@@ -202,10 +202,10 @@ const advance = (
 }
 
 /** Advances a playing lab by `elapsedMs` of real time. Unlike `tickLab`, it plays on if nothing is left to show. */
-export const tickLabWithoutAutoStop = (
+export const tickLabWithoutAutoPause = (
   running: PlayingRun<DisplayedRun>,
   elapsedMs: number,
-): PlayingRun<DisplayedRun> => tickPlaybackWithoutAutoStop(labPlaybackDriver, running, elapsedMs)
+): PlayingRun<DisplayedRun> => tickPlaybackWithoutAutoPause(labPlaybackDriver, running, elapsedMs)
 
 /** Advances a playing lab by `elapsedMs` of real time, and pauses it once there is nothing more to see. */
 export const tickLab = (running: RunningLab, elapsedMs: number, shouldEndTick?: TickEndCondition): RunningLab =>
@@ -225,7 +225,7 @@ const MAX_EVENTS_PER_ARROW_PRESS = 5000
  * only in the story, so it does not always undo a step forwards. A step forwards leaves the run where it is if neither
  * a visible event nor the end of the run comes within `MAX_EVENTS_PER_ARROW_PRESS` events.
  */
-export const stepLab = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
+export const stepToVisibleEvent = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
   const isVisible = (event: TraceEvent): boolean => isVisibleEvent(event, run.showsBackgroundTraffic)
   if (direction === 1) {
     const next = run.session.advanceTo(Number.POSITIVE_INFINITY, {
@@ -233,14 +233,14 @@ export const stepLab = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
       isAt: isVisible,
     })
     const hasArrived = next.ended || (next.event !== null && isVisible(next.event))
-    return stopLab(hasArrived ? withSession(run, next) : run)
+    return pauseLab(hasArrived ? withSession(run, next) : run)
   }
   // Of the events that show on the map or in the story, the latest is on the screen now. Go to the one before it.
   const [, previousEventIndex = -1] = [...run.session.trace.filter(isVisible), ...run.session.story]
     .map(({ index }) => index)
     .filter((index, at, all) => all.indexOf(index) === at)
     .sort((a, b) => b - a)
-  return stopLab(withSession(run, seekPastEvent(run.session, previousEventIndex)))
+  return pauseLab(withSession(run, seekPastEvent(run.session, previousEventIndex)))
 }
 
 /**
@@ -260,7 +260,7 @@ const stepStoryLine = (run: DisplayedRun, direction: 1 | -1): DisplayedRun => {
     direction === 1
       ? story.find(({ index }) => index > currentEventIndex)
       : story.findLast(({ index }) => index < currentEventIndex)
-  return line === undefined ? run : stopLab(withSession(run, seekPastEvent(run.session, line.index)))
+  return line === undefined ? run : pauseLab(withSession(run, seekPastEvent(run.session, line.index)))
 }
 
 /** Lets the generic playback functions play a live simulation. */
@@ -272,6 +272,6 @@ export const labPlaybackDriver: PlaybackDriver<DisplayedRun> = {
   latenciesUs,
   advance,
   isDone: lab => lab.session.ended || shouldAutoPause(lab) || seemsToLoopForever(lab),
-  stepEvent: stepLab,
+  stepEvent: stepToVisibleEvent,
   stepStoryLine,
 }

@@ -6,7 +6,7 @@ import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { mapOfRun } from './map-of-run.ts'
-import { createStagePanels, type StageContext, type StagePanel } from './panel-table.ts'
+import { createStagePanels, type SectionPanel, type StageContext } from './panel-table.ts'
 import { cardTextWidth, layOutMap } from './place-cards.ts'
 import { currentStoryLineIndex, type DrawableLab, type RunningLab } from './running-lab.ts'
 import { drawStack, layOutStack, type PlacedPanel } from './stack.ts'
@@ -16,10 +16,16 @@ import type { StoryView } from './story-rows.ts'
  * Picks the fields of a running lab that are needed to draw it. This hook returns the same object until one of them
  * changes, so that a tick that only advances the playback timers redraws nothing.
  */
-export const useDrawableLab = ({ session, story, playing, showsBackgroundTraffic, fromUs }: RunningLab): DrawableLab =>
+export const useDrawableLab = ({
+  session,
+  story,
+  playing,
+  showsBackgroundTraffic,
+  setupEndUs,
+}: RunningLab): DrawableLab =>
   useMemo(
-    (): DrawableLab => ({ session, story, playing, showsBackgroundTraffic, fromUs }),
-    [session, story, playing, showsBackgroundTraffic, fromUs],
+    (): DrawableLab => ({ session, story, playing, showsBackgroundTraffic, setupEndUs }),
+    [session, story, playing, showsBackgroundTraffic, setupEndUs],
   )
 
 /** The run's story, as the story panel shows it. */
@@ -60,12 +66,12 @@ export const layOutStage = (
   running: DrawableLab,
   layout: Layout,
   options: StageOptions,
-): readonly PlacedPanel<StagePanel>[] =>
+): readonly PlacedPanel<SectionPanel>[] =>
   layOutStack(createStagePanels(stageContextOf(running, layout, options), false), layout.stageColumns, layout.rows)
 
 /** The height of the map, which is always the top panel, or 0 if it is not shown. */
 export const mapHeightOf = (running: DrawableLab, layout: Layout, options: StageOptions): number =>
-  layOutStage(running, layout, options).find(({ panel }) => panel.kind === 'map')?.height ?? 0
+  layOutStage(running, layout, options).find(({ panel }) => panel.section === 'map')?.height ?? 0
 
 /**
  * The machines whose card on the map is too narrow to hold its first and most important line inside the padding. Each

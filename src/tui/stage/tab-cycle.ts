@@ -16,7 +16,7 @@ export type StageMode = 'page' | 'map' | 'timeline'
 
 /** Where the next press of `tab` leads, and what the footer calls that place. */
 export interface TabDestination {
-  readonly view: StageMode
+  readonly stageMode: StageMode
   readonly focus: Pane
   readonly label: string
 }
@@ -38,17 +38,17 @@ export const nextTabDestination = (
   const { isSideBySide, isWide } = layoutOf(size)
   const hasRun = showsRun(showList, lab)
   if (showList.length === 0 || (isSideBySide && !hasRun)) return null
-  if (!isSideBySide && focus === 'prose') return { view: 'page', focus: 'stage', label: 'picture' }
+  if (!isSideBySide && focus === 'prose') return { stageMode: 'page', focus: 'stage', label: 'picture' }
   if (stageMode === 'timeline' || !hasRun)
-    return { view: 'page', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
+    return { stageMode: 'page', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const showsAll = isWide && showList.includes('map') && showList.includes('story')
   if (stageMode === 'page' && requestedSections(showList).some(isDiagramOrChart) && !showsAll)
     return {
-      view: 'map',
+      stageMode: 'map',
       focus: 'stage',
       label: !isWide && showList.includes('map') && !showList.includes('story') ? 'story' : 'map',
     }
-  return { view: 'timeline', focus: 'stage', label: 'timeline' }
+  return { stageMode: 'timeline', focus: 'stage', label: 'timeline' }
 }
 
 const TAB_HINT_PRIORITY = { extra: 0, essential: 4 }
@@ -61,7 +61,7 @@ export const tabHints = (
 ): readonly KeyHint[] => {
   if (destination === null) return []
   // The page's prose and panels are both visible, and `tab` only adds another form of the story.
-  const isExtra = isSideBySide && stageMode === 'page' && destination.view === 'timeline'
+  const isExtra = isSideBySide && stageMode === 'page' && destination.stageMode === 'timeline'
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }
 

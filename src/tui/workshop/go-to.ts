@@ -17,8 +17,8 @@ const goToExercise = (typed: string, { course }: ScreenContext): Transition<stri
 /** The highest page number that the lesson shows. */
 const lastPageNumberOf = (lesson: LessonSummary): number => {
   // A workshop that hides pages renumbers the rest. Otherwise the optional pages, if any, follow the main path.
-  if (lesson.positions !== undefined) return lesson.positions.length
-  return lesson.optionalPages.at(-1)?.position ?? lesson.pages
+  if (lesson.shownPagePositions !== undefined) return lesson.shownPagePositions.length
+  return lesson.optionalPages.at(-1)?.position ?? lesson.mainPageCount
 }
 
 /** Opens the page that was typed: "2.5" is the page that the second lesson shows as page 5. */
@@ -28,7 +28,7 @@ const goToPage = (typed: string, context: ScreenContext): Transition<string> => 
   const lesson = lessons[number - 1]
   const lastPage = lesson === undefined ? 0 : lastPageNumberOf(lesson)
   if (lesson !== undefined && page >= 1 && page <= lastPage) {
-    const positionInFullLesson = lesson.positions?.[page - 1] ?? page
+    const positionInFullLesson = lesson.shownPagePositions?.[page - 1] ?? page
     return {
       state: typed,
       leaves: 'home',

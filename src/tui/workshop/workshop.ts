@@ -41,6 +41,6 @@ export interface WorkshopState {
  * participants wait there until the instructor shows the code.
  */
 export const requiredUnlockCode = (state: LessonState, { acceptedUnlockCodes }: WorkshopState): string | null => {
-  const { code } = currentPageOf(state)
-  return code === undefined || acceptedUnlockCodes.includes(code) ? null : code
+  const { unlockCode } = currentPageOf(state)
+  return unlockCode === undefined || acceptedUnlockCodes.includes(unlockCode) ? null : unlockCode
 }

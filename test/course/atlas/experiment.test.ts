@@ -73,7 +73,7 @@ describe('when the machine in charge is cut off', () => {
 
   test.each(DOCUMENTED)('%s behaves as documented', (id, write, read, bob, waits, ...rest) => {
     const { results, session } = runPartitionExperiment(presets.get(id) as AtlasPreset)
-    expect(results.map(({ gets }) => short(gets))).toEqual([write, read, bob, ...rest])
+    expect(results.map(({ responseText }) => short(responseText))).toEqual([write, read, bob, ...rest])
     const [least = 0, most = 0] = waits.split('-').map(Number)
     const seconds = Math.round((results[2]?.tookMs ?? 0) / 1000)
     expect(seconds).toBeGreaterThanOrEqual(least)
@@ -96,7 +96,7 @@ describe('when the machine in charge is cut off', () => {
     ['postgresql', '$300'],
     ['riak', '$300'],
   ])('a read is marked only if its price is lost later: %s shows %s', (id, gets) => {
-    expect(runPartitionExperiment(presets.get(id) as AtlasPreset).results[1]?.gets).toBe(gets)
+    expect(runPartitionExperiment(presets.get(id) as AtlasPreset).results[1]?.responseText).toBe(gets)
   })
 
   test('an isolated CouchDB node blocks for a minute before it accepts a write', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { presetsOf } from '../../../src/course/atlas/system.ts'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { isRead } from '../../../src/kernel/operation.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -21,7 +21,7 @@ const requests = (id: string, script: string, change = (lab: LabDefinition) => l
     return `@${lastMs}`
   })
   const choice = { commands: parseScript(timed, lab.names), untilUs: (lastMs + 2500) * 1000 }
-  return runLab(lab, choice, { findings: [], incrementalChecks: false }).history.slice(2)
+  return runLab(lab, choice, { findings: [], tracksGoalsAndLinearizability: false }).history.slice(2)
 }
 
 /** `?` stands for no answer. */

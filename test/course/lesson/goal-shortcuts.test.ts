@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { goalShortcutErrors } from '../../../src/course/lesson/goal-shortcuts.ts'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { parseTiny, tinyLesson } from '../tiny-lesson.ts'
 
 const [cluster] = readFileSync('test/trial-course/trial/again/puzzle.yaml', 'utf8').split('puzzle:')

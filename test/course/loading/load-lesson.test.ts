@@ -18,8 +18,8 @@ describe('a lesson', () => {
       ['An answer', { kind: 'goal', goals: ['done'] }, 27],
     ])
     expect(lesson.pages[0]).toMatchObject({ keys: ['w'], views: ['map', 'story'], start: null, at: null, more: [] })
-    expect(lesson.pages[2]?.at).toBe('alice.write ok')
-    expect(lesson.pages[3]?.start).toBe('i=on w@100')
+    expect(lesson.pages[2]?.jumpToCondition).toBe('alice.write ok')
+    expect(lesson.pages[3]?.startScript).toBe('i=on w@100')
     expect(lesson.lab.id).toBe('trial/tiny')
     expect(lesson.quiz).toHaveLength(1)
   })

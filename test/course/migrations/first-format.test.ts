@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { listCheckableParts } from '../../../src/cli/commands/lesson/check-lessons.ts'
+import { partsToCheckWithUiRules } from '../../../src/cli/commands/lesson/check-lessons.ts'
+import { labByNameOrPath } from '../../../src/course/labs/lab-by-name-or-path.ts'
 import { listLabs } from '../../../src/course/labs/labs.ts'
-import { openLab } from '../../../src/course/labs/open-lab.ts'
 import { resolveRunCode } from '../../../src/course/labs/resolve-run-code.ts'
 import { parseMarkdown } from '../../../src/course/lesson/markdown.ts'
 import { type Block, blockTexts } from '../../../src/course/lesson/prose.ts'
-import { createLabRunner } from '../../../src/course/loading/lab-runner.ts'
+import { createLabValidator } from '../../../src/course/loading/lab-validator.ts'
+import { loadCourseFolder, readLessonFiles } from '../../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/course/loading/load-lesson.ts'
-import { parseCourse, readLessonFiles } from '../../../src/course/loading/parse-course.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { formatRunCode } from '../../../src/lab/session/run-code.ts'
@@ -38,9 +38,9 @@ describe('run codes of the first release', () => {
     const run = await resolveRunCode(bundled, code)
     expect(run.notice).toMatch(/has changed/)
     expect(run.lab.definition).toBe(shipped.find(({ lab }) => lab.id === run.lab.id)?.lab)
-    expect(runLab(run.lab, { ...run, untilUs: 1_000_000 }, { findings: [], incrementalChecks: false }).nowUs).toBe(
-      1_000_000,
-    )
+    expect(
+      runLab(run.lab, { ...run, untilUs: 1_000_000 }, { findings: [], tracksGoalsAndLinearizability: false }).nowUs,
+    ).toBe(1_000_000)
     const again = await resolveRunCode(bundled, formatRunCode(run.lab, run))
     expect(again).toMatchObject({ notice: null, commands: run.commands, settings: run.settings })
     expect(again.lab.definition).toBe(run.lab.definition)
@@ -56,12 +56,12 @@ describe('run codes of the first release', () => {
 
   it('have a lab that is unlisted, but still opens by its retired name', async () => {
     expect(listLabs(bundled).map(({ name }) => name)).not.toContain('start/how-to-use-the-lab')
-    expect((await openLab(bundled, 'start/how-to-use-the-lab')).title).toBe('How to use the lab')
+    expect((await labByNameOrPath(bundled, 'start/how-to-use-the-lab')).title).toBe('How to use the lab')
   })
 })
 
 describe('lessons in the first format', () => {
-  const course = parseCourse(LESSONS, createLabRunner(), { bundled })
+  const course = loadCourseFolder(LESSONS, createLabValidator(), { bundled })
   const files = readLessonFiles('own/two-sites', `${LESSONS}/own/two-sites`)
   const { pages, lab, quiz } = course.lesson(files.id)
 
@@ -101,7 +101,7 @@ describe('lessons in the first format', () => {
   })
 
   it('pass the check, but for the lines that need a removed feature', () => {
-    const lines = listCheckableParts(LESSONS, bundled).map(part => part.check().errors.map(({ line }) => line))
+    const lines = partsToCheckWithUiRules(LESSONS, bundled).map(part => part.check().errors.map(({ line }) => line))
     expect(lines).toEqual([[], [28, 34, 44, 51], []])
   })
 
@@ -116,7 +116,7 @@ describe('lessons in the first format', () => {
   })
 
   it('open as a lab file, and name on stderr what is gone', async () => {
-    expect((await openLab(bundled, files.lab.file)).names.knobs).toEqual({ answers: ['fast', 'slow'] })
+    expect((await labByNameOrPath(bundled, files.lab.file)).names.knobs).toEqual({ answers: ['fast', 'slow'] })
     expect((await netsplit(['run', files.lab.file])).err).toContain(
       'line 28: the switch answers=never needs the option acknowledge',
     )
@@ -137,6 +137,6 @@ describe('lessons in the first format', () => {
     const { file, text } = files[part]
     const line = text.split('\n').findIndex(one => one.includes(right)) + 1
     const broken = { ...files, [part]: { file, text: text.replace(right, wrong) } }
-    expect(() => loadLesson(broken, createLabRunner())).toThrow(`${file}:${line}:`)
+    expect(() => loadLesson(broken, createLabValidator())).toThrow(`${file}:${line}:`)
   })
 })

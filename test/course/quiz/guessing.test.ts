@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { optionOrderOf } from '../../../src/tui/quiz/quiz-state.ts'
 import { resolveQuizItem } from '../../../src/tui/quiz/resolved-items.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'

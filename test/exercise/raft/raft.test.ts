@@ -3,7 +3,7 @@ import { Realm } from '../../../src/exercise/code/realm.ts'
 import { judge } from '../../../src/exercise/judge/judge.ts'
 import { validateJudge } from '../../../src/exercise/judge/validate-judge.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
-import { foldedStoryOf } from '../../../src/exercise/replay/folded-story.ts'
+import { summaryRowsOf } from '../../../src/exercise/replay/summary-rows.ts'
 import { firstFailure, runnerOf, STAGES, stageOf } from './trial.ts'
 import { BUGS, CAUGHT_BUGS, ours, rightRafts, UNCAUGHT } from './variants.ts'
 
@@ -39,7 +39,7 @@ it('Figure 8 is told in a short story that ends at the line which makes the lead
   const runner = runnerOf('raft-log', source)
   for await (const { replays } of judge(runner, { seed: 1, runs: 300 })) {
     if (replays === undefined) continue
-    const story = foldedStoryOf(await runner.inspect(replays[0]))
+    const story = summaryRowsOf(await runner.inspect(replays[0]))
     expect(story.length).toBeLessThanOrEqual(25)
     expect(story.at(-1).text).toMatch(/^n\d leads term \d+ without entry \d, which n\d has committed$/)
     expect(source.text.split('\n')[story.at(-1).line - 1].trim()).toBe("role = 'leader'")

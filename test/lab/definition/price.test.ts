@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createLabRunner, labOf } from '../../../src/course/loading/lab-runner.ts'
+import { createLabValidator, labOf } from '../../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
 import { parseMeasure } from '../../../src/lab/language/measure-selector.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -17,7 +17,7 @@ untilMs: 60000
 prices: ${of}
 `
 const lab = (of: string) =>
-  labOf(loadLab({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabRunner()))
+  labOf(loadLab({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabValidator()))
 
 const costOf = (of: string, measure = 'cost'): number | null =>
   runLab(lab(of), { seed: 1, commands: parseScript('read(app page)@0') }).measure(parseMeasure(measure))

@@ -19,7 +19,7 @@ const store = { 'n1..n3': { role: 'store' }, alice: { role: 'client' } }
 
 describe('a lab', () => {
   it('writes ranges out, keeps the order and knows who is a client', () => {
-    expect(raftLab.nodes.map(node => `${node.id} ${node.kind} ${node.at ?? '-'}`)).toEqual([
+    expect(raftLab.nodes.map(node => `${node.id} ${node.kind} ${node.homeServer ?? '-'}`)).toEqual([
       'n1 server -',
       'n2 server -',
       'n3 server -',

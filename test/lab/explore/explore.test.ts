@@ -6,7 +6,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { type Exploration, type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
 import { requestsToInterleave, searchStartUs } from '../../../src/lab/explore/requests.ts'
 import { findRunWithoutHeldMessages } from '../../../src/lab/explore/seed-search.ts'
-import { parseScript, printScript } from '../../../src/lab/language/script-text.ts'
+import { formatScript, parseScript } from '../../../src/lab/language/script-text.ts'
 import { showsFinding } from '../../../src/lab/session/shrink-commands.ts'
 import type { Distribution } from '../../../src/sim/spec.ts'
 import { registry } from '../mini-labs.ts'
@@ -38,7 +38,7 @@ const commandsOf = (lab: Lab, { found }: Exploration, finding: ExploreOptions['f
   expect(showsFinding(lab, found, finding)).toBe(true)
   for (const at of commands.keys())
     expect(showsFinding(lab, { ...found, commands: commands.toSpliced(at, 1) }, finding)).toBe(false)
-  return printScript(commands)
+  return formatScript(commands)
 }
 
 /** Three replicas that do nothing by themselves. */
@@ -154,5 +154,5 @@ test('nobody holds a message back where the network is late often enough by itse
 
   const held = { commands: parseScript('write(alice x 1)@10 hold(n1>n2#1)@10 read(bob x)@20', lab.names) }
   const { commands = [] } = runToCompletion(findRunWithoutHeldMessages({ lab, finding }, held))
-  expect(printScript(commands)).not.toContain('hold')
+  expect(formatScript(commands)).not.toContain('hold')
 })

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest'
 import { messageId, nodeId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import { OPERATION_KINDS } from '../../../src/kernel/operation.ts'
-import { ROLES } from '../../../src/kernel/view.ts'
+import { ROLES_AND_STATES } from '../../../src/kernel/view.ts'
 import type { Command, CommandTiming, RunPosition, ScheduledCommand } from '../../../src/lab/language/command.ts'
 import type { Condition } from '../../../src/lab/language/condition.ts'
-import { parseCondition, printCondition } from '../../../src/lab/language/condition-text.ts'
+import { formatCondition, parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { ScriptError } from '../../../src/lab/language/scanner.ts'
-import { parseScript, printScript } from '../../../src/lab/language/script-text.ts'
+import { formatScript, parseScript } from '../../../src/lab/language/script-text.ts'
 
 const node = fc.constantFrom('n1', 'n2', 'n3', 'alice', 'leader', 'followers', 'others', 'eu')
 const nodes = fc.array(node, { minLength: 1, maxLength: 3 })
@@ -178,7 +178,7 @@ describe('the text of commands', () => {
   it('reads back every command as it was printed', () => {
     fc.assert(
       fc.property(fc.array(fc.record({ do: command, when }), { maxLength: 4 }), commands => {
-        expect(parseScript(printScript(commands as ScheduledCommand[]))).toEqual(commands)
+        expect(parseScript(formatScript(commands as ScheduledCommand[]))).toEqual(commands)
       }),
       { seed: 2, numRuns: 500 },
     )
@@ -187,7 +187,7 @@ describe('the text of commands', () => {
   it('reads back every condition as it was printed', () => {
     fc.assert(
       fc.property(condition, one => {
-        expect(parseCondition(printCondition(one))).toEqual(one)
+        expect(parseCondition(formatCondition(one))).toEqual(one)
       }),
       { seed: 3, numRuns: 500 },
     )
@@ -210,7 +210,7 @@ describe('the text of commands', () => {
     ])
   })
 
-  it.each(ROLES)('knows the role %s', role => {
+  it.each(ROLES_AND_STATES)('knows the role %s', role => {
     const names = { servers: [nodeId('n1')], clients: [], groups: {}, keys: [], knobs: {}, prices: [] }
     expect(parseScript(`pause(${role} 600)`, names)).toMatchObject([{ do: { verb: 'pause', nodes: [role] } }])
   })

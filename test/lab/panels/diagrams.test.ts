@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'

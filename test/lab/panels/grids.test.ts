@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import type { KnobSettings, Lab } from '../../../src/lab/definition/lab.ts'
 import type { LiveLabelDefinition } from '../../../src/lab/definition/panels/live-label-schema.ts'
 import type { PanelDefinition } from '../../../src/lab/definition/panels/panel-schema.ts'

@@ -11,8 +11,12 @@ test.each([
   'w@400 m@450 cut(leader)@600 w@610 b@1100 r@1300 h@1500',
   'w@500 pause(leader 400)@515 b@600 k@1000',
 ])('the shortcuts for routine events change nothing in %s', script => {
-  const run = startRun(raftLab, { commands: parseScript(script, raftLab.names) }, { incrementalChecks: false })
-  const { detectors, spec, servers } = run.setup
+  const run = startRun(
+    raftLab,
+    { commands: parseScript(script, raftLab.names) },
+    { tracksGoalsAndLinearizability: false },
+  )
+  const { detectors, spec, servers } = run.constants
   let states = detectors.map(({ initial }) => initial)
   for (let event = advanceRun(run, 3_000_000); event !== undefined; event = advanceRun(run, 3_000_000)) {
     const view = new RunView(run)

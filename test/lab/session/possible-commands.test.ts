@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
-import { parseScript, printScheduledCommand } from '../../../src/lab/language/script-text.ts'
+import { formatScheduledCommand, parseScript } from '../../../src/lab/language/script-text.ts'
 import { type MapSelection, possibleCommands } from '../../../src/lab/session/possible-commands.ts'
 import { Session } from '../../../src/lab/session/session.ts'
 import { raftLab } from '../mini-labs.ts'
@@ -45,7 +45,7 @@ describe('what can be done to a selection', () => {
     expect(choices.length).toBeGreaterThan(1)
     for (const { command } of choices) {
       expect(session.issueCommand(command).commandLog.at(-1)).toMatchObject({ state: 'done' })
-      expect(parseScript(printScheduledCommand(command))).toEqual([command])
+      expect(parseScript(formatScheduledCommand(command))).toEqual([command])
     }
   })
 

@@ -4,7 +4,7 @@ import { seekRecording, startRunRecording } from '../../../src/lab/session/recor
 import { raftLab } from '../mini-labs.ts'
 
 it('keeps no more snapshots and events of a long run than of a short one', () => {
-  let recording = startRunRecording(startRun(raftLab, {}, { findings: [], incrementalChecks: false }))
+  let recording = startRunRecording(startRun(raftLab, {}, { findings: [], tracksGoalsAndLinearizability: false }))
   const sizes: number[] = []
   for (const minutes of [1, 3, 5]) {
     recording = seekRecording(recording, [], { us: minutes * 60e6 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseScript, printScript } from '../../../src/lab/language/script-text.ts'
+import { formatScript, parseScript } from '../../../src/lab/language/script-text.ts'
 import { shrinkCommands } from '../../../src/lab/session/shrink-commands.ts'
 import { quietLab } from '../mini-labs.ts'
 
@@ -9,7 +9,7 @@ test('a run is left with the commands that its finding needs, at round times', (
     quietLab.names,
   )
   const choice = { commands, untilUs: quietLab.untilUs }
-  expect(printScript(shrinkCommands(quietLab, choice, 'duplicate-applied'))).toBe(
+  expect(formatScript(shrinkCommands(quietLab, choice, 'duplicate-applied'))).toBe(
     'write(alice x)@710 drop(reply to alice)@when(sent reply to alice)',
   )
 })

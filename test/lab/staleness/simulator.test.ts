@@ -48,7 +48,7 @@ describe('the simulated quorum protocol', () => {
     const commands = parseScript(`write(alice x 1)@1 read(bob x)@when(alice ok)+${tMs - 1}`, lab.names)
     let fresh = 0
     for (let seed = 1; seed <= RUNS; seed++) {
-      const run = runLab(lab, { seed, commands }, { findings: [], incrementalChecks: false })
+      const run = runLab(lab, { seed, commands }, { findings: [], tracksGoalsAndLinearizability: false })
       const read = run.history.find(({ kind }) => kind === 'read')
       expect(read?.outcome).toBe('ok')
       if (read?.output === 1) fresh++

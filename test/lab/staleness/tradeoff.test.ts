@@ -54,7 +54,8 @@ const simulated = (write: string): { readonly stale: number; readonly waitMs: nu
   const histories = Array.from(
     { length: RUNS },
     (_, seed) =>
-      runLab(lab, { seed, settings: { write }, commands }, { incrementalChecks: false, findings: [] }).history,
+      runLab(lab, { seed, settings: { write }, commands }, { tracksGoalsAndLinearizability: false, findings: [] })
+        .history,
   )
   const took = (kind: string): readonly number[] =>
     histories

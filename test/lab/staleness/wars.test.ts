@@ -14,7 +14,7 @@ import {
   stalenessReport,
 } from '../../../src/lab/staleness/trials.ts'
 import { runStalenessTrials, type WarsLatencies, type WarsModel } from '../../../src/lab/staleness/wars.ts'
-import { sampleFromUniformMs } from '../../../src/sim/distribution.ts'
+import { sampleDistributionMs } from '../../../src/sim/distribution.ts'
 import type { Distribution } from '../../../src/sim/spec.ts'
 
 const reportOf = (store: WarsModel, count = 50_000): StalenessReport =>
@@ -129,7 +129,7 @@ describe('a table of quantiles', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 0xffffffff }), word => {
         for (const table of tables) {
-          const exact = Math.max(0, sampleFromUniformMs(table.distribution, (word + 0.5) / 0x100000000))
+          const exact = Math.max(0, sampleDistributionMs(table.distribution, (word + 0.5) / 0x100000000))
           expect(Math.abs(sampleFromTableMs(table, word) - exact)).toBeLessThanOrEqual(0.001 * exact)
         }
       }),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { createLabRunner, labOf } from '../../../src/course/loading/lab-runner.ts'
+import { createLabValidator, labOf } from '../../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobSettings } from '../../../src/lab/language/knob-text.ts'
@@ -16,7 +16,7 @@ const storyOf = (lesson: string, script: string, knobs = ''): readonly StoryLine
   const definition = loadLab(
     { file, text: readFileSync(file, 'utf8') },
     { id: lesson, title: lesson },
-    createLabRunner(),
+    createLabValidator(),
   )
   const lab = labOf(definition)
   const choice = { settings: parseKnobSettings(knobs, lab.names), commands: parseScript(script, lab.names) }

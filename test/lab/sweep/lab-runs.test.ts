@@ -3,7 +3,7 @@ import { parseScript } from '../../../src/lab/language/script-text.ts'
 import {
   findingProportions,
   latencyPercentilesOf,
-  mergeRunResults,
+  mergeSeedSweepResults,
   nonLinearizableProportion,
   runSeedBatch,
 } from '../../../src/lab/sweep/lab-runs.ts'
@@ -30,7 +30,7 @@ describe('many runs of a lab', () => {
 
   it('are the same in one piece and in many', () => {
     const whole = runSeedBatch(raftLab, choice, 0, 9)
-    const parts = mergeRunResults(runSeedBatch(raftLab, choice, 4, 5), runSeedBatch(raftLab, choice, 0, 4))
+    const parts = mergeSeedSweepResults(runSeedBatch(raftLab, choice, 4, 5), runSeedBatch(raftLab, choice, 0, 4))
     expect(findingProportions(parts)).toEqual(findingProportions(whole))
     expect(latencyPercentilesOf(parts.readMs)).toEqual(latencyPercentilesOf(whole.readMs))
     expect(parts.verdicts).toEqual(whole.verdicts)

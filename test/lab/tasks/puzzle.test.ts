@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { createLabRunner, labOf } from '../../../src/course/loading/lab-runner.ts'
+import { createLabValidator, labOf } from '../../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
 import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -8,7 +8,7 @@ import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { puzzleErrors } from '../../../src/lab/tasks/check-puzzle.ts'
 import { canNeverHoldAgain } from '../../../src/lab/tasks/unreachable-goal.ts'
 
-const read = file => loadLab({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabRunner())
+const read = file => loadLab({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabValidator())
 const shop = read('lessons/start/one-click/puzzle.yaml')
 const days = read('test/trial-course/trial/again/puzzle.yaml')
 const troubles = (lab, change, letters = lab === shop ? 'w p k d' : 'r o') =>

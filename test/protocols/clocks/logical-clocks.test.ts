@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { PHONE_OWNERS, writePairsOf } from '../../../src/course/generated/conversation.ts'
 import { runForQuestion } from '../../../src/course/generated/run-for-question.ts'
 import { SeededRandom } from '../../../src/course/generated/seeded-random.ts'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { type LaneEvent, laneEvents } from '../../../src/lab/story/lane-events.ts'
 
 const phones = (clock: string, network = {}) =>

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { nodeId, requestId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import type { OperationKind } from '../../../src/kernel/operation.ts'
-import { applyCommand, type KvCommand, type KvMachineState } from '../../../src/protocols/shared/kv-machine.ts'
+import { executeAtMostOnce, type KvCommand, type KvMachineState } from '../../../src/protocols/shared/kv-machine.ts'
 
 /** A machine, and a way to give it commands: by client and number, or without a session. */
 const machine = () => {
@@ -12,7 +12,7 @@ const machine = () => {
     index += 1
     const op = requestId(nodeId('alice'), index)
     const session: KvCommand['session'] = from === undefined ? null : { client: nodeId(from[0]), seq: from[1] }
-    const result = applyCommand(state, { op, kind, key, input, session }, { term: 1, index }, () => {})
+    const result = executeAtMostOnce(state, { op, kind, key, input, session }, { term: 1, index }, () => {})
     return result.is === 'expired' ? 'expired' : result.output
   }
   const values = () => Object.fromEntries(Object.entries(state.values).map(([key, { value }]) => [key, value]))

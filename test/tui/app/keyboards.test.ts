@@ -61,7 +61,7 @@ it('a pasted lock code opens the page, and a wrong one says so', () => {
   const file = join(mkdtempSync(join(tmpdir(), 'lock-')), 'locked.yaml')
   writeFileSync(file, `title: L\nlessons: [{ lesson: ${lesson}, locked: [1] }]`)
   const trial = new Trial(resolveChosenCourse(file, course)).openLesson(lesson)
-  const [{ code, title }] = trial.lesson.lesson.pages
+  const [{ unlockCode: code, title }] = trial.lesson.lesson.pages
   const after = text => trial.send({ type: 'paste', text }).rows.join('\n')
   expect(after('q000')).toContain('is not the code')
   expect(trial.model.workshop.acceptedUnlockCodes).toEqual([])

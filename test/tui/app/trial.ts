@@ -2,7 +2,7 @@ import { galleryDemoInputs } from '../../../src/course/catalogue/gallery.ts'
 import { findLab } from '../../../src/course/labs/labs.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { NewProgressEvent, ProgressEvent } from '../../../src/course/learner/progress-event.ts'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import type { Route, RoutePage } from '../../../src/course/route/route.ts'
@@ -166,7 +166,7 @@ export class Trial {
           type: 'lesson-loaded',
           lesson,
           lab: labOf(lesson.lab),
-          shouldOpen: effect.shouldShow ?? true,
+          shouldShow: effect.shouldShow ?? true,
           page: effect.page,
           route: effect.route,
         })

@@ -85,11 +85,11 @@ const withRecording = (count, scenes = []) => {
     atUs: at * 1000,
     kind: 'machine',
     text: `step ${at}`,
-    foldedText: `step ${at}`,
+    summaryText: `step ${at}`,
     line: null,
     machine: null,
     envelope: null,
-    message: null,
+    messageBody: null,
   }))
   const replays = [{ ...replay, steps, clusterStates: [replay.clusterStates[0], ...scenes] }]
   return judged(new Trial(course), { verdict: { ...failed, replays } })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { createLabRunner, labOf } from '../../../src/course/loading/lab-runner.ts'
+import { createLabValidator, labOf } from '../../../src/course/loading/lab-validator.ts'
+import { readLessonFiles } from '../../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/course/loading/load-lesson.ts'
-import { readLessonFiles } from '../../../src/course/loading/parse-course.ts'
 import { goalErrors } from '../../../src/lab/tasks/goal.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -40,7 +40,7 @@ predictions:
 
 const lessonWith = (pages, more = {}) => {
   const lesson = { ...files.lesson, text: files.lesson.text.replace(/^## .*/ms, pages) }
-  return loadLesson({ ...files, lesson, lab: { ...files.lab, text: LAB }, ...more }, createLabRunner())
+  return loadLesson({ ...files, lesson, lab: { ...files.lab, text: LAB }, ...more }, createLabValidator())
 }
 const open = pages => new Trial({ ...course, lesson: () => lessonWith(pages) }).openLesson(ID)
 const goal = (start = '') => open(`## Goal\ngoal: once\nkeys: w k r i\nstart: ${start}\n`)

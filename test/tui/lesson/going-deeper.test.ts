@@ -63,7 +63,9 @@ it.each([
   writeFileSync(file, `{ title: Monday, lessons: [{ lesson: ${ID}, ${entry} }] }`)
   const lesson = resolveChosenCourse(file, readCourse(place)).lesson(ID)
   expect(pageTimes(lesson, []).map(({ page }) => page.number)).toEqual(numbers)
-  expect(lesson.pages.filter(({ code }) => code).some(({ id }) => id === 'aside')).toBe(entry === 'locked: [2]')
+  expect(lesson.pages.filter(({ unlockCode }) => unlockCode).some(({ id }) => id === 'aside')).toBe(
+    entry === 'locked: [2]',
+  )
 })
 
 it('the index refuses a concept that is off the main way', () => {

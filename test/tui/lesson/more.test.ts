@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { maxProseRows } from '../../../src/tui/prose/prose.tsx'
 import { layoutOf, MIN_TERMINAL_SIZE } from '../../../src/tui/screen/layout.ts'
 import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'
@@ -25,7 +25,7 @@ it('a long "More" scrolls beside the picture', () => {
     type: 'lesson-loaded',
     lesson,
     lab: labOf(lesson.lab),
-    shouldOpen: true,
+    shouldShow: true,
   })
   const stage = (): readonly string[] => trial.rows.slice(2, -3).map(row => row.slice(34).trimEnd())
   const words = (): string => trial.rows.map(row => row.slice(0, 32).trim()).join(' ')

@@ -55,12 +55,12 @@ export const saidBy = (trial: Trial): readonly string[] => {
     if (task.isShowingExplanation) return [puzzle.why.works, puzzle.why.tempting, puzzle.why.production]
     return [
       ...page.blocks.flatMap(phrasesOf),
-      ...[puzzle, ...puzzle.steps, ...puzzle.scenarios].map(({ description }) => description),
+      ...[puzzle, ...puzzle.parts, ...puzzle.scenarios].map(({ description }) => description),
     ]
   }
   const asks =
     task.kind === 'goal'
-      ? task.goals.flatMap(goal => [goal.description, ...goal.steps.map(({ description }) => description)])
+      ? task.goals.flatMap(goal => [goal.description, ...goal.parts.map(({ description }) => description)])
       : task.kind === 'predict'
         ? task.prediction.options.map(({ say }) => say)
         : task.kind === 'answer'

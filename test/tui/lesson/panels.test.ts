@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Lesson } from '../../../src/course/lesson/lesson.ts'
 import { resolveStageReferences } from '../../../src/course/lesson/stage-links.ts'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { findPageProblems } from '../../../src/tui/lesson/page-problems.tsx'
 import { proseLines } from '../../../src/tui/prose/prose-lines.ts'
 import type { Size } from '../../../src/tui/screen/layout.ts'
@@ -31,7 +31,7 @@ const open = (show: string, size?: Size): Trial => {
     type: 'lesson-loaded',
     lesson,
     lab: labOf(lesson.lab),
-    shouldOpen: true,
+    shouldShow: true,
   })
 }
 const SIGNS = { words: /They lose/, map: /[┌╭]/, panel: /the load ─/, story: /what happened/, terms: /glossary ─/ }

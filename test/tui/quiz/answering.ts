@@ -2,7 +2,7 @@ import { currentQuizItem, type QuizState } from '../../../src/tui/quiz/quiz-stat
 import type { Trial } from '../app/trial.ts'
 
 export const quizOf = ({ screen }: Trial): QuizState | null => {
-  if (screen.kind === 'quiz') return screen.state.quiz
+  if (screen.kind === 'quiz') return screen.state.currentQuestion
   return screen.kind === 'lesson' && screen.state.task.kind === 'questions' ? screen.state.task.quiz : null
 }
 

@@ -12,8 +12,8 @@ const squeezed = (text: string) => text.replace(/\s/g, '')
 test.each(course.index.tracks)('the questions of $id that are on no page fit at 80x24', track => {
   const questions = [
     ...(track.quizItems ?? []).map(item => ({ lesson: track.id, item })),
-    ...track.lessons.flatMap(({ id, predictions }) =>
-      predictions.map(one => ({ lesson: id, item: predictionQuestionId(one) })),
+    ...track.lessons.flatMap(({ id, predictionIds }) =>
+      predictionIds.map(one => ({ lesson: id, item: predictionQuestionId(one) })),
     ),
   ]
   const cutOff = questions.filter(question => {

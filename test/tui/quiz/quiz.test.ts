@@ -21,7 +21,7 @@ const LESSON = 'trial/letters'
 
 const textOf = (trial: Trial) => trial.rows.join('\n')
 const quizOf = ({ screen }: Trial) => {
-  if (screen.kind === 'quiz') return screen.state.quiz
+  if (screen.kind === 'quiz') return screen.state.currentQuestion
   return screen.kind === 'lesson' && screen.state.task.kind === 'questions' ? screen.state.task.quiz : null
 }
 const KEYS = { single: '1', multiple: '1 enter', order: '1 2 3 4 5 6', number: '1 enter' }
@@ -110,8 +110,8 @@ test('a faulty standalone question is refused with its place', () => {
 })
 
 test('a question that names no page opens its lesson at the first, and a wrong name is refused with its place', () => {
-  const { taughtOn } = course.index.tracks[0].lessons.find(({ id }) => id === LESSON)!
-  expect(taughtOn[course.lesson(LESSON).quiz.find(({ kind }) => kind === 'single')!.id].position).toBe(1)
+  const { teachingPageByQuestion } = course.index.tracks[0].lessons.find(({ id }) => id === LESSON)!
+  expect(teachingPageByQuestion[course.lesson(LESSON).quiz.find(({ kind }) => kind === 'single')!.id].position).toBe(1)
   expect(() => withQuestions({ ...loop, page: 'letters' })).toThrow(/quiz.yaml:1.*write LESSON\/PAGE/)
   expect(() => withQuestions({ ...loop, page: 'letters/nowhere' })).toThrow(/quiz.yaml:1.*no page "nowhere"/)
   const file = join(folder, 'trial', 'again', 'quiz.yaml')

@@ -7,7 +7,7 @@ import type { Certainty } from '../../../src/course/quiz/grade.ts'
 import { dayNumberOf, pickReviewQuestions } from '../../../src/course/review/due.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { menuViewOf } from '../../../src/tui/home/menus.ts'
-import { isLastPageOfSection } from '../../../src/tui/lesson/lesson-state.ts'
+import { endsMainPathOrLesson } from '../../../src/tui/lesson/lesson-state.ts'
 import { lessonIdForAnswer } from '../../../src/tui/quiz/topic-quiz.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -107,8 +107,8 @@ test('a track ends with what the learner first believed, and then the next track
   const last = course.lesson('start/why-distribute')
   const oneLastPage = { ...last, pages: last.pages.filter(({ id }) => id === 'to-remember') }
   const { lab } = trial.openLesson(last.id).lesson
-  trial.press('escape').send({ type: 'lesson-loaded', lesson: oneLastPage, lab, shouldOpen: true })
-  expect(isLastPageOfSection(trial.lesson)).toBe(true)
+  trial.press('escape').send({ type: 'lesson-loaded', lesson: oneLastPage, lab, shouldShow: true })
+  expect(endsMainPathOrLesson(trial.lesson)).toBe(true)
   expect(textOf(trial.press('enter'))).toContain('Next: Looking back')
   const [, believed, known] = textOf(trial.choose('move-on')).split(/You first believed|Now you know/)
   expect(believed).toContain(said.slice(0, 20))

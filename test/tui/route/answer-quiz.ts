@@ -6,11 +6,11 @@ const KEYS = { number: '4 enter 2', multiple: '1 enter 2' } as Record<string, st
 export const answerQuiz = (trial: Trial): number => {
   let count = 0
   for (let steps = 0; steps < 100 && trial.screen.kind === 'quiz'; steps++) {
-    const { quiz } = trial.screen.state
-    if (quiz === null) trial.press('escape')
-    else if (quiz.feedback !== null) trial.press('enter')
+    const { currentQuestion } = trial.screen.state
+    if (currentQuestion === null) trial.press('escape')
+    else if (currentQuestion.feedback !== null) trial.press('enter')
     else {
-      trial.press(KEYS[quiz.question.form] ?? '1 2')
+      trial.press(KEYS[currentQuestion.question.form] ?? '1 2')
       count++
     }
   }

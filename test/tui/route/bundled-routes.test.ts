@@ -34,7 +34,7 @@ const longestAnswer = ({ lesson: { task } }: Trial): number => {
 const textOf = (id: string): string => {
   const stops = course.index.routes.find(route => route.id === id)?.stops ?? []
   const pages = stops.flatMap(({ lesson, shownPages }) =>
-    course.lesson(lesson).pages.filter(page => shownPages.some(part => part.page === page.id)),
+    course.lesson(lesson).pages.filter(page => shownPages.some(part => part.pageId === page.id)),
   )
   return JSON.stringify([stops.map(({ title }) => title), pages.map(({ blocks }) => blocks)]).toLowerCase()
 }
@@ -77,7 +77,7 @@ describe.each(course.index.routes)('the route $id', route => {
 
   it('asks only about lessons that it visits', () => {
     const visited = route.stops.flatMap(({ lesson }) => [lesson, lesson.split('/')[0]])
-    expect(route.questions.filter(({ lesson }) => !visited.includes(lesson))).toEqual([])
+    expect(route.questions.filter(({ ownerId }) => !visited.includes(ownerId))).toEqual([])
   })
 })
 
@@ -99,5 +99,5 @@ it('the course ends as the essentials do', () => {
   const closing = course.lesson(last?.id ?? '').pages.filter(({ optional }) => !optional)
   const ids = ['seven-things-to-take-away', 'further-reading']
   expect(closing.slice(-2).map(({ id }) => id)).toEqual(ids)
-  expect(course.index.routes[0]?.stops.at(-1)?.shownPages.map(({ page }) => page)).toEqual(ids)
+  expect(course.index.routes[0]?.stops.at(-1)?.shownPages.map(({ pageId }) => pageId)).toEqual(ids)
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { createRunningLab, withSession } from '../../../src/tui/stage/running-lab.ts'

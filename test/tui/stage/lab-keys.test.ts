@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { onLabKey, onRunControlKey } from '../../../src/tui/stage/lab-keys.ts'
-import { createRunningLab, type RunningLab, stepLab } from '../../../src/tui/stage/running-lab.ts'
+import { createRunningLab, type RunningLab, stepToVisibleEvent } from '../../../src/tui/stage/running-lab.ts'
 import { quietLab, raftLab, registry } from '../../lab/mini-labs.ts'
 
 /** Alice's write, step by step until she has her answer. */
 const answered = (): RunningLab => {
   let lab = onLabKey(withLeader(), 'w').running
-  while (lab.session.history[0]?.returnedUs === null) lab = stepLab(lab, 1)
+  while (lab.session.history[0]?.returnedUs === null) lab = stepToVisibleEvent(lab, 1)
   return lab
 }
 
@@ -26,7 +26,7 @@ it('stays where it is when a step finds nothing more to see', () => {
   let before = null
   while (before !== lab.session) {
     before = lab.session
-    lab = stepLab(lab, 1)
+    lab = stepToVisibleEvent(lab, 1)
   }
   expect(lab.session.nowUs).toBeLessThan(2_000_000)
 })

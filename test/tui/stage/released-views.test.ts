@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parsePages, type ViewName } from '../../../src/course/lesson/page.ts'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { createRunningLab } from '../../../src/tui/stage/running-lab.ts'
 import { layOutStage } from '../../../src/tui/stage/stage.ts'
@@ -31,7 +31,7 @@ test.each([
 ])('at %ix%i, every combination of released views shows what it did, once', (columns, rows) => {
   for (let bits = 0; bits < 2 ** WORDS.length; bits++) {
     const views = viewsOf(WORDS.filter((_, at) => (bits >> at) & 1).join(' '))
-    const shown = layOutStage(running, layoutOf({ columns, rows }), { views }).map(({ panel }) => panel.kind)
+    const shown = layOutStage(running, layoutOf({ columns, rows }), { views }).map(({ panel }) => panel.section)
     expect(
       shown.filter(name => released(views).includes(name)),
       views.join(' '),

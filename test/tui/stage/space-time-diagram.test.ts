@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { labOf } from '../../../src/course/loading/lab-runner.ts'
+import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { spaceTimeViewOfRun } from '../../../src/tui/stage/lanes-of-run.ts'

@@ -124,7 +124,7 @@ describe('in the room', () => {
     const trial = at(undefined, 'participant', course).press('backspace')
     expect(trial.lesson.page).toBe(2)
     expect(screen(trial.press('enter 0 0 0 enter'))).toContain('Wait here')
-    trial.press([...(course.lesson(LESSON).pages[6]?.code ?? '')].join(' '))
+    trial.press([...(course.lesson(LESSON).pages[6]?.unlockCode ?? '')].join(' '))
     expect(trial.press('1 V 1 space').play().lesson.page).toBe(7)
     expect(trial.press('enter').screen.kind).toBe('track-recap')
     expect(() => workshop('pages: [30]')).toThrow(/monday.yaml:3:\d+: .* has no page 30/)

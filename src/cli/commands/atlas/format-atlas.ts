@@ -1,6 +1,6 @@
 import {
   type AtlasExperiment,
-  formatExperimentResult,
+  formatExperimentResponse,
   runFaultFreeExperiment,
   runPartitionExperiment,
 } from '../../../course/atlas/experiment.ts'
@@ -32,7 +32,7 @@ const presetLines = (preset: AtlasPreset): readonly string[] => {
   const rows = results.map((result, index) => [
     result.phase === results[index - 1]?.phase ? '' : result.phase,
     result.request,
-    formatExperimentResult(result),
+    formatExperimentResponse(result),
   ])
   return [
     ...section(`${lab.title} (${label})`, says),
@@ -86,7 +86,7 @@ const systemListLines = (atlas: readonly AtlasSystem[]): readonly string[] => [
 
 const experimentJson = ({ session, results }: AtlasExperiment) => ({
   code: session.runCode(),
-  results: results.map(({ phase, request, gets, tookMs }) => ({ phase, request, gets, tookMs })),
+  results: results.map(({ phase, request, responseText, tookMs }) => ({ phase, request, gets: responseText, tookMs })),
 })
 
 const systemJson = ({ mentionedAs: _, presets, ...system }: AtlasSystem) => ({

@@ -1,6 +1,6 @@
 import type { ProgressEvent } from '../../../course/learner/progress-event.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { labOf } from '../../../course/loading/lab-runner.ts'
+import { labOf } from '../../../course/loading/lab-validator.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
 import { type ResolvedQuizItem, resolveQuizItem, resolveQuizItems } from '../../../tui/quiz/resolved-items.ts'

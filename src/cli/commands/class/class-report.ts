@@ -70,7 +70,7 @@ const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress 
   const recorded = lessonProgress(progress, lesson.id)
   const page = recorded.page ?? recorded.excerptPage
   const last = numberedPages(lesson).at(-1)?.id ?? ''
-  const reachedEnd = lesson.isShortened && (recorded.excerptPage === last || recorded.pagesRead.includes(last))
+  const reachedEnd = lesson.isExcerpt && (recorded.excerptPage === last || recorded.pagesRead.includes(last))
   return {
     ...recorded,
     page,

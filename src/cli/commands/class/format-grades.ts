@@ -1,5 +1,5 @@
 import { relative } from 'node:path'
-import { type Exercise, exerciseFileName } from '../../../course/exercises/exercise.ts'
+import { type Exercise, exerciseFileStem } from '../../../course/exercises/exercise.ts'
 import { formatCodeError } from '../../../exercise/code/code-error.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { plainText } from '../../../tui/line.ts'
@@ -17,7 +17,7 @@ const MIN_OUTCOME_COLUMNS = 40
 
 const describeOutcome = ({ status, runs, rules, error }: Grade, exercise: Exercise, folder: string): string => {
   if (error !== null) return formatCodeError({ ...error, file: relative(folder, error.file) })
-  if (status === 'missing') return `There is no ${exerciseFileName(exercise)}.ts or .js.`
+  if (status === 'missing') return `There is no ${exerciseFileStem(exercise)}.ts or .js.`
   if (status === 'untouched') return 'The file is still the starter.'
   if (rules === null) return 'Grading was stopped before a verdict.'
   const violations = rules.flatMap(({ id, broken }) => (broken === 0 ? [] : `"${id}" in ${broken}`))

@@ -2,7 +2,7 @@ import { CODE_ERROR_RULE, type ExerciseSummary } from '../../../course/exercises
 import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../course/incidents/incident.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { labOf } from '../../../course/loading/lab-runner.ts'
+import { labOf } from '../../../course/loading/lab-validator.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
 

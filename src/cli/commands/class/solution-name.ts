@@ -1,5 +1,5 @@
 import { parse } from 'node:path'
-import { type Exercise, exerciseFileName } from '../../../course/exercises/exercise.ts'
+import { type Exercise, exerciseFileStem } from '../../../course/exercises/exercise.ts'
 import { hasExtension } from '../../../files/list-files.ts'
 import { normaliseStudentName } from '../../workshop/names-from-paths.ts'
 
@@ -20,7 +20,7 @@ export interface ParsedFileName {
 }
 
 /** The names by which a submitted file may refer to an exercise: the exercise's file name and its id. */
-export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerciseFileName(exercise), exercise.id]
+export const exerciseNamesOf = (exercise: Exercise): readonly string[] => [exerciseFileStem(exercise), exercise.id]
 
 /**
  * Matches the files that accompany a solution: tests, type declarations, backups (pay-once.old-1.ts), and the files

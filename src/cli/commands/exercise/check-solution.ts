@@ -3,7 +3,7 @@ import { formatCodeError, UnusableCodeError } from '../../../exercise/code/code-
 import { DEFAULT_JUDGE_SEED, type ExerciseVerdict, PENDING_VERDICT } from '../../../exercise/judge/verdict.ts'
 import type { JudgingSetup } from '../../../exercise/judging-setup.ts'
 import { runJudgeJob } from '../../../exercise/process/run-job.ts'
-import { foldedStoryOf } from '../../../exercise/replay/folded-story.ts'
+import { summaryRowsOf } from '../../../exercise/replay/summary-rows.ts'
 import { type ExerciseRecording, formatReplayStep, type ReplayStep } from '../../../exercise/run/recording.ts'
 import { readSolution } from '../../../exercise/workspace.ts'
 import { formatCount } from '../../../kernel/plural.ts'
@@ -65,7 +65,7 @@ const resultOf = (
     ? {
         rule: replay.rule,
         steps: replay.steps.filter(({ kind }) => kind !== 'change').map(jsonStep),
-        story: foldedStoryOf(replay).map(jsonStep),
+        story: summaryRowsOf(replay).map(jsonStep),
         swallowed: replay.swallowedError,
         command: watchCommandLine(setup, lessons),
       }
@@ -78,8 +78,8 @@ const abridge = (lines: readonly string[], atEachEnd: number): readonly string[]
 }
 
 const storyLines = (replay: ExerciseRecording): readonly string[] => {
-  const story = foldedStoryOf(replay)
-  const times = story.map(({ atUs, step }) => (step === null ? '' : formatUsAsSeconds(atUs, 3)))
+  const story = summaryRowsOf(replay)
+  const times = story.map(({ atUs, stepIndex }) => (stepIndex === null ? '' : formatUsAsSeconds(atUs, 3)))
   const width = Math.max(8, ...times.map(time => time.length + 1))
   return story.map((storyStep, index) => `${times[index]?.padStart(width)}  ${formatReplayStep(storyStep)}`)
 }

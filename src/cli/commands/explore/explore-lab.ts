@@ -4,12 +4,12 @@ import type { InterruptibleWork } from '../../../check/interruptible-work.ts'
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
-import type { InterleavingCounts } from '../../../lab/explore/count-orders.ts'
+import type { InterleavingCounts } from '../../../lab/explore/count-interleavings.ts'
 import { countLabInterleavings, explore, shortenCounterexample } from '../../../lab/explore/explore.ts'
 import { describeMissingRequests } from '../../../lab/explore/missing-requests.ts'
 import { requestsToInterleave, searchStartUs } from '../../../lab/explore/requests.ts'
 import { INJECTABLE_FAULTS, type InjectableFault } from '../../../lab/explore/transitions.ts'
-import { printScript } from '../../../lab/language/script-text.ts'
+import { formatScript } from '../../../lab/language/script-text.ts'
 import { runLab } from '../../../lab/run/run-lab.ts'
 import type { RunInputs } from '../../../lab/run/run-state.ts'
 import { startRun } from '../../../lab/run/start-run.ts'
@@ -119,12 +119,12 @@ const replayCounterexample = (lab: Lab, inputs: RunInputs, finding: FindingName)
     findings: [finding],
     trace: true,
     collectsDisplayData: true,
-    incrementalChecks: false,
+    tracksGoalsAndLinearizability: false,
   })
   const occurrence = run.findings.find(isConfirmedAtEndOfRun)
   return {
     code: formatRunCode(lab, { seed, settings, commands, endUs: untilUs === lab.untilUs ? null : untilUs }),
-    commands: printScript(commands),
+    commands: formatScript(commands),
     evidence: occurrence?.evidence ?? '',
     story: run.story.filter(({ atUs }) => atUs <= (occurrence?.atUs ?? 0)),
     trace: run.trace.filter(({ index }) => index <= (occurrence?.atIndex ?? 0)),

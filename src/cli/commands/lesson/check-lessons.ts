@@ -7,5 +7,5 @@ import { findPageProblems } from '../../../tui/lesson/page-problems.tsx'
  * `partsToCheck` with the two rules of the UI: a lab must not bind a reserved key, and a page must fit the screen.
  * `bundled` is the course that ships with netsplit, whose glossary and misconceptions the lessons may use.
  */
-export const listCheckableParts = (folder: string, bundled?: Course): readonly CoursePart[] =>
-  partsToCheck(folder, { reservedKeys, findOverflowingPages: findPageProblems, ...(bundled && { bundled }) })
+export const partsToCheckWithUiRules = (folder: string, bundled?: Course): readonly CoursePart[] =>
+  partsToCheck(folder, { reservedKeys, findPageProblems, ...(bundled && { bundled }) })

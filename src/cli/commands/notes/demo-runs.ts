@@ -4,15 +4,15 @@ import { joinWithAnd } from '../../../kernel/join-words.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { Goal, Lab } from '../../../lab/definition/lab.ts'
 import type { Session } from '../../../lab/session/session.ts'
-import { isGoalReached } from '../../../lab/tasks/goal-steps.ts'
+import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { onLabKey } from '../../../tui/stage/lab-keys.ts'
 import {
   createRunningLab,
+  pauseLab,
   playLab,
   type RunningLab,
   restartLab,
-  stopLab,
   tickLab,
   withSession,
 } from '../../../tui/stage/running-lab.ts'
@@ -37,7 +37,7 @@ const playUntil = (from: RunningLab, untilUs: number): RunningLab => {
   let running: RunningLab = playLab(from)
   for (let ms = 0; ms < MAX_PLAYBACK_MS && running.playing && running.session.nowUs < untilUs; ms += FRAME_MS)
     running = tickLab(running, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
-  return stopLab(running)
+  return pauseLab(running)
 }
 
 interface KeyPress {

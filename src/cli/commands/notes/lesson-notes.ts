@@ -4,7 +4,7 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ViewName } from '../../../course/lesson/page.ts'
 import type { Block, Inline } from '../../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../../course/lesson/summary-page.ts'
-import { labOf } from '../../../course/loading/lab-runner.ts'
+import { labOf } from '../../../course/loading/lab-validator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import {
@@ -121,7 +121,7 @@ const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[
         task.goals.flatMap((goal, index) => [
           ...goalBlocks(goal),
           ...(pictures[index] ?? []),
-          ...(goal.reason === null ? [] : [paragraphBlock(goal.reason)]),
+          ...(goal.successExplanation === null ? [] : [paragraphBlock(goal.successExplanation)]),
         ]),
       )
     case 'questions': {

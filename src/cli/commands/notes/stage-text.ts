@@ -41,9 +41,9 @@ export const renderPanelsAsText = (
     fullStory.lines.length
   const story = isLong ? { ...fullStory, title: `${fullStory.title} (excerpt)` } : fullStory
   return layOutStage(running, LAYOUT, { views, story })
-    .filter(({ panel }) => panel.kind !== 'story' || story.lines.length > 0)
+    .filter(({ panel }) => panel.section !== 'story' || story.lines.length > 0)
     .map(({ panel, height }) =>
-      textOf(panel.draw(width, panel.kind === 'story' ? STORY_ROWS + 2 : height, theme), theme),
+      textOf(panel.draw(width, panel.section === 'story' ? STORY_ROWS + 2 : height, theme), theme),
     )
     .filter(text => text !== '')
 }

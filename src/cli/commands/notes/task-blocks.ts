@@ -23,9 +23,9 @@ export const listBlockUnlessEmpty = (items: readonly string[], ordered = false):
 export const withFullStop = (text: string): string => (/[.!?]"?$/.test(text) ? text : `${text}.`)
 
 /** A goal and its steps as blocks for the printed notes, without its tips or solution. */
-export const goalBlocks = ({ description, steps }: Goal): readonly Block[] => [
+export const goalBlocks = ({ description, parts }: Goal): readonly Block[] => [
   labelledParagraph('Goal:', withFullStop(description)),
-  ...listBlockUnlessEmpty(steps.map(step => step.description)),
+  ...listBlockUnlessEmpty(parts.map(step => step.description)),
 ]
 
 /** Blocks for a puzzle's goal, the scenarios in which it must hold, and the allowed keys, without tips or solution. */

@@ -1,5 +1,5 @@
 import { corePageCandidates } from '../../../course/lesson/core-pages.ts'
-import { labOf } from '../../../course/loading/lab-runner.ts'
+import { labOf } from '../../../course/loading/lab-validator.ts'
 import { type Activity, incidentsIn, type PagesActivity } from '../../../course/workshop/activities.ts'
 import { EXERCISE_FOLDER } from '../../../exercise/judging-setup.ts'
 import { formatTable } from '../../format-table.ts'
@@ -45,8 +45,8 @@ const aboutLesson = ({ lesson, pages }: PagesActivity): readonly string[] =>
   pages.length < corePageCandidates(lesson.pages).length ? [] : [wrapParagraph(lesson.about)]
 
 const lessonTasks = ({ lesson, number, pages }: PagesActivity): readonly string[] =>
-  pages.flatMap(({ page: { task, title }, position }) => {
-    const place = `${number}.${position}`
+  pages.flatMap(({ page: { task, title }, displayedNumber }) => {
+    const place = `${number}.${displayedNumber}`
     if (task.kind === 'predict') return checkbox(`${place} Vote: ${title} (first __, second __)`)
     if (task.kind !== 'goal') return []
     return labOf(lesson.lab).goals.flatMap(({ id, description }) =>
@@ -55,13 +55,13 @@ const lessonTasks = ({ lesson, number, pages }: PagesActivity): readonly string[
   })
 
 const puzzleTasks = ({ lesson, pages }: PagesActivity): readonly string[] => {
-  const { steps = [], scenarios = [] } = (lesson.puzzle && labOf(lesson.puzzle).puzzle) || {}
+  const { parts = [], scenarios = [] } = (lesson.puzzle && labOf(lesson.puzzle).puzzle) || {}
   return [
     ...pages.flatMap(({ page }) => plainParagraphsOf(page.blocks).map(text => wrapParagraph(text))),
     ...scenarios.map(({ description }, index) => wrapParagraph(description, `  Day ${index + 1}: `)),
-    ...steps.map(({ description }) => {
+    ...parts.map(({ description }) => {
       const dayLabels = scenarios.flatMap(({ goal }, index) =>
-        goal.steps.some(step => step.description === description) ? `day ${index + 1}` : [],
+        goal.parts.some(step => step.description === description) ? `day ${index + 1}` : [],
       )
       return checkbox(
         dayLabels.length > 0 && dayLabels.length < scenarios.length

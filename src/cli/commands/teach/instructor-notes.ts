@@ -1,4 +1,4 @@
-import { labOf } from '../../../course/loading/lab-runner.ts'
+import { labOf } from '../../../course/loading/lab-validator.ts'
 import { type PagesActivity, totalMinutes } from '../../../course/workshop/activities.ts'
 import type { WorkshopSlot } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
@@ -54,17 +54,17 @@ const notesOnPages = (
   { lesson, number, pages, at }: PagesActivity & WorkshopSlot,
   { misconceptions }: WorkshopContext,
 ): readonly string[] =>
-  pages.map(({ page, position, minutes }, index) =>
+  pages.map(({ page, displayedNumber, minutes }, index) =>
     [
       wrapParagraph(
-        `Page ${number}.${position}: ${page.title} (${ACTIVITY_BY_TASK[page.task.kind]}, ${minutes} min) [${page.id}]`,
+        `Page ${number}.${displayedNumber}: ${page.title} (${ACTIVITY_BY_TASK[page.task.kind]}, ${minutes} min) [${page.id}]`,
         `${formatWorkshopTime(at + totalMinutes(pages.slice(0, index)))}  `,
       ),
-      ...(page.code && page.code !== pages[index - 1]?.page.code
+      ...(page.unlockCode && page.unlockCode !== pages[index - 1]?.page.unlockCode
         ? [
             formatNote([
               'Locked',
-              `The code is ${page.code}. Call it out when everybody has arrived, and again for anybody who joins later.`,
+              `The code is ${page.unlockCode}. Call it out when everybody has arrived, and again for anybody who joins later.`,
             ]),
           ]
         : []),

@@ -2,7 +2,7 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { questionsOn } from '../../../course/lesson/main-path.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import { type Block, blockTexts } from '../../../course/lesson/prose.ts'
-import { labOf } from '../../../course/loading/lab-runner.ts'
+import { labOf } from '../../../course/loading/lab-validator.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import { shuffle } from '../../../course/quiz/shuffle.ts'
@@ -26,8 +26,8 @@ export const plainParagraphsOf = (blocks: readonly Block[]): readonly string[] =
 const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null): readonly InstructorNote[] => [
   [
     'Goal',
-    goal.steps.length > 0
-      ? `${goal.description}: ${goal.steps.map(({ description }) => description).join('; ')}.`
+    goal.parts.length > 0
+      ? `${goal.description}: ${goal.parts.map(({ description }) => description).join('; ')}.`
       : goal.description,
   ],
   ...tipNotes(goal.tips),

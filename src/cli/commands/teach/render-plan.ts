@@ -11,10 +11,10 @@ const remarksOn = (slot: WorkshopSlot): readonly string[] => {
   const votes = pages.filter(({ page }) => page.task.kind === 'predict').length
   const measured = pages.filter(({ isMeasured }) => isMeasured).length
   return [
-    ...(slot.lesson.isShortened ? ['shortened'] : []),
+    ...(slot.lesson.isExcerpt ? ['shortened'] : []),
     ...(votes > 0 ? [formatCount(votes, 'vote')] : []),
     ...(measured > 0 ? [measured === pages.length ? 'measured' : 'partly measured'] : []),
-    ...new Set(pages.flatMap(({ page }) => (page.code ? `code ${page.code}` : []))),
+    ...new Set(pages.flatMap(({ page }) => (page.unlockCode ? `code ${page.unlockCode}` : []))),
   ]
 }
 
@@ -38,7 +38,7 @@ const describeSelection = ({ slots, leftOut, minutesToCoverAllLessons }: Worksho
     ...(puzzles > 0 ? [formatCount(puzzles, 'puzzle')] : []),
   ]
   const sentences = [
-    ...(slots.some(slot => 'pages' in slot && slot.lesson.isShortened)
+    ...(slots.some(slot => 'pages' in slot && slot.lesson.isExcerpt)
       ? ['A shortened lesson does not count as finished, so people can take it in full later.']
       : []),
     ...(missing.length > 0 ? [`There is no time for ${missing.join('; ')}.`] : []),

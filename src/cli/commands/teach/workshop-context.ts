@@ -1,4 +1,4 @@
-import { labOf } from '../../../course/loading/lab-runner.ts'
+import { labOf } from '../../../course/loading/lab-validator.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import type { Activity, PagesActivity } from '../../../course/workshop/activities.ts'
 import type { WorkshopPlan, WorkshopSlot } from '../../../course/workshop/plan.ts'
@@ -35,7 +35,7 @@ export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): str
  */
 export const goToInputFor = (activity: Activity): string =>
   'pages' in activity
-    ? `${activity.number}.${activity.pages[0]?.position}`
+    ? `${activity.number}.${activity.pages[0]?.displayedNumber}`
     : activity.kind === 'exercise'
       ? `e${activity.number}`
       : ''
@@ -47,7 +47,7 @@ export const goToInputFor = (activity: Activity): string =>
 export const exampleGoToInput = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
   const lesson = slots.find((slot): slot is PagesActivity & WorkshopSlot => 'pages' in slot)
   if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }
-  const page = lesson.pages.slice(0, 5).at(-1)?.position
+  const page = lesson.pages.slice(0, 5).at(-1)?.displayedNumber
   return { place: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }
 }
 
@@ -55,7 +55,7 @@ export const exampleGoToInput = ({ slots }: WorkshopPlan): { readonly place: str
 export const activityTitle = (activity: Activity): string => {
   switch (activity.kind) {
     case 'lesson': {
-      const [from, to] = [activity.pages[0]?.position, activity.pages.at(-1)?.position]
+      const [from, to] = [activity.pages[0]?.displayedNumber, activity.pages.at(-1)?.displayedNumber]
       const pages = from === to ? `page ${from}` : `pages ${from}-${to}`
       return activity.isPartialLesson ? `${activity.lesson.title}, ${pages}` : activity.lesson.title
     }

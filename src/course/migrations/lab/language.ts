@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from '../../../kernel/json.ts'
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
-import { printValue, ScriptError } from '../../../lab/language/scanner.ts'
+import { formatScriptValue, ScriptError } from '../../../lab/language/scanner.ts'
 import { parseScript } from '../../../lab/language/script-text.ts'
 
 /**
@@ -27,9 +27,10 @@ const filters = (fields: JsonObject, names: readonly string[]): string =>
   names.map(name => (fields[name] === undefined ? '' : ` ${name} ${fields[name]}`)).join('')
 
 const outcome = (m: JsonObject): string =>
-  `${m.is ?? 'ok'}${m.value === undefined ? '' : ` =${printValue(m.value)}`}${filters(m, ['key', 'from', 'min'])}`
+  `${m.is ?? 'ok'}${m.value === undefined ? '' : ` =${formatScriptValue(m.value)}`}${filters(m, ['key', 'from', 'min'])}`
 
-const pair = (value: Json): string => (Object.entries(value ?? {})[0] ?? []).map(part => printValue(part)).join('=')
+const pair = (value: Json): string =>
+  (Object.entries(value ?? {})[0] ?? []).map(part => formatScriptValue(part)).join('=')
 
 const joinConditions = (parts: Json | undefined, operator: string): string =>
   (Array.isArray(parts) ? parts : []).map(part => `(${migrateCondition(part)})`).join(` ${operator} `)

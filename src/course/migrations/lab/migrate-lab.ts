@@ -17,7 +17,7 @@ export interface MigrationReport {
 }
 
 /** The YAML of a lab in the current format, after any migration. */
-export interface LabSource {
+export interface UnvalidatedLab {
   /** The lab's YAML. Even after a migration, `locate` returns lines of the file as its author wrote it. */
   readonly yaml: YamlFile
   /** Absent if the lab was already in the current format. */
@@ -28,7 +28,7 @@ export interface LabSource {
  * A migrated lab. It also holds the original lab (`legacyLab`), whose goals and predictions are needed to migrate the
  * lesson's pages.
  */
-export interface MigratedLab extends LabSource {
+export interface MigratedLab extends UnvalidatedLab {
   readonly migration: MigrationReport
   readonly legacyLab: LegacyLab
   /** The goals, predictions and claims that were dropped because they need a removed feature, each with the reason. */

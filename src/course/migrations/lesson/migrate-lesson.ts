@@ -5,8 +5,8 @@ import { type FrontMatter, frontMatterSchema } from '../../lesson/front-matter.t
 import type { Lesson } from '../../lesson/lesson.ts'
 import type { Page } from '../../lesson/page.ts'
 import { paragraphBlock } from '../../lesson/prose.ts'
-import type { LabRunner } from '../../loading/lab-runner.ts'
-import { labOf } from '../../loading/lab-runner.ts'
+import type { LabValidator } from '../../loading/lab-validator.ts'
+import { labOf } from '../../loading/lab-validator.ts'
 import type { LessonSource } from '../../loading/lesson-source.ts'
 import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
 import { type MigratedLab, migrateLab } from '../lab/migrate-lab.ts'
@@ -74,10 +74,10 @@ const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson 
  * false. For such a claim, the wrapper returns "(not measured)" and adds an explanation for the learner to `remarks`.
  */
 const measureClaimOrPlaceholder =
-  (labValidator: LabRunner, { legacyLab }: MigratedLab, remarks: Set<string>) =>
+  (labValidator: LabValidator, { legacyLab }: MigratedLab, remarks: Set<string>) =>
   (lab: LabDefinition, claimId: string, statistic: string): number | string => {
     try {
-      return labValidator.measure(lab, claimId, statistic)
+      return labValidator.statisticOfClaim(lab, claimId, statistic)
     } catch (error) {
       const isKnown =
         legacyLab.claims.some(({ id }) => id === claimId) && /^(value|hits|seeds|percent|low|high)\b/.test(statistic)
@@ -109,7 +109,7 @@ export const migrateLesson = (
   frontMatterYaml: YamlFile,
   labFile: YamlFile,
   quiz: YamlFile,
-  labValidator: LabRunner,
+  labValidator: LabValidator,
 ): LessonSource => {
   const { covers, ...written } = validateYaml(frontMatterYaml, legacyFrontMatterSchema)
   const frontMatter: FrontMatter = { ...written, teaches: [] }

@@ -1,9 +1,9 @@
-import type { Label, LabelColour } from '../label.ts'
+import type { Label, Tint } from '../label.ts'
 
 /** One segment of a gauge's bar. */
 export interface GaugePart {
   readonly amount: number
-  readonly tint?: LabelColour | undefined
+  readonly tint?: Tint | undefined
   /** The part's name in the legend. Within a `GaugesShape`, parts with the same name have the same fill pattern. */
   readonly name?: string | undefined
   /** The amount with its unit, such as `1.2 MB`, for the legend and for screen readers. */

@@ -25,7 +25,7 @@ export interface TreeShape {
 export interface BranchElement {
   readonly label: Label
   /** An abandoned element, such as an orphaned block, is drawn hollow and faint. */
-  readonly isDropped?: boolean | undefined
+  readonly isAbandoned?: boolean | undefined
   /** An element with this callout stays visible when its neighbours are collapsed into a count. */
   readonly labelAbove?: Label | undefined
   readonly labelBelow?: Label | undefined
@@ -41,7 +41,7 @@ export interface BranchRow {
   /** The depth of the branch's first element in the tree. The root has depth 0. */
   readonly startDepth: number
   /** Never empty. If `startDepth` is 0, the first is the tree's root, which is drawn as plain text. */
-  readonly nodes: readonly BranchElement[]
+  readonly elements: readonly BranchElement[]
   readonly caption: Label
 }
 

@@ -109,7 +109,7 @@ const elementOf = (
   const mark = merchant ? `${name(merchant.id)} delivers` : isTheft ? 'mined in secret from here on' : undefined
   return {
     label: block.height === 0 ? { text: 'start' } : { text: String(block.height), tint: colourOf(block.miner) },
-    isDropped: !isFollowed,
+    isAbandoned: !isFollowed,
     labelAbove: payees.length === 0 ? undefined : note,
     labelBelow: mark === undefined ? undefined : { text: mark },
   }
@@ -132,7 +132,7 @@ const branchesOf = (
         text: `✗ only ${formatBlockCount(path.at(-1)!)}: abandoned`,
         tint: 'bad',
       },
-      nodes: path.slice(alreadyDrawn).map(block => elementOf(block, followed.has(block), blockchain, pageContext)),
+      elements: path.slice(alreadyDrawn).map(block => elementOf(block, followed.has(block), blockchain, pageContext)),
     }
   })
 }

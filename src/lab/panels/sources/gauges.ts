@@ -2,13 +2,13 @@ import type { Lab } from '../../definition/lab.ts'
 import type { DefinitionPath } from '../../definition/lab-error.ts'
 import type { ChartUnit } from '../../definition/numbers-schema.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseNodes } from '../../definition/resolve-nodes.ts'
+import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import { compileGaugeAmount, type EventIncrement, type GaugeCompileContext } from '../gauge-amount.ts'
-import { CATEGORICAL_COLOURS, colourOfTint } from '../label.ts'
+import { CATEGORICAL_COLOURS, tintFromLabFile } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge, GaugePart } from '../shapes/gauges.ts'
 
@@ -44,14 +44,14 @@ const compileParts = (
   return (run, { colourOf }, totals) => {
     if (definition.parts === undefined) {
       const amount = singleAmount(run, totals)
-      return amount === null ? null : [{ amount, tint: colourOfTint(definition.tint) ?? 'blue' }]
+      return amount === null ? null : [{ amount, tint: tintFromLabFile(definition.tint) ?? 'blue' }]
     }
     return definition.parts.map(({ name, tint }, index) => {
       const amount = sizes?.[index]?.(run, totals) ?? 0
       return {
         name,
         amount,
-        tint: colourOfTint(tint) ?? colourOf(name) ?? CATEGORICAL_COLOURS[index],
+        tint: tintFromLabFile(tint) ?? colourOf(name) ?? CATEGORICAL_COLOURS[index],
         amountText: format(amount, definition.unit),
       }
     })
@@ -120,7 +120,8 @@ export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningT
   const addRunningTotal = (increment: EventIncrement): number => increments.push(increment) - 1
   const rows = definition.gauges.flatMap((gauge, index) => {
     const gaugePath = [...path, 'gauges', index]
-    const nodes = gauge.each === undefined ? [undefined] : parseNodes(gauge.each, lab.names, [...gaugePath, 'each'])
+    const nodes =
+      gauge.each === undefined ? [undefined] : parseFixedNodeSet(gauge.each, lab.names, [...gaugePath, 'each'])
     return nodes.map(node => ({
       node,
       read: compileGauge(gauge, lab, { names: lab.names, wildcardNode: node, addRunningTotal }, gaugePath),

@@ -3,7 +3,7 @@ import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { parseAt } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseNodes } from '../../definition/resolve-nodes.ts'
+import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -99,12 +99,12 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
   path,
 ) => {
   const conditions = new Map(
-    parseNodes(nodes, lab.names, [...path, 'nodes']).map(node => [
+    parseFixedNodeSet(nodes, lab.names, [...path, 'nodes']).map(node => [
       node,
       parseAt([...path, 'knows'], () => parseCondition(knows.replaceAll('*', node), lab.names)),
     ]),
   )
-  const displayName = (node: NodeId): string => lookup(lab.called, node) ?? node
+  const displayName = (node: NodeId): string => lookup(lab.displayNames, node) ?? node
   const describeMessage = ({ from, to, round, informsReceiver, informed }: GossipMessage): string =>
     `Round ${round}: ${displayName(from)} tells ${displayName(to)}, ${informsReceiver ? `so ${informed.length} know` : 'who knew already'}.`
   return {

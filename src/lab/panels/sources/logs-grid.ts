@@ -1,6 +1,6 @@
 import type { LogDetails, LogEntryDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
-import { CATEGORICAL_COLOURS, type Label, type LabelColour } from '../label.ts'
+import { CATEGORICAL_COLOURS, type Label, type Tint } from '../label.ts'
 import type { GridCell, GridShape } from '../shapes/grid.ts'
 
 /** A node's Raft log, with what the logs panel shows about the node. */
@@ -13,7 +13,7 @@ export interface NodeLog extends LogDetails {
    * servers are up.
    */
   readonly isCutOff?: boolean
-  readonly tint?: LabelColour | undefined
+  readonly tint?: Tint | undefined
 }
 
 /**
@@ -28,7 +28,7 @@ interface Commit {
 
 interface TermColour {
   readonly term: number
-  readonly tint: LabelColour
+  readonly tint: Tint
 }
 
 /** What the logs panel draws. `commits`, `termColours` and `refusedVote` are remembered from earlier events. */
@@ -54,7 +54,7 @@ const MAX_COMMITS = 64
 const MAX_TERMS = 64
 /** The grid is a window of at most this many log indexes. The renderer shows as many of them as fit. */
 const MAX_COLUMNS = 16
-const TERM_COLOURS: readonly LabelColour[] = [...CATEGORICAL_COLOURS, 'plain']
+const TERM_COLOURS: readonly Tint[] = [...CATEGORICAL_COLOURS, 'plain']
 
 const entryAt = (log: LogDetails, index: number): LogEntryDetails | undefined => log.entries[index - log.firstIndex]
 const lastIndex = (log: LogDetails): number => log.firstIndex + log.entries.length - 1

@@ -49,7 +49,7 @@ export const formatLogEntry = (
   { history, lab }: RunView,
   style?: 'command' | 'client',
 ): string => {
-  if (command === null) return lab.words['no-op'] ?? 'no-op'
+  if (command === null) return lab.valueLabels['no-op'] ?? 'no-op'
   const { op, kind, key, input } = command
   const client = style === 'client' ? history.findLast(({ id }) => id === op)?.client : undefined
   if (client !== undefined) return toDisplayName(client)

@@ -66,7 +66,7 @@ const createContext = (
  * any other value is magenta. Null has no colour.
  */
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): Label => {
-  const text = run.lab.words[formatStoredValue(value)] || formatStoredValue(value)
+  const text = run.lab.valueLabels[formatStoredValue(value)] || formatStoredValue(value)
   if (value === null) return { text }
   return { text, tint: colourOf(text) ?? (write && isSameJson(write.request.input, value) ? 'cyan' : 'magenta') }
 }

@@ -5,15 +5,15 @@ import { type History, isOpen, isRead, type Operation } from '../../../kernel/op
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseNodes } from '../../definition/resolve-nodes.ts'
+import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import { modelOfLab } from '../../run/history-check.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { outcomeKeyOf } from '../../story/default-sentences.ts'
 import { displayNamesOf } from '../../story/narrate-run.ts'
 import { placeholdersIn } from '../../story/sentence.ts'
-import { formatStoryValue } from '../../story/story.ts'
+import { toPlaceholderValues } from '../../story/story.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
-import type { Label, LabelColour } from '../label.ts'
+import type { Label, Tint } from '../label.ts'
 import type { Shape } from '../picture.ts'
 import { growingAxis, type SpanBar, type SpanRow } from '../shapes/spans.ts'
 import { REQUEST_FINDING_LABELS, requestFindingsOf } from './request-findings.ts'
@@ -42,14 +42,14 @@ const DEFAULT_LABELS: { readonly [kind in Operation['kind']]?: string } = {
   txn: 'transaction',
 }
 
-const caption = (text: string, tint: LabelColour): Shape => ({ kind: 'text', lines: [[{ text, tint }]] })
+const caption = (text: string, tint: Tint): Shape => ({ kind: 'text', lines: [[{ text, tint }]] })
 const endUs = (op: Operation, run: RunView): number => op.returnedUs ?? op.gaveUpUs ?? run.nowUs
 const valueIn = (op: Operation): string =>
-  formatStoryValue(isRead(op) ? op.output : op.kind === 'cas' ? casInput(op).to : op.input).join(', ')
+  toPlaceholderValues(isRead(op) ? op.output : op.kind === 'cas' ? casInput(op).to : op.input).join(', ')
 
 const fillTemplate = (template: string, op: Operation, { lab }: RunView): string =>
   template.replace(/\{(key|value)\}/g, (_, name) =>
-    name === 'key' ? op.key : lookup(lab.words, valueIn(op)) || valueIn(op),
+    name === 'key' ? op.key : lookup(lab.valueLabels, valueIn(op)) || valueIn(op),
   )
 
 const labelOf = (op: Operation, { definition: { labels = {} }, run, colourOf }: RequestsContext): Label => {
@@ -243,7 +243,9 @@ export const requireClients = (ids: readonly string[], { nodes }: Pick<Lab, 'nod
 export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (definition, lab, path) => {
   const allClients = lab.nodes.filter(({ kind }) => kind === 'client').map(({ id }) => id)
   const chosen =
-    definition.clients === undefined ? allClients : parseNodes(definition.clients, lab.names, [...path, 'clients'])
+    definition.clients === undefined
+      ? allClients
+      : parseFixedNodeSet(definition.clients, lab.names, [...path, 'clients'])
   requireClients(chosen, lab, [...path, 'clients'])
   for (const [name, template = ''] of Object.entries(definition.labels ?? {})) {
     const unknown = placeholdersIn(template).find(placeholder => placeholder !== 'key' && placeholder !== 'value')

@@ -4,7 +4,7 @@ import { wallClockUs } from '../../../sim/clock.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseNodes } from '../../definition/resolve-nodes.ts'
+import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -23,7 +23,7 @@ interface Row {
   readonly note?: LiveLabel
 }
 
-const displayName = ({ lab }: RunView, name: string): string => lookup(lab.called, name) ?? name
+const displayName = ({ lab }: RunView, name: string): string => lookup(lab.displayNames, name) ?? name
 
 /** A TTL of 3 s or more counts down in whole seconds, so that the digits do not flicker. */
 const isShownInWholeSeconds = ({ ttlUs }: TrackedTtlEntry): boolean => ttlUs >= 3e6
@@ -80,7 +80,7 @@ const compileRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): read
   if (rows === undefined) return holders.map(node => ({ node }))
   return rows.flatMap(({ at, entry, label, note }, index) => {
     const pathOf = (key: string): DefinitionPath => [...path, 'rows', index, key]
-    return parseNodes(at, lab.names, pathOf('at')).map(node => {
+    return parseFixedNodeSet(at, lab.names, pathOf('at')).map(node => {
       if (!holders.includes(node))
         throw new LabError(pathOf('at'), `${node} keeps no entries with a TTL; name a registry or a cache.`)
       return {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { isOpen, type Operation } from '../../../kernel/operation.ts'
 import { parseAt } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseNodes } from '../../definition/resolve-nodes.ts'
+import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import { matchesOperation, scanOperationSelector } from '../../language/operation-selector.ts'
 import { Scanner } from '../../language/scanner.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -249,7 +249,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
 ) => {
   const { title, of, requests = 1, maxCalls = 10, axisMs = 0, limit } = definition
   const { requestNames = [], callNames = [], processing = 'processing' } = definition
-  const clients = parseNodes(clientsPartOf(of), lab.names, [...path, 'of'])
+  const clients = parseFixedNodeSet(clientsPartOf(of), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
   const selector = parseAt([...path, 'of'], () => scanOperationSelector(new Scanner(of)))
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))

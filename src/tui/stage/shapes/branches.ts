@@ -38,13 +38,13 @@ interface TreeColumn {
   readonly width: number
 }
 
-const tipDepthOf = ({ startDepth, nodes }: BranchRow): number => startDepth + nodes.length - 1
+const tipDepthOf = ({ startDepth, elements }: BranchRow): number => startDepth + elements.length - 1
 
 const fullColumns = (branches: readonly BranchRow[]): TreeColumn[] => {
   const first = Math.min(...branches.map(({ startDepth }) => startDepth))
   return Array.from({ length: Math.max(...branches.map(tipDepthOf)) - first + 1 }, (_, index) => {
     const depth = first + index
-    const nodes = branches.flatMap(({ startDepth, nodes }) => nodes[depth - startDepth] ?? [])
+    const nodes = branches.flatMap(({ startDepth, elements }) => elements[depth - startDepth] ?? [])
     const mustStayVisible =
       nodes.some(({ labelAbove, labelBelow }) => labelAbove ?? labelBelow) ||
       branches.some(
@@ -100,10 +100,10 @@ const fitColumns = (branches: readonly BranchRow[], width: number): readonly Tre
   return all()
 }
 
-const nodeSpan = ({ label, isDropped }: BranchElement, { form, text, width }: TreeColumn, theme: Theme): Span => {
+const nodeSpan = ({ label, isAbandoned }: BranchElement, { form, text, width }: TreeColumn, theme: Theme): Span => {
   if (form === 'root') return labelSpan(label)
   if (form === 'count') return { text, style: 'dim' }
-  if (!isDropped) return form === 'full' ? labelChip(label, theme, width - 1) : labelSpan({ ...label, text: '■' })
+  if (!isAbandoned) return form === 'full' ? labelChip(label, theme, width - 1) : labelSpan({ ...label, text: '■' })
   const hollow = form === 'full' ? `(${labelSpan(label).text.padEnd(width - 3)})` : theme.unicode ? '□' : 'o'
   return { text: hollow, style: [label.tint ?? 'plain', 'dim'] }
 }
@@ -140,10 +140,10 @@ const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: The
   const lastFork = Math.max(
     ...branches.map(({ startDepth, parent }) => (parent === undefined ? 0 : xOf(startDepth) + 1)),
   )
-  for (const [index, { startDepth, nodes, caption }] of branches.entries()) {
+  for (const [index, { startDepth, elements, caption }] of branches.entries()) {
     const y = index * BRANCH_ROWS + 1
     for (const column of columns) {
-      const node = nodes[column.depth - startDepth]
+      const node = elements[column.depth - startDepth]
       if (node === undefined) continue
       const x = xOf(column.depth)
       const middle = x + Number(column.form === 'full')
@@ -151,14 +151,14 @@ const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: The
       if (node.labelAbove) drawPointer(middle, y - 1, '▼', node.labelAbove)
       if (node.labelBelow) drawPointer(middle, y + 1, '▲', node.labelBelow)
     }
-    put(lastFork, y + (nodes.some(({ labelBelow }) => labelBelow) ? 2 : 1), labelSpan(caption))
+    put(lastFork, y + (elements.some(({ labelBelow }) => labelBelow) ? 2 : 1), labelSpan(caption))
   }
 }
 
-const describeBranch = ({ nodes, caption, parent }: BranchRow): readonly Line[] =>
+const describeBranch = ({ elements, caption, parent }: BranchRow): readonly Line[] =>
   [
-    `${parent === undefined ? 'One branch runs' : 'Another forks off and runs'} from ${nodes[0]!.label.text} to ${nodes.at(-1)!.label.text}: ${caption.text}.`,
-    ...nodes.flatMap(({ label, labelAbove, labelBelow }) =>
+    `${parent === undefined ? 'One branch runs' : 'Another forks off and runs'} from ${elements[0]!.label.text} to ${elements.at(-1)!.label.text}: ${caption.text}.`,
+    ...elements.flatMap(({ label, labelAbove, labelBelow }) =>
       [labelAbove, labelBelow].flatMap(annotation => (annotation ? `At ${label.text}: ${annotation.text}.` : [])),
     ),
   ].map(text => [labelSpan({ text })])

@@ -250,7 +250,7 @@ const describeSpans = ({ axis, rows, rules = [], earlier = 0 }: SpansShape): rea
 const MAX_REQUIRED_BAR_LINES = 6
 
 /** Draws time intervals (spans) as bars, and instants as symbols, on an axis that shows either time or only order. */
-export const spansPanel = (shape: SpansShape): Panel => ({
+export const timeSpansPanel = (shape: SpansShape): Panel => ({
   heightRange: () => ({
     min: headerAndAxisRows(shape) + Math.min(MAX_REQUIRED_BAR_LINES, rowCount(shape) * (shape.isDense ? 1 : 2)),
     max: headerAndAxisRows(shape) + rowCount(shape) * maxSubrowHeight(shape),

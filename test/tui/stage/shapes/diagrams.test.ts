@@ -28,7 +28,7 @@ const branch = (startDepth: number, length: number, paysAt: number, parent?: num
   startDepth,
   parent,
   caption: { text: 'a branch' },
-  nodes: Array.from({ length }, (_, i) => ({
+  elements: Array.from({ length }, (_, i) => ({
     label: { text: String(startDepth + i) },
     labelAbove: startDepth + i === paysAt ? { text: 'pays' } : undefined,
   })),

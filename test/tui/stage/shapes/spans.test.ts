@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { SpansShape } from '../../../../src/lab/panels/shapes/spans.ts'
 import { lineWidth, plainText } from '../../../../src/tui/line.ts'
-import { spansPanel } from '../../../../src/tui/stage/shapes/spans.ts'
+import { timeSpansPanel } from '../../../../src/tui/stage/shapes/spans.ts'
 import { createTheme } from '../../../../src/tui/theme.ts'
 
 const text = fc.constantFrom('', 'read x', '日本語 の値', '\x1b[2J\n', 'a long text '.repeat(9))
@@ -35,17 +35,17 @@ const shapes: fc.Arbitrary<SpansShape> = fc.record({
 test('any spans stay within their room and hold no control characters', () => {
   const property = fc.property(shapes, fc.nat(154), fc.nat(50), fc.boolean(), (shape, width, height, colour) => {
     const theme = createTheme({ colour, unicode: colour })
-    const lines = spansPanel(shape).draw(width, height, theme)
+    const lines = timeSpansPanel(shape).draw(width, height, theme)
     expect(lines.length).toBeLessThanOrEqual(height)
     expect(Math.max(0, ...lines.map(lineWidth))).toBeLessThanOrEqual(width)
-    expect([...lines, ...spansPanel(shape).describe(theme)].map(plainText).join('')).not.toMatch(/\p{Cc}/u)
+    expect([...lines, ...timeSpansPanel(shape).describe(theme)].map(plainText).join('')).not.toMatch(/\p{Cc}/u)
   })
   fc.assert(property, { seed: 1, numRuns: 100 })
 })
 
 test('of too many bars, the pinned and the latest stay and the others are counted', () => {
   const bars = Array.from({ length: 20 }, (_, at) => ({ text: `v${at}`, fromUs: at, toUs: at + 1, isPinned: at === 3 }))
-  const panel = spansPanel({
+  const panel = timeSpansPanel({
     kind: 'spans',
     axis: { kind: 'order', text: 'time' },
     rows: [{ label: { text: 'Bob' }, bars }],

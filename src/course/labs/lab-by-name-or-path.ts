@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { createLabRunner, labOf } from '../loading/lab-runner.ts'
+import { createLabValidator, labOf } from '../loading/lab-validator.ts'
 import { type Course, isLabFile } from '../loading/load.ts'
 import { findLab } from './labs.ts'
 
@@ -11,10 +11,10 @@ const loadLabFile = async (file: string): Promise<Lab> => {
     import('../loading/load-lab.ts'),
   ])
   return labOf(
-    loadLab(readContentFile(dirname(file), basename(file)), { id: file, title: basename(file) }, createLabRunner()),
+    loadLab(readContentFile(dirname(file), basename(file)), { id: file, title: basename(file) }, createLabValidator()),
   )
 }
 
 /** Throws ContentError. */
-export const openLab = async (course: Course, name: string): Promise<Lab> =>
+export const labByNameOrPath = async (course: Course, name: string): Promise<Lab> =>
   isLabFile(name) ? loadLabFile(name) : findLab(course, name)

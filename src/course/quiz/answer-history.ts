@@ -27,7 +27,7 @@ export const answersTo = (
  * `quiz` is the quiz id that was saved with the answers, such as the id of a topic. It is undefined for questions asked
  * within a lesson.
  */
-export const latestQuizPass = (
+export const answersOfLatestSitting = (
   sets: readonly Pick<QuestionSet, 'id' | 'quizItems'>[],
   quiz: string | undefined,
   progress: Progress,

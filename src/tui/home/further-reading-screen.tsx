@@ -38,7 +38,7 @@ const scrollWindowOf = (
  * Returns the new scroll offset, after a key press, of the text opened from the help menu: a page's further reading or
  * its lesson's sources. Returns 0 if no such text is open.
  */
-export const helpTextScrollAfterKey = (
+export const furtherReadingScrollAfterKey = (
   helpMenu: HelpMenuState,
   state: LessonState | null,
   { id }: PressedKey,
@@ -49,7 +49,7 @@ export const helpTextScrollAfterKey = (
  * Shows the text that was opened from the help menu: a page's further reading or its lesson's sources. The text scrolls
  * beside the page's stage, if the page has one.
  */
-export const HelpTextScreen = ({
+export const FurtherReadingScreen = ({
   context,
   state,
   helpMenu,

@@ -27,7 +27,7 @@ export type CourseWatcher = (listener: (result: Course | Error) => void) => void
  * It watches folders rather than files, because many editors save by replacing the file. The watchers do not keep the
  * process alive.
  */
-export const watchLessons =
+export const courseFolderWatcher =
   (folder: string, initial: Course, read: () => Course): CourseWatcher =>
   listener => {
     let index = initial.index

@@ -21,9 +21,9 @@ import { checkTrackQuizLinks, parseTrackQuiz } from '../quiz/track-quiz.ts'
 import { readRoutes } from '../route/read-route.ts'
 import { ContentError } from './content-error.ts'
 import { type CourseFile, courseSchema } from './course-file.ts'
-import type { LabRunner } from './lab-runner.ts'
+import type { LabValidator } from './lab-validator.ts'
 import { type Course, type SandboxLab, unknownLessonError } from './load.ts'
-import { loadLab, readLab } from './load-lab.ts'
+import { loadLab, parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 import { type Memoize, noMemoize } from './memoize.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
@@ -37,17 +37,19 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   minutes: lesson.minutes,
   about: lesson.about,
   teaches: lesson.teaches,
-  pages: mainPath(lesson.pages).length,
+  mainPageCount: mainPath(lesson.pages).length,
   optionalPages: lesson.pages.flatMap(({ id, title, task, optional, skipped }, index): OptionalPage | [] =>
-    optional && !skipped ? { id, title, position: index + 1, isAnswer: task.kind === 'answer' } : [],
+    optional && !skipped ? { id, title, position: index + 1, revealsPredictionAnswer: task.kind === 'answer' } : [],
   ),
-  ...(lesson.isRenumbered && { positions: lesson.pages.flatMap(({ skipped }, index) => (skipped ? [] : index + 1)) }),
-  goals: (lesson.lab.goals ?? []).map(goal => goal.id),
+  ...(lesson.isRenumbered && {
+    shownPagePositions: lesson.pages.flatMap(({ skipped }, index) => (skipped ? [] : index + 1)),
+  }),
+  goalIds: (lesson.lab.goals ?? []).map(goal => goal.id),
   hasPuzzle: lesson.pages.some(({ task, skipped }) => task.kind === 'puzzle' && !skipped),
   quizItems: lesson.quiz.map(item => item.id),
-  predictions: (lesson.lab.predictions ?? []).map(prediction => prediction.id),
-  claims: (lesson.lab.claims ?? []).map(claim => claim.id),
-  taughtOn: teachingPagesOf(lesson),
+  predictionIds: (lesson.lab.predictions ?? []).map(prediction => prediction.id),
+  claimIds: (lesson.lab.claims ?? []).map(claim => claim.id),
+  teachingPageByQuestion: teachingPagesOf(lesson),
 })
 
 /**
@@ -116,7 +118,7 @@ export const readLessonFiles = (id: string, folder: string): LessonFiles => ({
   ...(findFile(folder, 'puzzle.yaml') ? { puzzle: readContentFile(folder, 'puzzle.yaml') } : {}),
 })
 
-export interface ParseCourseOptions {
+export interface LoadCourseOptions {
   /** Caches the parsed lessons, labs, glossary and atlas. By default nothing is cached. */
   readonly memoize?: Memoize
   /** The course that ships with netsplit, whose glossary, misconceptions, atlas and sandbox labs are inherited. */
@@ -127,10 +129,10 @@ export interface ParseCourseOptions {
  * Reads and validates a whole course folder. Unlike `checkLesson`, it does not try the solutions of goals. Throws
  * ContentError at the first error.
  */
-export const parseCourse = (
+export const loadCourseFolder = (
   folder: string,
-  labValidator: LabRunner,
-  { memoize = noMemoize, bundled }: ParseCourseOptions = {},
+  labValidator: LabValidator,
+  { memoize = noMemoize, bundled }: LoadCourseOptions = {},
 ): Course => {
   const course = readCourseFile(folder)
   const shared = readSharedContent(folder, bundled, memoize)
@@ -203,7 +205,7 @@ export const readTrackQuizzes = (
     }),
   )
 
-const readAtlas = (folder: string, labValidator: LabRunner, memoize: Memoize): readonly AtlasSystem[] => {
+const readAtlas = (folder: string, labValidator: LabValidator, memoize: Memoize): readonly AtlasSystem[] => {
   const systems = join(folder, 'systems')
   if (!existsSync(systems)) return []
   const common = readContentFile(folder, 'lab.yaml')
@@ -219,14 +221,14 @@ export const sandboxLabFiles = (folder: string): readonly string[] => fileNamesI
 /** Reads the sandbox labs in a folder. Each file has the format of lab.yaml, and must describe itself in `about`. */
 export const parseSandboxLabs = (
   folder: string,
-  labValidator: LabRunner,
+  labValidator: LabValidator,
   memoize: Memoize = noMemoize,
 ): readonly SandboxLab[] => {
   return sandboxLabFiles(folder).map(file => {
     const { name } = parse(file)
     const text = readContentFile(folder, file)
     return memoize(`Reading the lab ${name}`, [text.text], () => {
-      const { about } = validateYaml(readLab(text).yaml, labSchema.required({ about: true }))
+      const { about } = validateYaml(parseAndMigrateLabYaml(text).yaml, labSchema.required({ about: true }))
       return { name, about, lab: loadLab(text, { id: name, title: name }, labValidator) }
     })
   })

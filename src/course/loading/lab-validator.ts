@@ -10,17 +10,17 @@ import { memoizeInMemory } from './memoize.ts'
 export const labOf = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
 /** Validates labs for the content parsers, and computes the numbers that lessons quote from the labs' claims. */
-export interface LabRunner {
+export interface LabValidator {
   /**
    * Throws LabError if the lab cannot be run. Otherwise calls `checkWithNames` with the names of the lab's nodes, knobs
    * and so on, so that the caller can validate scripts and conditions against them.
    */
-  check(lab: LabDefinition, checkWithNames?: (names: LabNames) => void): void
+  validate(lab: LabDefinition, checkWithNames?: (names: LabNames) => void): void
   /**
    * A `statistic` of the claim's runs, such as `percent`, for a lesson to quote. If the claim compares several variants
    * of a run, `percent:LABEL` picks one. Throws if the claim is unknown, is false or lacks that statistic.
    */
-  measure(lab: LabDefinition, claim: string, statistic: string): number
+  statisticOfClaim(lab: LabDefinition, claim: string, statistic: string): number
 }
 
 export interface ClaimVerifier {
@@ -29,7 +29,7 @@ export interface ClaimVerifier {
 }
 
 /** Simulating claims is slow, so the validator caches their results with `memoize`. */
-export const createLabRunner = (memoize = memoizeInMemory()): LabRunner & ClaimVerifier => {
+export const createLabValidator = (memoize = memoizeInMemory()): LabValidator & ClaimVerifier => {
   const verifyClaim = (lab: Lab, claim: Claim): ClaimResult => {
     // Charts and panels are left out of the cache key, because they cannot affect a claim's result.
     const { charts: _, panels: __, ...definition } = lab.definition
@@ -37,11 +37,11 @@ export const createLabRunner = (memoize = memoizeInMemory()): LabRunner & ClaimV
   }
   return {
     verifyClaim,
-    check: (definition, checkWithNames) => {
+    validate: (definition, checkWithNames) => {
       const { names } = labOf(definition)
       checkWithNames?.(names)
     },
-    measure: (definition, id, field) => {
+    statisticOfClaim: (definition, id, field) => {
       const [statistic = '', label] = field.split(':')
       const known = CLAIM_STATISTICS.find(candidate => candidate === statistic)
       if (!known) throw new Error(`a claim has no figure "${statistic}"; it has ${CLAIM_STATISTICS.join(', ')}`)

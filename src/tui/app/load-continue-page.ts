@@ -8,7 +8,7 @@ import { openRoutePageEffect } from './route-transitions.ts'
  * At start-up, loads the page that "Continue" leads to. The home screen previews that page, except that a first-time
  * user is taken straight to it.
  */
-export const openInitialScreen = (model: AppModel): UpdateResult => {
+export const loadContinuePage = (model: AppModel): UpdateResult => {
   const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {

@@ -1,9 +1,9 @@
 import type { ExerciseRecording, ReplayStep } from '../run/recording.ts'
 
 /** A row of a run's summary, the short form of its story. */
-export interface FoldedLine extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
+export interface SummaryRow extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
   /** An index into the recording's steps. Null if the row only says how much time passes. */
-  readonly step: number | null
+  readonly stepIndex: number | null
 }
 
 /** At least this much time between two rows gets a row of its own, such as `12 s pass`. */
@@ -15,14 +15,14 @@ const describeGap = (us: number): string => {
 }
 
 /** The steps that the summary shows, with a row for each long gap between them. */
-export const foldedStoryOf = ({ steps }: Pick<ExerciseRecording, 'steps'>): readonly FoldedLine[] => {
-  const rows: FoldedLine[] = []
-  for (const [step, { atUs, foldedText, line }] of steps.entries()) {
-    if (foldedText === null) continue
+export const summaryRowsOf = ({ steps }: Pick<ExerciseRecording, 'steps'>): readonly SummaryRow[] => {
+  const rows: SummaryRow[] = []
+  for (const [step, { atUs, summaryText, line }] of steps.entries()) {
+    if (summaryText === null) continue
     const sinceUs = rows.at(-1)?.atUs ?? 0
     if (atUs - sinceUs >= LONG_GAP_US)
-      rows.push({ atUs: sinceUs, text: describeGap(atUs - sinceUs), line: null, step: null })
-    rows.push({ atUs, text: foldedText, line, step })
+      rows.push({ atUs: sinceUs, text: describeGap(atUs - sinceUs), line: null, stepIndex: null })
+    rows.push({ atUs, text: summaryText, line, stepIndex: step })
   }
   return rows
 }

@@ -4,7 +4,7 @@ import { type ConditionContext, conditionHolds, goalHoldsNow } from '../run/cond
 import type { RunView } from '../run/run-view.ts'
 
 /** One line of the checklist that the learner sees for a goal. */
-export interface GoalStepState {
+export interface GoalPartState {
   readonly description: string
   /** Whether the part's condition holds right now. It can become false again. */
   readonly done: boolean
@@ -28,8 +28,8 @@ const interpolateMeasures = (text: string, context: ConditionContext): string | 
   return parts.includes(null) ? null : parts.join('')
 }
 
-export const goalStepStates = (goal: Goal, context: ConditionContext): readonly GoalStepState[] =>
-  goal.steps.map(({ description, when, progressTemplate }) => ({
+export const goalPartStates = (goal: Goal, context: ConditionContext): readonly GoalPartState[] =>
+  goal.parts.map(({ description, when, progressTemplate }) => ({
     description,
     done: conditionHolds(when, context),
     progressText: progressTemplate === null ? null : interpolateMeasures(progressTemplate, context),
