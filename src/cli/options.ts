@@ -38,6 +38,13 @@ export const choiceOption = <const Choice extends string>(describe: string, choi
 export const outputFormatOption = <const Format extends string>(formats: readonly Format[]) =>
   ({ ...choiceOption('Output format', formats), default: 'text' }) as const
 
+/** The options of every command that sets up a run. A command may replace their help texts. */
+export const runOptions = {
+  seed: stringOption('The random seed'),
+  set: joinedOption('Switches to set, as in "policy=AP conflict=siblings"'),
+  do: joinedOption('Keys or commands, with times in ms, as in "p@500 w@1000"'),
+}
+
 export const globalOptions = {
   lessons: stringOption('Use the course in this folder'),
   ascii: flagOption('Draw with ASCII characters only'),

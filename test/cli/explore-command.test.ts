@@ -28,6 +28,24 @@ test.each([
 })
 
 test.each([
+  ['--set', ['again=at-once', 'crowd=none'], ['--do', 'add(alice x 1)']],
+  ['--do', ['add(alice x 1)', 'read(alice x)'], ['--set', 'again=at-once']],
+  ['--faults', ['drop', 'crash'], ['--set', 'again=at-once', '--do', 'add(alice x 1)', '--prompt']],
+])('explore uses every value of a repeated %s', async (option, values, others) => {
+  const args = ['server', '--find', 'duplicate-applied', ...others]
+  const repeated = await explore(...args, ...values.flatMap(value => [option, value]))
+  expect(repeated).toEqual(await explore(...args, option, values.join(' ')))
+  expect(repeated.exit).toBe(1)
+})
+
+test.each([['run'], ['sweep', '--trials', '2']])('%s uses every value of a repeated --do', async (...command) => {
+  const outputOf = (...args: string[]) => netsplit([...command, 'server', '--format', 'json', ...args])
+  const repeated = await outputOf('--do', 'write(alice x)@100', '--do', 'read(alice x)@900')
+  expect(repeated).toEqual(await outputOf('--do', 'write(alice x)@100 read(alice x)@900'))
+  expect(repeated.exit).toBe(0)
+})
+
+test.each([
   { args: [...NONE, '--faults', 'cut,crash', '--depth', '3'], verdict: 'No run of up to 3 steps shows two-leaders.' },
   { args: NONE, verdict: 'No run shows two-leaders.' },
   {

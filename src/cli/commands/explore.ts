@@ -5,7 +5,15 @@ import { sanitizeLine } from '../../tui/sanitize.ts'
 import { checkWithTimeLimit } from '../check-with-time-limit.ts'
 import { defineCommand } from '../command.ts'
 import { isRunCode, loadLabNames } from '../names.ts'
-import { flagOption, outputFormatOption, parseSeconds, requiredPositional, stringOption } from '../options.ts'
+import {
+  flagOption,
+  joinedOption,
+  outputFormatOption,
+  parseSeconds,
+  requiredPositional,
+  runOptions,
+  stringOption,
+} from '../options.ts'
 import { quoted, UsageError } from '../usage-error.ts'
 import type { ExploreCommandOptions, ExploreReport, SearchReport } from './explore/explore-lab.ts'
 import { formatRunStory } from './run/format-run.ts'
@@ -19,14 +27,16 @@ export const exploreCommand = defineCommand({
   },
   options: {
     find: { ...stringOption('The finding, such as stale-read'), demandOption: true },
-    do: stringOption('Client requests, as in "write(alice x) read(bob x)" (default: those that the lab has keys for)'),
-    faults: stringOption('What may break, as in cut,crash,drop; disk is a machine that comes back empty'),
+    ...runOptions,
+    do: {
+      ...runOptions.do,
+      describe: 'Client requests, as in "write(alice x) read(bob x)" (default: those that the lab has keys for)',
+    },
+    faults: joinedOption('What may break, as in cut,crash,drop; disk is a machine that comes back empty'),
     'most-faults': { ...stringOption('How many faults there may be in a run'), default: '2' },
     depth: { ...stringOption('How many steps a run may have'), default: '100' },
     prompt: flagOption('Deliver promptly: messages arrive before any timer fires'),
     count: flagOption('Also count in how many orders everything can happen if nothing is late or breaks'),
-    seed: stringOption('The seed of the run'),
-    set: stringOption('Switches to set, as in "policy=AP conflict=siblings"'),
     seconds: { ...stringOption('How long to search'), default: '60' },
     format: outputFormatOption(['text', 'json']),
   },

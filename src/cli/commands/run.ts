@@ -1,6 +1,6 @@
 import { defineCommand } from '../command.ts'
 import { loadLabNames } from '../names.ts'
-import { joinedOption, outputFormatOption, requiredPositional, stringOption } from '../options.ts'
+import { outputFormatOption, requiredPositional, runOptions } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
 export const runCommand = defineCommand({
@@ -8,9 +8,7 @@ export const runCommand = defineCommand({
   describe: 'Run a lab or replay a run code, and print the result',
   positionals: { lab: requiredPositional('A lesson, protocol, lab file or run code') },
   options: {
-    seed: stringOption('The random seed'),
-    set: joinedOption('Switches to set, as in "policy=AP conflict=siblings"'),
-    do: stringOption('Keys or commands, with times in ms, as in "p@500 w@1000"'),
+    ...runOptions,
     format: outputFormatOption(['text', 'story', 'json', 'history', 'svg', 'cast', 'mermaid', 'shiviz', 'summary']),
   },
   examples: [

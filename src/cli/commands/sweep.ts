@@ -2,11 +2,11 @@ import { defineCommand } from '../command.ts'
 import { loadLabNames } from '../names.ts'
 import {
   choiceOption,
-  joinedOption,
   outputFormatOption,
   parsePositiveInteger,
   parseSeed,
   requiredPositional,
+  runOptions,
   stringOption,
 } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
@@ -23,8 +23,8 @@ export const sweepCommand = defineCommand({
     ),
   },
   options: {
-    set: joinedOption('A switch to set, as in policy=AP; can be repeated'),
-    do: stringOption('Keys or commands, with times in ms, as in "p@500 w@1000"'),
+    ...runOptions,
+    seed: { ...runOptions.seed, describe: 'The seed of the first run; later runs count up from it' },
     latency: choiceOption('For staleness: a latency profile, from measurements at LinkedIn and Yammer', [
       'lnkd-ssd',
       'lnkd-disk',
@@ -35,7 +35,6 @@ export const sweepCommand = defineCommand({
     r: stringOption('For staleness: the read quorum (default 1)'),
     w: stringOption('For staleness: the write quorum (default 1)'),
     trials: stringOption('Number of runs (default 1000; staleness 1000000)'),
-    seed: stringOption('The seed of the first run; later runs count up from it'),
     format: outputFormatOption(['text', 'json', 'csv']),
   },
   examples: [
