@@ -1,6 +1,7 @@
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
+import { possibleProtocols } from '../../lab/definition/possible-protocols.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { DEFAULT_SENTENCES, FINDING_SENTENCES } from '../../lab/story/default-sentences.ts'
 import type { NameReference } from './name-references.ts'
@@ -14,12 +15,7 @@ const REQUEST_EVENTS = ['asks', 'answered', 'refused', 'unanswered'].flatMap(eve
 ])
 
 const storyKeysOf = ({ nodes, roles, knobs }: Lab, { notes, faults }: ObservedNames): readonly string[] => {
-  const substitutes = knobs.flatMap(({ values }) =>
-    values.flatMap(({ protocolByRole }) => Object.values(protocolByRole)),
-  )
-  const narrated = [...Object.values(roles), ...substitutes].flatMap(({ protocol }) =>
-    Object.keys(protocol.noteSentences ?? {}),
-  )
+  const narrated = possibleProtocols({ roles, knobs }).flatMap(({ noteSentences }) => Object.keys(noteSentences ?? {}))
   return [
     ...Object.keys({ ...DEFAULT_SENTENCES, ...FINDING_SENTENCES }),
     ...[...faults].map(kind => `after ${kind}`),

@@ -93,6 +93,18 @@ it('states follow their conditions, forward and back', () => {
   expect(at(500)).toMatch(/now nobody.*last went from n1 to nobody/s)
 })
 
+it.each<PanelDefinition>([
+  { kind: 'workers', node: 'stock' },
+  { kind: 'breaker', node: 'stock', to: 'reviews' },
+])('$kind accepts a node that only a knob makes a service', panel => {
+  const { role } = shop.nodes.find(({ id }) => id === 'stock')!
+  const kind = { values: { plain: {}, service: { roles: { [role]: { protocol: 'service' } } } } }
+  const knobs = { ...shop.definition.knobs, kind }
+  const lab = resolveLab({ ...shop.definition, knobs, panels: { panel } }, registry)
+  expect(watch(lab, 'panel', '')(100)).toMatch(/not running|There is none/)
+  expect(watch(lab, 'panel', 'kind=service')(100)).not.toContain('not running')
+})
+
 it('a tree lights a node only if the whole path to it holds', () => {
   const nodes = [
     { id: 'a', label: 'slow', when: 'knob speed=two' },

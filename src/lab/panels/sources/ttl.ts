@@ -4,6 +4,7 @@ import { wallClockUs } from '../../../sim/clock.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
+import { possibleProtocols } from '../../definition/possible-protocols.ts'
 import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
@@ -68,12 +69,8 @@ const gaugeReading = (
 }
 
 const compileRows = ({ rows }: Definition, lab: Lab, path: DefinitionPath): readonly Row[] => {
-  const roleAssignments = [
-    lab.roles,
-    ...lab.knobs.flatMap(({ values }) => values.map(({ protocolByRole }) => protocolByRole)),
-  ]
   const holders = lab.nodes
-    .filter(({ role }) => roleAssignments.some(roles => roles[role]?.protocol.details))
+    .filter(({ role }) => possibleProtocols(lab, role).some(({ details }) => details))
     .map(({ id }) => id)
   if (holders.length === 0)
     throw new LabError(path, 'no node of this lab keeps entries with a TTL; choose another kind.')
