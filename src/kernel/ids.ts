@@ -18,6 +18,12 @@ export type MessageId = string & { readonly [brand]: 'MessageId' }
 export const nodeId = (name: string): NodeId => name as NodeId
 /** Builds an id such as `alice#3`. Each client counts its own requests from 1, so other nodes never affect the id. */
 export const requestId = (client: NodeId, ordinal: number): RequestId => `${client}#${ordinal}` as RequestId
+/** Splits an id such as `alice#3` into the client and the ordinal. Undefined for an id of any other form. */
+export const parseRequestId = (id: string): { readonly client: NodeId; readonly ordinal: number } | undefined => {
+  const at = id.lastIndexOf('#')
+  const ordinal = Number(id.slice(at + 1))
+  return at > 0 && Number.isInteger(ordinal) ? { client: nodeId(id.slice(0, at)), ordinal } : undefined
+}
 /** The id of message number `ordinal` on a directed link, counting from 1: `n1>n2#5`. */
 export const messageId = (from: NodeId, to: NodeId, ordinal: number): MessageId =>
   `${from}>${to}#${ordinal}` as MessageId

@@ -1,4 +1,4 @@
-import type { NodeId, RequestId } from '../../kernel/ids.ts'
+import { type NodeId, parseRequestId, type RequestId } from '../../kernel/ids.ts'
 import type { Detector } from '../finding.ts'
 import { sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
@@ -23,13 +23,6 @@ interface OutOfOrderState {
  */
 const MAX_RECENT_SEQUENCE_NUMBERS = 64
 
-/** Splits an id like `alice#3` into the client and the sequence number. */
-const parseRequestId = (op: RequestId): readonly [client: string, ordinal: number] | undefined => {
-  const at = op.lastIndexOf('#')
-  const sequenceNumber = Number(op.slice(at + 1))
-  return at > 0 && Number.isInteger(sequenceNumber) ? [op.slice(0, at), sequenceNumber] : undefined
-}
-
 export const outOfOrderDetector: Detector<OutOfOrderState> = {
   name: 'out-of-order',
   definition:
@@ -38,7 +31,7 @@ export const outOfOrderDetector: Detector<OutOfOrderState> = {
   observe(state, event) {
     let { appliedByServerAndClient, findings } = state
     for (const { node, op, key } of appliedWritesOf(event)) {
-      const [client, sequenceNumber] = parseRequestId(op) ?? []
+      const { client, ordinal: sequenceNumber } = parseRequestId(op) ?? {}
       if (client === undefined || sequenceNumber === undefined) continue
       const serverClient = `${node} ${client}`
       const before = appliedByServerAndClient.get(serverClient)

@@ -1,4 +1,4 @@
-import { nodeId } from '../../kernel/ids.ts'
+import { parseRequestId } from '../../kernel/ids.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { formatNodeSet, isInNodeSet, type NodeSet, type NodeSetContext, scanClients } from './node-set.ts'
@@ -54,9 +54,9 @@ export const matchesOperation = (
   context: NodeSetContext,
   lookUpKind: OperationKindLookup,
 ): boolean => {
-  const hash = id.lastIndexOf('#')
-  if (!isInNodeSet(nodeId(id.slice(0, hash)), selector.clients, context)) return false
-  if (selector.kind === undefined) return selector.nth === undefined || Number(id.slice(hash + 1)) === selector.nth
+  const request = parseRequestId(id)
+  if (request === undefined || !isInNodeSet(request.client, selector.clients, context)) return false
+  if (selector.kind === undefined) return selector.nth === undefined || request.ordinal === selector.nth
   const known = lookUpKind(id)
   return known?.kind === selector.kind && (selector.nth === undefined || known.nthOfKind === selector.nth)
 }

@@ -1,5 +1,5 @@
 import { intendedValueOf, isOverwrite } from '../../check/linearization/explain.ts'
-import type { NodeId } from '../../kernel/ids.ts'
+import { type NodeId, parseRequestId } from '../../kernel/ids.ts'
 import { isSameJson } from '../../kernel/json.ts'
 import { type History, isOpen, isRead, type Operation } from '../../kernel/operation.ts'
 import type { Price } from '../definition/lab.ts'
@@ -89,7 +89,7 @@ const attemptsOf = (counters: RunCounters, isIncluded: NodeFilter): readonly num
     return isIncluded(client) ? new Array<number>(times).fill(Number(attempts)) : []
   })
   const pending = Object.entries(counters.attemptsByPendingOp).filter(([op]) =>
-    isIncluded(op.slice(0, op.lastIndexOf('#'))),
+    isIncluded(parseRequestId(op)?.client ?? ''),
   )
   return [...completed, ...pending.map(([, attempts]) => attempts)]
 }
