@@ -200,6 +200,16 @@ describe('lesson check', () => {
   })
 })
 
+test('lesson check warns that a claim about orders ignores its measure, and still passes', async () => {
+  await lesson('new', 'my-track/first-steps')
+  const claim = `{ id: counted, orders: true, run: { do: "write(alice x)" }, expect: see stale-read, in: never, measure: latency of alice }`
+  change(LAB, '\nclaims:\n', `\nclaims:\n  - ${claim}\n`)
+  expect(await lesson('check')).toMatchObject({
+    exit: 0,
+    err: expect.stringMatching(/lab.yaml:\d+:\d+: warning: a claim with "orders" ignores "measure"/),
+  })
+})
+
 describe('lesson check on a slow disk', () => {
   const checkLab = async (store: string) => {
     await lesson('new', 'my-track/first-steps')

@@ -180,17 +180,15 @@ const mistypedClaimReferenceErrors = ({ pages }: Lesson, { claims }: Lab, file: 
   })
 
 /**
- * Reports a placeholder such as `{{lost.percent}}` if the claim `lost` has neither an `expect` condition nor a finding
- * to count. No run could then be counted, so the lesson would show a meaningless 0.
+ * Reports a placeholder such as `{{lost.percent}}` if the claim `lost` has no `expect` condition. No run could then be
+ * counted, so the lesson would show a meaningless 0.
  */
 const missingExpectErrors = ({ file, text }: LessonFiles['lesson'], { claims }: Lab): readonly ContentError[] =>
   text
     .split('\n')
     .flatMap((line, index) =>
       [...line.matchAll(CLAIM_COUNT_REFERENCE)]
-        .filter(([, id]) =>
-          claims.some(claim => claim.id === id && claim.expect === null && claim.findingInAllInterleavings === null),
-        )
+        .filter(([, id]) => claims.some(claim => claim.id === id && claim.expect === null))
         .map(
           ([, id, statistic]) =>
             new ContentError({ file, line: index + 1 }, `the claim ${id} has no ${statistic}; give it an "expect"`),

@@ -1,5 +1,6 @@
 // This file finds likely mistakes in content. They are warnings rather than errors, because files that loaded in an
 // earlier release must still load. A warning does not change the exit code of `lesson check`.
+import { LabError } from '../../lab/definition/lab-error.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
@@ -18,6 +19,16 @@ import { unknownNodeWarnings } from './unknown-nodes.ts'
 
 const warning = (at: ConstructorParameters<typeof ContentError>[0], sentence: string): ContentError =>
   new ContentError(at, `warning: ${sentence}`)
+
+const ignoredMeasureWarnings = ({ claims = [] }: LabDefinition): readonly LabError[] =>
+  claims.flatMap(({ orders, measure }, index) =>
+    orders && measure !== undefined
+      ? new LabError(
+          ['claims', index, 'measure'],
+          'a claim with "orders" ignores "measure"; give the measure a claim of its own.',
+        )
+      : [],
+  )
 
 /**
  * Finds likely mistakes in a lab file, such as misspelt names. This can be slow, because it simulates the lab.
@@ -42,8 +53,8 @@ export const labWarnings = (
   const references = [...inLab.map(reference => ({ ...reference, at: yaml.locate(reference.path) })), ...inPages]
   const pageRuns = pages.flatMap(({ startScript }) => (startScript ? parseKnobsAndScript(startScript, lab.names) : []))
   return [
-    ...[...unknownNodeWarnings(lab), ...slowDiskWarnings(lab)].map(({ path, message }) =>
-      warning(yaml.locate(path), message),
+    ...[...unknownNodeWarnings(lab), ...slowDiskWarnings(lab), ...ignoredMeasureWarnings(definition)].map(
+      ({ path, message }) => warning(yaml.locate(path), message),
     ),
     ...findUnknownNames(lab, references, pageRuns).map(({ at, message }) => warning(at, message)),
   ]
