@@ -53,7 +53,7 @@ const stories = async ([seed = 1]: readonly number[]): Promise<void> => {
       lengths.push(summaryRowsOf(replays[0]).length)
       break
     }
-  const line = `folded stories: median ${median(lengths)} lines, longest ${Math.max(...lengths)}`
+  const line = `summaries: median ${median(lengths)} lines, longest ${Math.max(...lengths)}`
   check(median(lengths) <= MAX_STORY_LINES, line)
 }
 

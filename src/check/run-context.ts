@@ -37,7 +37,7 @@ export interface RunContext {
   /** Whether the run has reached its end (the lab's `untilMs`), or nothing more can happen. */
   readonly ended: boolean
   /** True if the run ended with messages or timers pending, so a request or a repair may have been under way. */
-  readonly endedWithEventsPending?: boolean
+  readonly endedWithEventsPending: boolean
   /**
    * The lab's settling time. Detectors assume that the replicas finish their repairs within this long without faults.
    */

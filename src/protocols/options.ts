@@ -3,6 +3,7 @@
 import type { NodeId } from '../kernel/ids.ts'
 import { joinWithOr } from '../kernel/join-words.ts'
 import type { Json } from '../kernel/json.ts'
+import type { AnyProtocol } from '../kernel/protocol.ts'
 
 /**
  * One option of a protocol, or one property of a link. An option that holds a duration has the unit in its name, as in
@@ -197,3 +198,8 @@ export const nodeMappingOption = (spec: { readonly doc: string }): ProtocolOptio
   ...textListOption(spec),
   nodeIn: text => text.split('=')[1] ?? '',
 })
+
+export interface ProtocolWithOptions {
+  readonly protocol: AnyProtocol
+  readonly options: AnyProtocolOptions
+}

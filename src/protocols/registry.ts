@@ -30,7 +30,7 @@ import { nameRegistry, nameRegistryOptions } from './naming/name-registry.ts'
 import { companyService } from './operations/company-service.ts'
 import { companyServiceOptions } from './operations/company-service-config.ts'
 import { onCallTeam, onCallTeamOptions } from './operations/on-call.ts'
-import type { AnyProtocolOptions } from './options.ts'
+import type { AnyProtocolOptions, ProtocolWithOptions } from './options.ts'
 import { pbftClient, pbftClientOptions } from './pbft/client.ts'
 import { pbftOptions } from './pbft/config.ts'
 import { pbft } from './pbft/pbft.ts'
@@ -53,12 +53,10 @@ import { middlebox, middleboxOptions } from './web/middlebox.ts'
 import { webClient, webClientOptions } from './web/web-client.ts'
 import { webServer, webServerOptions } from './web/web-server.ts'
 
-/** What a lab needs of a protocol (`ProtocolEntry`), plus the `summary` and `kind` for docs/protocols.md. */
-export interface RegisteredProtocol {
-  readonly protocol: AnyProtocol
+/** A protocol with its `summary` and `kind` for docs/protocols.md. */
+export interface RegisteredProtocol extends ProtocolWithOptions {
   readonly summary: string
   readonly kind: 'server' | 'client'
-  readonly options: AnyProtocolOptions
 }
 
 const entry = (

@@ -14,7 +14,7 @@ import { resumeTimers, suspendTimers } from './timers.ts'
 
 type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly act: Kind }>
 
-const refuse = (refused: string): ActionRefusal => ({ refused })
+const refuse = (refusalReason: string): ActionRefusal => ({ refusalReason })
 
 /**
  * Performs an action, such as a fault or a client request, and describes it for the trace. A refused action leaves the
@@ -153,7 +153,7 @@ const resolvePath = (
 
 const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause | ActionRefusal => {
   const target = resolvePath(step, action)
-  if ('refused' in target) return target
+  if ('refusalReason' in target) return target
   target.parent[target.field] = copyJson(action.value)
   return causeOf(action, `${action.path.join('.')} of ${action.node} is corrupted`)
 }
@@ -164,7 +164,7 @@ const MAX_FLIPPABLE_BIT = 51
 /** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */
 const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | ActionRefusal => {
   const target = resolvePath(step, action)
-  if ('refused' in target) return target
+  if ('refusalReason' in target) return target
   const { parent, field } = target
   const number = parent[field]
   let weight = 1

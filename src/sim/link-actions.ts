@@ -32,7 +32,7 @@ export const performLinkAction = (step: StepContext, action: LinkAction): TraceC
     }
     case 'link': {
       const error = validateProperties(action.set)
-      if (error !== undefined) return { refused: error }
+      if (error !== undefined) return { refusalReason: error }
       const label = `${action.links.map(formatLink).join(', ')}: ${Object.keys(action.set).join(', ')} changed`
       return changeLinks(step, action.links, action.act, label, (from, to) => {
         const link = getOrCreateLinkState(step.world, from, to)
@@ -52,9 +52,9 @@ const changeLinks = (
   apply: (from: NodeId, to: NodeId) => void,
 ): TraceCause | ActionRefusal => {
   const unknownNode = links.flat().find(node => !step.compiledSpec.nodes.has(node))
-  if (unknownNode !== undefined) return { refused: `There is no node ${unknownNode} in this run.` }
+  if (unknownNode !== undefined) return { refusalReason: `There is no node ${unknownNode} in this run.` }
   if (links.length === 0)
-    return { refused: kind === 'heal' ? 'No link is cut.' : 'There is no link between these nodes.' }
+    return { refusalReason: kind === 'heal' ? 'No link is cut.' : 'There is no link between these nodes.' }
   for (const [from, to] of links) apply(from, to)
   return { type: 'act', kind, label, nodes: [], links: links.map(([from, to]) => [from, to] as const), messages: [] }
 }

@@ -25,17 +25,17 @@ interface MessageHandle extends HeldMessage {
  */
 export const performMessageAction = (step: StepContext, action: MessageAction): TraceCause | ActionRefusal => {
   const found = locateMessage(step, action.message)
-  if (found === undefined) return { refused: `The message ${action.message} is not under way.` }
+  if (found === undefined) return { refusalReason: `The message ${action.message} is not under way.` }
   const { envelope, remainingUs, isHeld } = found
   const { world } = step
   switch (action.do) {
     case 'hold':
-      if (isHeld) return { refused: `The message ${action.message} is held already.` }
+      if (isHeld) return { refusalReason: `The message ${action.message} is held already.` }
       found.remove()
       world.held.push({ envelope, remainingUs })
       break
     case 'release':
-      if (!isHeld) return { refused: `The message ${action.message} is not held.` }
+      if (!isHeld) return { refusalReason: `The message ${action.message} is not held.` }
       found.remove()
       scheduleEvent(step, world.nowUs + remainingUs, { type: 'deliver', node: envelope.message.to, envelope })
       break
@@ -55,7 +55,7 @@ export const performMessageAction = (step: StepContext, action: MessageAction): 
     }
     case 'garble': {
       const content = garble(copyJson(envelope.content))
-      if (content === undefined) return { refused: `The message ${action.message} has no content to garble.` }
+      if (content === undefined) return { refusalReason: `The message ${action.message} has no content to garble.` }
       const info = compiledNodeOf(step, envelope.message.from).protocol.describe(content)
       found.replace({ ...envelope, content, message: { ...envelope.message, info } })
       break

@@ -134,7 +134,7 @@ export const sampleBernoulli = (
 const queueForLine = (
   world: World,
   link: LinkState,
-  { bandwidth, queueBytes, line = null }: LinkSpec,
+  { bandwidth, queueBytes, line }: LinkSpec,
   bytes: number,
   departsUs: number,
 ): number | undefined => {

@@ -68,7 +68,7 @@ export const runNextEvent = (spec: SimSpec, world: World): TraceEvent | undefine
 export const applyAction = (spec: SimSpec, world: World, action: SimAction): TraceEvent | ActionRefusal => {
   const step = createStepContext(spec, world)
   const result = performActionInStep(step, action)
-  return 'refused' in result ? result : endStep(step, result)
+  return 'refusalReason' in result ? result : endStep(step, result)
 }
 
 /**

@@ -41,9 +41,9 @@ export interface LinkSpec {
   readonly mtu: number | null
   /**
    * The name of a physical line, such as an office's uplink, whose bandwidth and queue this link shares with all links
-   * that name it. Null or absent for a dedicated line. Lab files use this key.
+   * that name it. Null for a dedicated line. Lab files use this key.
    */
-  readonly line?: string | null
+  readonly line: string | null
 }
 
 /**
@@ -160,6 +160,5 @@ export type SimAction =
 
 /** The result of an action that could not be performed. Such an action changes nothing. */
 export interface ActionRefusal {
-  /** The reason, as a sentence. */
-  readonly refused: string
+  readonly refusalReason: string
 }

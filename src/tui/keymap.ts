@@ -4,7 +4,7 @@
  */
 export type KeyAction =
   | 'help'
-  | 'back'
+  | 'leave'
   | 'quit'
   | 'up'
   | 'down'
@@ -12,16 +12,16 @@ export type KeyAction =
   | 'right'
   | 'next'
   | 'previous'
-  | 'view'
+  | 'next-view'
   | 'search'
-  | 'run'
+  | 'toggle-playback'
   | 'faster'
   | 'slower'
   | 'undo'
   | 'redo'
   | 'tip'
   | 'restart'
-  | 'copy'
+  | 'share'
   // Shows or hides detail: a lab's background traffic, such as heartbeats, or the minor steps of an exercise's run.
   | 'toggle-verbose'
   // In a workshop, shows the learner's vote as a banner that fills the screen.
@@ -32,15 +32,15 @@ export type KeyAction =
   | 'toggle-causes'
   // Labels everything on the sandbox's stage with a letter, so that the learner can select an item by typing its
   // letter.
-  | 'letters'
+  | 'select-by-letter'
   | 'sweep'
   | 'edit'
-  | 'task'
+  | 'show-task'
   | 'next-failing-run'
-  | 'details'
+  | 'inspect-step'
   // Goes on to the next exercise of a series, or to the next item on a workshop's agenda.
   | 'next-part'
-  | 'solution'
+  | 'show-solution'
   // Lets the learner choose a finding, such as a stale read, and varies the current run's seed and faults in search of
   // that finding.
   | 'search-for-finding'
@@ -76,15 +76,15 @@ const bind = (scope: KeyScope, keys: string, action: KeyAction, description: str
  */
 export const keymap: readonly KeyBinding[] = [
   bind('everywhere', '?', 'help', 'this list'),
-  bind('everywhere', 'escape', 'back', 'leave this screen; it never quits'),
+  bind('everywhere', 'escape', 'leave', 'leave this screen; it never quits'),
   bind('everywhere', 'q ctrl+c', 'quit', 'quit'),
   bind('lab', 'up', 'up', 'the previous or next sentence'),
   bind('lab', 'down', 'down', 'the previous or next sentence'),
   bind('everywhere', 'enter', 'next', 'next page, or open'),
   bind('everywhere', 'backspace', 'previous', 'the previous page'),
-  bind('everywhere', 'tab', 'view', 'the next view, such as the timeline'),
+  bind('everywhere', 'tab', 'next-view', 'the next view, such as the timeline'),
   bind('everywhere', '/', 'search', 'search lessons and the glossary'),
-  bind('lab', 'space', 'run', 'run or stop'),
+  bind('lab', 'space', 'toggle-playback', 'run or stop'),
   bind('lab', 'right', 'right', 'one step forward or back'),
   bind('lab', 'left', 'left', 'one step forward or back'),
   bind('lab', '+ =', 'faster', 'faster or slower'),
@@ -93,16 +93,16 @@ export const keymap: readonly KeyBinding[] = [
   bind('lab', 'U', 'redo', 'undo or redo'),
   bind('lab', 't', 'tip', 'a tip for the goal'),
   bind('lab', '!', 'restart', 'start this run again'),
-  bind('lab', 'y', 'copy', 'share this run as code or picture'),
+  bind('lab', 'y', 'share', 'share this run as code or picture'),
   bind('lab', '.', 'toggle-verbose', 'show or hide background messages'),
   bind('incident', 't', 'tip', 'a tip; the third gives the answer'),
-  bind('incident', 'y', 'copy', 'copy your result, once it is solved'),
+  bind('incident', 'y', 'share', 'copy your result, once it is solved'),
   bind('exercise', 'e', 'edit', 'open your file in $EDITOR'),
-  bind('exercise', 'r', 'task', 'read the task, or our solution'),
-  bind('exercise', 's', 'solution', 'read the task, or our solution'),
+  bind('exercise', 'r', 'show-task', 'read the task, or our solution'),
+  bind('exercise', 's', 'show-solution', 'read the task, or our solution'),
   bind('exercise', 't', 'tip', 'the next tip'),
   bind('exercise', 'n', 'next-failing-run', 'another failing run'),
-  bind('exercise', 'space', 'run', 'run or stop'),
+  bind('exercise', 'space', 'toggle-playback', 'run or stop'),
   bind('exercise', 'left', 'left', 'step or scroll'),
   bind('exercise', 'right', 'right', 'step or scroll'),
   bind('exercise', 'up', 'up', 'step or scroll'),
@@ -112,13 +112,13 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', 'u', 'undo', 'take back your last fault'),
   bind('exercise', '!', 'restart', 'back to the starter; keeps a copy'),
   bind('exercise', '.', 'toggle-verbose', 'unfold or fold the story'),
-  bind('exercise', 'o', 'details', 'the whole message and variables'),
+  bind('exercise', 'o', 'inspect-step', 'the whole message and variables'),
   bind('exercise', '>', 'next-part', 'the next stage or workshop step'),
   bind('lesson', 'V', 'vote-banner', 'in a workshop: show a big sign'),
   bind('lesson', '#', 'status-banner', 'in a workshop: show a big sign'),
   bind('sandbox', 'v', 'leave-out-latest-fault', 'this run without the latest fault'),
   bind('sandbox', 'l', 'toggle-causes', 'causes and effects of this moment'),
-  bind('sandbox', 'f', 'letters', 'pick anything by its letter'),
+  bind('sandbox', 'f', 'select-by-letter', 'pick anything by its letter'),
   bind('sandbox', '%', 'sweep', 'a thousand runs like this one'),
   bind('sandbox', '*', 'search-for-finding', 'the nearest run with a finding'),
 ]

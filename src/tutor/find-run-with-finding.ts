@@ -27,9 +27,9 @@ export interface SearchTimeouts {
 }
 const DEFAULT_TIMEOUTS: SearchTimeouts = { seedSweepMs: 5000, exhaustiveSearchMs: 10_000 }
 
-const inProgress = (status: string): FindingSearchProgress => ({ status, run: null, why: null })
-const found = (run: RunInputs): FindingSearchProgress => ({ status: '', run, why: null })
-const notFound = (why: string): FindingSearchProgress => ({ status: '', run: null, why })
+const inProgress = (status: string): FindingSearchProgress => ({ kind: 'searching', status })
+const found = (run: RunInputs): FindingSearchProgress => ({ kind: 'found', run })
+const notFound = (reason: string): FindingSearchProgress => ({ kind: 'not-found', reason })
 
 /**
  * Looks for a run that shows `task.finding`, and yields its progress and then the result.
@@ -137,11 +137,9 @@ async function* searchExhaustively(
     }
     if (nowMs - lastYieldMs < TIME_SLICE_MS) continue
     if (nowMs - lastProgressMs >= PROGRESS_INTERVAL_MS) {
-      const { states, isReplaying } = next.value('')
-      if (isReplaying) yield inProgress('Checking that the lab can reproduce the steps found')
-      // `explore` begins by trying runs with client requests and no faults. It stores only the initial state during
-      // that phase, so `states <= 1` identifies the phase.
-      else if (states <= 1) yield inProgress('Trying runs in which nothing breaks')
+      const { states, phase } = next.value('')
+      if (phase === 'replaying') yield inProgress('Checking that the lab can reproduce the steps found')
+      else if (phase === 'fault-free') yield inProgress('Trying runs in which nothing breaks')
       else yield inProgress(`All runs of the lab: ${formatWithCommas(states)} states so far`)
       lastProgressMs = nowMs
     }

@@ -8,7 +8,7 @@ import type { QuestionSource } from '../course/quiz/quiz-topic.ts'
 import { firstAttemptMistakesIn } from '../course/review/first-mistakes.ts'
 import { predictionQuestionId } from '../course/review/question-history.ts'
 import type { AppMessage } from '../tui/app/app-message.ts'
-import { currentPageOf, openPage } from '../tui/lesson/lesson-state.ts'
+import { openPage, pageAt } from '../tui/lesson/lesson-state.ts'
 import { resolveQuizItem } from '../tui/quiz/resolved-items.ts'
 import type { LoadedQuizItem } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
@@ -23,7 +23,7 @@ const loadQuizItem = (lesson: Lesson, item: QuizItem): LoadedQuizItem => {
   const { prediction } = item
   const lab = labOf(lesson.lab)
   const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction) ?? {
-    ...currentPageOf({ lesson, page: 0 }),
+    ...pageAt(lesson, 0),
     task: { kind: 'predict', prediction },
     views: ['map', 'story'],
   }

@@ -212,10 +212,10 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
       }
       case 'load-track-recap':
         return loadTrackRecap(course, effect)
-      case 'open-atlas':
-        return { type: 'atlas-opened', atlas: course.atlas() }
-      case 'open-glossary':
-        return { type: 'glossary-opened', entries: course.glossary() }
+      case 'load-atlas':
+        return { type: 'atlas-loaded', atlas: course.atlas() }
+      case 'load-glossary':
+        return { type: 'glossary-loaded', entries: course.glossary() }
       default: {
         const { performExerciseEffect } = await import('./exercise-effects.ts')
         return performExerciseEffect(effect, course, exerciseContext)

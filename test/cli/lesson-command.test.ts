@@ -202,11 +202,20 @@ describe('lesson check', () => {
 
 test('lesson check warns that a claim about orders ignores its measure, and still passes', async () => {
   await lesson('new', 'my-track/first-steps')
-  const claim = `{ id: counted, orders: true, run: { do: "write(alice x)" }, expect: see stale-read, in: never, measure: latency of alice }`
-  change(LAB, '\nclaims:\n', `\nclaims:\n  - ${claim}\n`)
+  mkdirSync(join(folder, 'labs'))
+  const lab = [
+    'title: Orders',
+    'about: One write.',
+    'untilMs: 1000',
+    'nodes: { alice: { role: client, at: db }, db: { role: store } }',
+    'roles: { client: { protocol: client }, store: { protocol: database } }',
+    'claims:',
+    '  - { id: one, orders: true, run: { do: write(alice x) }, expect: see stale-read, in: never, measure: latency }',
+  ]
+  writeFileSync(join(folder, 'labs', 'orders.yaml'), lab.join('\n'))
   expect(await lesson('check')).toMatchObject({
     exit: 0,
-    err: expect.stringMatching(/lab.yaml:\d+:\d+: warning: a claim with "orders" ignores "measure"/),
+    err: expect.stringMatching(/orders.yaml:7:\d+: warning: a claim with "orders" ignores "measure"/),
   })
 })
 

@@ -1,17 +1,17 @@
-import type { Lab, ProtocolEntry, ProtocolRegistry } from '../../src/lab/definition/lab.ts'
+import type { Lab, ProtocolRegistry } from '../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../src/lab/definition/resolve-lab.ts'
-import { defineOptions, numberOption } from '../../src/protocols/options.ts'
+import { defineOptions, numberOption, type ProtocolWithOptions } from '../../src/protocols/options.ts'
 import { protocolsByName } from '../../src/protocols/registry.ts'
 import { register } from './register.ts'
 
-const own: ProtocolEntry = {
+const own: ProtocolWithOptions = {
   protocol: register,
   options: defineOptions({ costMs: numberOption({ default: 0, doc: 'What an event costs.' }) }),
 }
 
 /** Every protocol that labs may name, and a register on one node. */
-export const registry: ProtocolRegistry = new Map<string, ProtocolEntry>([...protocolsByName, ['register', own]])
+export const registry: ProtocolRegistry = new Map<string, ProtocolWithOptions>([...protocolsByName, ['register', own]])
 
 /** Five Raft servers, two clients, the keys of cap/cp-or-ap. */
 export const raftDefinition: LabDefinition = {

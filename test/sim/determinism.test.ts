@@ -179,7 +179,7 @@ const hashOf = (seed: number, acts: readonly SimAction[]): string => {
   for (let i = 0; i < 3000; i++) {
     const due = i % 50 === 49 ? acts[(i - 49) / 50] : undefined
     const event = due === undefined ? runNextEvent(spec, world) : applyAction(spec, world, due)
-    if (event !== undefined && !('refused' in event)) trace.push(event)
+    if (event !== undefined && !('refusalReason' in event)) trace.push(event)
   }
   return traceHash(trace)
 }

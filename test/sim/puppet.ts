@@ -92,7 +92,7 @@ export class Theatre {
 
   act(act: SimAction): this {
     const result = applyAction(this.spec, this.world, act)
-    if ('refused' in result) throw new Error(result.refused)
+    if ('refusalReason' in result) throw new Error(result.refusalReason)
     this.events.push(result)
     return this
   }
@@ -101,7 +101,7 @@ export class Theatre {
     const before = JSON.stringify(this.world)
     const result = applyAction(this.spec, this.world, act)
     if (JSON.stringify(this.world) !== before) throw new Error('the act changed the world')
-    return 'refused' in result ? result.refused : ''
+    return 'refusalReason' in result ? result.refusalReason : ''
   }
 
   tell(node: string, order: Order): this {

@@ -159,7 +159,7 @@ export class Laboratory {
   /** Does what can be done now; otherwise tells why not. */
   attempt(act: SimAction): string | null {
     const result = applyAction(this.spec, this.world, act)
-    if ('refused' in result) return result.refused
+    if ('refusalReason' in result) return result.refusalReason
     this.trace.push(result)
     if (this.copied !== undefined) {
       this.copied = copyWorld(this.copied)

@@ -11,5 +11,6 @@ export const perfectLink: LinkSpec = {
   fifo: false,
   bandwidth: null,
   queueBytes: null,
+  line: null,
   mtu: null,
 }

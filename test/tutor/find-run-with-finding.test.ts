@@ -54,9 +54,8 @@ test('what no other seed shows is searched for, and given up in a sentence', asy
   const task = taskOf('quorum', '', 'stale-read')
   const end = await endOf(task, { seedSweepMs: 0, exhaustiveSearchMs: 0 })
   expect(end).toEqual({
-    status: '',
-    run: null,
-    why: 'No such run was found in 0 seconds of searching. There may be one.',
+    kind: 'not-found',
+    reason: 'No such run was found in 0 seconds of searching. There may be one.',
   })
 })
 

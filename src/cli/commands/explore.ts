@@ -84,8 +84,8 @@ const formatOrderCounts = (report: ExploreReport, { finding, countOrders }: Expl
   if (report.kind === 'shrunk')
     return 'This is a single run, so there are no orders to count. For --count, name a lab, and give --do only requests without times.\n\n'
   if (typeof report.orderCounts !== 'object') return 'There are too many orders to count.\n\n'
-  const { orders, showing } = report.orderCounts
-  return `${formatCount(orders, 'order')}, ${showing} of which ${showing === 1 ? 'shows' : 'show'} ${finding}.\n\n`
+  const { total, withFinding } = report.orderCounts
+  return `${formatCount(total, 'order')}, ${withFinding} of which ${withFinding === 1 ? 'shows' : 'show'} ${finding}.\n\n`
 }
 
 /** The JSON format has these fields for every report, even if nothing was searched. */
@@ -114,7 +114,7 @@ const formatExploreJson = (report: ExploreReport, { countOrders }: ExploreComman
     found: found !== null,
     code: found?.code ?? null,
     trace: found?.trace ?? [],
-    ...(countOrders && { orders: counts?.orders ?? null, showing: counts?.showing ?? null }),
+    ...(countOrders && { orders: counts?.total ?? null, showing: counts?.withFinding ?? null }),
     ...(report.kind === 'impossible' && { missing: report.reason }),
   })}\n`
 }

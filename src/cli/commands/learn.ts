@@ -1,4 +1,4 @@
-import { allLessons } from '../../course/catalogue/course.ts'
+import { allLessons, BEFORE_FIRST_LESSON } from '../../course/catalogue/course.ts'
 import { findPage, formatPageChoices, type Lesson } from '../../course/lesson/lesson.ts'
 import { type CourseWatcher, courseFolderWatcher } from '../../course/loading/course-watcher.ts'
 import type { Course } from '../../course/loading/load.ts'
@@ -108,7 +108,7 @@ const FIRST_LESSON_NUMBER = '1'
 const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequest): AppStart => {
   const { index, prescribedExercises = [] } = course
   const lessons = allLessons(index).map(({ id }) => id)
-  const openingExercise = prescribedExercises.find(({ after: precedingLessonId }) => precedingLessonId === '')
+  const openingExercise = prescribedExercises.find(({ after }) => after === BEFORE_FIRST_LESSON)
   const idOrNumber = from ?? openingExercise?.id ?? FIRST_LESSON_NUMBER
   const lesson = lessons[Number(idOrNumber) - 1] ?? idOrNumber
   if (lessons.includes(lesson))

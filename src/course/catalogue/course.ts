@@ -105,3 +105,6 @@ export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =
     { id, title: 'Mixed questions', quizItems, predictionIds: [], teachingPageByQuestion },
     ...lessons,
   ])
+
+/** The `after` of an exercise that opens a workshop, and so follows no lesson. */
+export const BEFORE_FIRST_LESSON = ''

@@ -1,5 +1,5 @@
 import type { Lab } from '../../lab/definition/lab.ts'
-import type { ParsedRunCode } from '../../lab/session/run-code.ts'
+import type { RunCodeInputs } from '../../lab/session/run-code.ts'
 import { labOf } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
 import type { GalleryEntry } from './course.ts'
@@ -11,7 +11,7 @@ import type { GalleryEntry } from './course.ts'
 export const galleryDemoInputs = (
   course: Course,
   { lesson, goal }: GalleryEntry,
-): { readonly lab: Lab; readonly run: Omit<ParsedRunCode, 'lab' | 'hash' | 'atUs'> } => {
+): { readonly lab: Lab; readonly run: RunCodeInputs } => {
   const lab = labOf(course.lesson(lesson).lab)
   const solution = lab.goals.find(({ id }) => id === goal)?.solution
   if (solution === undefined) throw new Error(`the lesson ${lesson} has no goal ${goal}`)

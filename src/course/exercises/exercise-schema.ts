@@ -84,7 +84,7 @@ export const exerciseSchema = z.strictObject({
   outline: z
     .record(name, z.array(text))
     .optional()
-    .describe('Folds the story to faults, requests and notes. For each rule, the types of those that explain it'),
+    .describe('Limits the summary to faults, requests and notes. For each rule, the types of those that explain it'),
   card: z.array(text).max(2).default([]).describe('The lines of a card, with {variable} of the inspected state'),
   panel: panel.optional(),
   keys: z.array(key).default([]),

@@ -47,7 +47,7 @@ export const nextProjectStage = (exercises: readonly ExerciseSummary[], id: stri
   exercises.find(({ continues }) => continues === id)
 
 /** The tips for the broken rule, or the general tips if that rule has none or no rule is broken. */
-export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId?: string | null): readonly string[] =>
+export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId: string | null): readonly string[] =>
   lookup(ruleTips, brokenRuleId ?? '') ?? tips
 
 /** The name of the learner's file without `.ts`. All exercises of a project use the same file. */

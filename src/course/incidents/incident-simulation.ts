@@ -94,7 +94,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
   for (const command of parseScript(script, run.constants.lab.names)) addCommand(run, command)
   const collector = new TelemetryCollector()
   for (let event = advanceRun(run, nowMs * 1000); event !== undefined; event = advanceRun(run, nowMs * 1000))
-    if (event !== null) collector.record(event, run.world)
+    collector.record(event, run.world)
   advanceClockAndEndIfDue(run, nowMs * 1000)
   const telemetry = [...simulation.telemetry, ...collector.entries]
   return { ...simulation, run, nowMs, telemetry, requests: completedRequestsOf(new RunView(run).history, telemetry) }

@@ -15,7 +15,7 @@ const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> 
     if (error instanceof ContentError) return error
     throw error
   })
-  if (!(current instanceof ContentError) && current.hash() === code.hash) return current
+  if (!(current instanceof ContentError) && current.hash() === code.labHash) return current
   const lab = findShippedLegacyLab(code, course.legacyLabs()) ?? current
   if (lab instanceof ContentError) throw lab
   checkLegacyRunCode(code, lab.definition)

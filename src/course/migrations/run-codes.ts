@@ -13,7 +13,7 @@ import type { ShippedLegacyLab } from './shipped-labs.ts'
  * made after the migration, and lets `labChangedNotice` warn if the migrated lab has changed since.
  */
 export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly ShippedLegacyLab[]): Lab | undefined => {
-  const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.hash.startsWith(hash))
+  const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.labHash.startsWith(hash))
   if (found === undefined) return undefined
   const lab = labOf(found.lab)
   return { ...lab, hash: () => `${found.hash}.${lab.hash()}` }
@@ -21,7 +21,7 @@ export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly S
 
 /** Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab. */
 export const checkLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLab): void => {
-  const wasMadeAfterMigration = code.hash.includes('.')
+  const wasMadeAfterMigration = code.labHash.includes('.')
   if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)
   if (why !== undefined) throw new RunCodeError(`this run code cannot be run: ${why}; use the netsplit that made it.`)

@@ -144,6 +144,12 @@ export interface QuizRound {
   readonly remainingQuestions: readonly HandWrittenQuestionSource[]
 }
 
+/** The number of the topic's round in which the answer was given, such as 2 for `fallacies#2`, or 0 if in none. */
+export const roundNumberOf = ({ quiz }: Pick<AnswerEvent, 'quiz'>, topic: Pick<QuizTopic, 'id'>): number => {
+  const [, name, number] = /^(.*)#(\d{1,9})$/.exec(quiz ?? '') ?? []
+  return name === topic.id ? Number(number) : 0
+}
+
 /**
  * The learner's unfinished round on this topic, or else the next round. A round is one sitting of up to
  * `QUESTIONS_PER_ROUND` questions, chosen by `pickQuizRound`. Rounds are not stored, but reconstructed from the round
@@ -151,10 +157,7 @@ export interface QuizRound {
  */
 export const currentRound = (course: CourseIndex, topic: QuizTopic, progress: Progress): QuizRound => {
   const answers = answersTo(topic.handWrittenSets, progress)
-  const numberOf = ({ quiz }: AnswerEvent): number => {
-    const [, name, number] = /^(.*)#(\d{1,9})$/.exec(quiz ?? '') ?? []
-    return name === topic.id ? Number(number) : 0
-  }
+  const numberOf = (answer: AnswerEvent): number => roundNumberOf(answer, topic)
   const latest = answers.reduce((max, answer) => Math.max(max, numberOf(answer)), 0)
   const latestAnswers = answers.filter(answer => latest > 0 && numberOf(answer) === latest)
   const [first] = latestAnswers

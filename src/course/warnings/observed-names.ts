@@ -61,15 +61,15 @@ const recordNames = (names: ObservedNames, { cause, effects }: TraceEvent, run: 
 }
 
 /** Bounds the time that a lab with a very long run takes to check. */
-const MAX_STEPS_PER_RUN = 100_000
+const MAX_EVENTS_PER_RUN = 100_000
 
 const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => {
   const untilUs = inputs.untilUs ?? lab.untilUs
   const run = startRun(lab, { ...inputs, untilUs }, { findings: [], tracksGoalsAndLinearizability: false })
-  for (let step = 0; step < MAX_STEPS_PER_RUN; step++) {
+  for (let count = 0; count < MAX_EVENTS_PER_RUN; count++) {
     const event = advanceRun(run, untilUs)
     if (event === undefined) return
-    if (event !== null) recordNames(names, event, new RunView(run))
+    recordNames(names, event, new RunView(run))
   }
 }
 

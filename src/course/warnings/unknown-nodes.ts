@@ -1,11 +1,12 @@
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
-import type { Lab, ProtocolConfig, ProtocolEntry } from '../../lab/definition/lab.ts'
+import type { Lab, ProtocolConfig } from '../../lab/definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import type { KnobValueDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseFixedNodeSet } from '../../lab/definition/resolve-nodes.ts'
 import { protocolsOfRole, resolveProtocolOption } from '../../lab/definition/resolve-roles.ts'
+import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { runsDeclaredIn } from './observed-names.ts'
 
@@ -53,7 +54,10 @@ const optionSettingsOf = (lab: Lab): readonly OptionSetting[] => {
   ]
 }
 
-const nodesNamedBy = ({ option, value, path }: OptionSetting, entries: readonly ProtocolEntry[]): readonly string[] => {
+const nodesNamedBy = (
+  { option, value, path }: OptionSetting,
+  entries: readonly ProtocolWithOptions[],
+): readonly string[] => {
   const expanded = resolveProtocolOption(option, value, entries, path)
   const texts = [expanded].flat().filter(text => typeof text === 'string')
   return entries.flatMap(({ options }) => texts.flatMap(text => lookup(options.declared, option)?.nodeIn?.(text) || []))

@@ -1,9 +1,9 @@
 import { sum } from '../../kernel/sum.ts'
-import { allLessons, type CourseIndex } from '../catalogue/course.ts'
+import { allLessons, BEFORE_FIRST_LESSON, type CourseIndex } from '../catalogue/course.ts'
 import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
 import { INCIDENT_CAUSES } from '../incidents/causes.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import { BEFORE_FIRST_LESSON, type ChosenCourse } from './chosen-course.ts'
+import type { ChosenCourse } from './chosen-course.ts'
 import { type PastWorkshopEvents, pageTimes, type TimedPage } from './page-times.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 

@@ -1,7 +1,7 @@
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { findFile, hasExtension } from '../../files/list-files.ts'
-import { allLessons } from '../catalogue/course.ts'
+import { allLessons, BEFORE_FIRST_LESSON } from '../catalogue/course.ts'
 import { type Exercise, type ExerciseSummary, exerciseSummary } from '../exercises/exercise.ts'
 import { exerciseFolders, readExercise } from '../exercises/read-exercise.ts'
 import { isPageChosen, promoteToMainPath } from '../lesson/excerpt.ts'
@@ -41,9 +41,6 @@ const workshopSchema = z.strictObject({ title: z.string().min(1).max(24), lesson
 
 type Entry = z.infer<typeof entrySchema>
 type ErrorFactory = (key: string, sentence: string) => ContentError
-
-/** The `after` of an exercise that opens a workshop, and so follows no lesson. */
-export const BEFORE_FIRST_LESSON = ''
 
 /** A course narrowed to what the user named on the command line: a track, a route, a lesson or a workshop file. */
 export interface ChosenCourse extends Course {

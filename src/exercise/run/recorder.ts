@@ -72,7 +72,7 @@ export class Recorder {
       ...rest,
       steps: [
         ...steps,
-        { ...REPLAY_STEP_DEFAULTS, atUs, kind: 'finding', text: conclusion, summaryText: conclusion, line },
+        { ...REPLAY_STEP_DEFAULTS, atUs, kind: 'verdict', text: conclusion, summaryText: conclusion, line },
       ],
       fingerprint: hash.digest('hex'),
       usesInspect: this.#usesInspect,

@@ -30,9 +30,9 @@ export interface ReplayStep {
    * - `fault`: a crash, a lost message or another fault
    * - `change`: a change of the variables that the solution exposes through `machine.inspect`
    * - `gap`: steps that the recording had no room for
-   * - `finding`: the judge's conclusion, which is the last step
+   * - `verdict`: the judge's conclusion, which is the last step
    */
-  readonly kind: 'machine' | 'fault' | 'change' | 'gap' | 'finding'
+  readonly kind: 'machine' | 'fault' | 'change' | 'gap' | 'verdict'
   readonly text: string
   /**
    * The step's sentence in the run's summary, the short form of its story. The sentence may cover later steps too, as

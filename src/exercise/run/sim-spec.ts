@@ -15,6 +15,7 @@ const PERFECT_NETWORK: LinkSpec = {
   fifo: false,
   bandwidth: null,
   queueBytes: null,
+  line: null,
   mtu: null,
 }
 

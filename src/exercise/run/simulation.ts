@@ -119,7 +119,7 @@ export class Simulation {
    * that is already down.
    */
   apply(action: SimAction): boolean {
-    return !('refused' in applyAction(this.#spec, this.world, action))
+    return !('refusalReason' in applyAction(this.#spec, this.world, action))
   }
 
   /** Delivers a client request or a custom fault to a machine; see `createProtocolAdapter`. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '../../sim/spec.ts'
-import type { KnobSettings, KnobValue, Lab, LabNode, ProtocolConfig, ProtocolEntry } from './lab.ts'
+import type { KnobSettings, KnobValue, Lab, LabNode, ProtocolConfig } from './lab.ts'
 
 /** A value for every knob: the chosen one, or else its initial value. */
 export const completeKnobSettings = (lab: Lab, chosen: KnobSettings): KnobSettings =>
@@ -17,7 +18,11 @@ const effectiveRole = (
   lab: Lab,
   role: string,
   chosen: readonly KnobValue[],
-): { readonly protocol: ProtocolEntry; readonly config: ProtocolConfig; readonly isProtocolReplaced: boolean } => {
+): {
+  readonly protocol: ProtocolWithOptions
+  readonly config: ProtocolConfig
+  readonly isProtocolReplaced: boolean
+} => {
   const base = lab.roles[role]
   if (base === undefined) throw new Error(`no role ${role} in lab ${lab.id}`)
   const replacement = chosen.findLast(value => value.protocolByRole[role] !== undefined)?.protocolByRole[role]
@@ -29,7 +34,7 @@ const effectiveRole = (
   return { protocol: replacement ?? base, config, isProtocolReplaced: replacement !== undefined }
 }
 
-const onlyDeclaredOptions = (config: ProtocolConfig, protocol: ProtocolEntry): ProtocolConfig =>
+const onlyDeclaredOptions = (config: ProtocolConfig, protocol: ProtocolWithOptions): ProtocolConfig =>
   Object.fromEntries(Object.entries(config).filter(([option]) => Object.hasOwn(protocol.options.declared, option)))
 
 /** A client's default options: the `servers` that it may contact, and its home server (`at`), which it tries first. */

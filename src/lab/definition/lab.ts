@@ -3,8 +3,7 @@ import type { ModelName } from '../../check/model.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
-import type { AnyProtocol } from '../../kernel/protocol.ts'
-import type { AnyProtocolOptions } from '../../protocols/options.ts'
+import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import type { ClockSpec, Distribution, LinkSpec } from '../../sim/spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
@@ -19,13 +18,7 @@ import type { PanelDefinition } from './panels/panel-schema.ts'
 export type KnobSettings = { readonly [knob: string]: string }
 export type ProtocolConfig = { readonly [option: string]: Json }
 
-/** A protocol with the declarations of its options. */
-export interface ProtocolEntry {
-  readonly protocol: AnyProtocol
-  readonly options: AnyProtocolOptions
-}
-
-export type ProtocolRegistry = ReadonlyMap<string, ProtocolEntry>
+export type ProtocolRegistry = ReadonlyMap<string, ProtocolWithOptions>
 
 /** A server or client of a lab, with the defaults filled in. */
 export interface LabNode {
@@ -48,7 +41,7 @@ export interface LabNode {
  * A template for nodes, such as `store` or `client`. It consists of a protocol and its options. A node's `LabRole` is
  * fixed by the lab file, unlike a protocol's roles such as leader and follower.
  */
-export interface LabRole extends ProtocolEntry {
+export interface LabRole extends ProtocolWithOptions {
   readonly kind: 'server' | 'client'
   readonly config: ProtocolConfig
 }
@@ -84,7 +77,7 @@ export interface KnobValue {
   readonly name: string
   readonly label: string
   /** Replacement protocols, keyed by the name of the `LabRole` whose nodes run them. */
-  readonly protocolByRole: { readonly [role: string]: ProtocolEntry }
+  readonly protocolByRole: { readonly [role: string]: ProtocolWithOptions }
   readonly optionsByRole: { readonly [role: string]: ProtocolConfig }
   /** Overrides of protocol options for single nodes. */
   readonly optionsByNode: { readonly [node: string]: ProtocolConfig }

@@ -1,6 +1,7 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
+import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import type { NodeNames } from '../language/lab-names.ts'
-import type { Knob, KnobValue, LabNode, ProtocolConfig, ProtocolEntry, ProtocolRegistry } from './lab.ts'
+import type { Knob, KnobValue, LabNode, ProtocolConfig, ProtocolRegistry } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { KnobDefinition, KnobValueDefinition, LabDefinition } from './lab-schema.ts'
 import { resolveZones } from './resolve-map.ts'
@@ -27,7 +28,7 @@ const protocolOverridesOf = (
   path: DefinitionPath,
 ): ProtocolOverrides => {
   const roleNames = Object.keys(context.definition.roles)
-  const protocolByRole: { [role: string]: ProtocolEntry } = {}
+  const protocolByRole: { [role: string]: ProtocolWithOptions } = {}
   const optionsByRole: { [role: string]: ProtocolConfig } = {}
   const optionsByNode: { [node: string]: ProtocolConfig } = {}
   for (const [role, { protocol, config }] of Object.entries(definition.roles ?? {})) {

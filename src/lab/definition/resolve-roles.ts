@@ -1,12 +1,17 @@
 import type { Json } from '../../kernel/json.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
+import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import { expandNodeRange } from '../language/node-set.ts'
-import type { LabRole, ProtocolConfig, ProtocolEntry, ProtocolRegistry } from './lab.ts'
+import type { LabRole, ProtocolConfig, ProtocolRegistry } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 
 /** Looks up a protocol by name. Throws a LabError with a suggestion if there is none. */
-export const requireProtocolEntry = (name: string, registry: ProtocolRegistry, path: DefinitionPath): ProtocolEntry => {
+export const requireProtocolEntry = (
+  name: string,
+  registry: ProtocolRegistry,
+  path: DefinitionPath,
+): ProtocolWithOptions => {
   const entry = registry.get(name)
   if (entry !== undefined) return entry
   throw new LabError(path, `there is no protocol "${name}"; ${formatSuggestion(name, [...registry.keys()])}`)
@@ -17,7 +22,7 @@ export const protocolsOfRole = (
   role: string,
   { roles, knobs }: LabDefinition,
   registry: ProtocolRegistry,
-): readonly ProtocolEntry[] => {
+): readonly ProtocolWithOptions[] => {
   const values = Object.values(knobs ?? {}).flatMap(knob => Object.values(knob.values))
   const names = [roles[role], ...values.map(value => value.roles?.[role])].map(variant => variant?.protocol)
   return [...new Set(names)].flatMap(name => registry.get(name ?? '') ?? [])
@@ -37,7 +42,7 @@ const expandRanges = (value: Json): Json =>
 export const resolveProtocolOption = (
   option: string,
   rawValue: Json,
-  protocols: readonly ProtocolEntry[],
+  protocols: readonly ProtocolWithOptions[],
   path: DefinitionPath,
 ): Json => {
   const value = expandRanges(rawValue)
@@ -57,7 +62,7 @@ export const resolveProtocolOption = (
 /** Validates every option of a config, and returns the config with node ranges expanded. Defaults are not filled in. */
 export const resolveProtocolConfig = (
   config: ProtocolConfig | undefined,
-  protocols: readonly ProtocolEntry[],
+  protocols: readonly ProtocolWithOptions[],
   path: DefinitionPath,
 ): ProtocolConfig =>
   Object.fromEntries(

@@ -4,10 +4,9 @@ import { nodeOfTransition } from './transitions.ts'
 
 /** The field names are keys in the JSON output of `netsplit explore --count`. */
 export interface InterleavingCounts {
-  /** The number of distinct interleavings. */
-  readonly orders: number
-  /** How many of them end with the finding. */
-  readonly showing: number
+  readonly total: number
+  /** How many of the interleavings end with the finding. */
+  readonly withFinding: number
 }
 
 /**
@@ -61,5 +60,5 @@ export const countInterleavings = (space: StateSpace, maxTransitions: number): I
     }
     return true
   }
-  return visit(space.start) ? { orders: total, showing: withFinding } : null
+  return visit(space.start) ? { total, withFinding } : null
 }

@@ -86,9 +86,10 @@ export interface Exploration {
    */
   readonly depth: number
   /**
-   * Whether the simulator is replaying a suspected counterexample to confirm it. No new states are visited meanwhile.
+   * The work begins with `fault-free` runs, and then goes on `searching` the states. It is `replaying` while the
+   * simulator confirms a suspected counterexample.
    */
-  readonly isReplaying: boolean
+  readonly phase: 'fault-free' | 'searching' | 'replaying'
   /** Whether the result is conclusive: within the bounds, no counterexample exists, or none shorter than `found`. */
   readonly complete: boolean
   /** The inputs that reproduce the counterexample, or null if there is none so far. */
@@ -216,14 +217,17 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
     return {
       states,
       depth,
-      isReplaying: false,
+      phase: 'searching',
       complete: incompleteReason === null,
       found,
       incompleteReason,
       bytes: exhaustive.table.bytes + delayBounded.table.bytes,
     }
   }
-  const plain = yield* runSubtask(findRunByTryingSeeds(options, requests), resultOf)
+  const plain = yield* runSubtask(findRunByTryingSeeds(options, requests), incompleteReason => ({
+    ...resultOf(incompleteReason),
+    phase: 'fault-free',
+  }))
   if (plain !== null) return resultOf('there may be a shorter run', plain, 0)
   let failedReplays = 0
   for (const [search, path] of alternateSearches(exhaustive, delayBounded)) {
@@ -231,7 +235,7 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
     if (path === null) continue
     const found = yield* runSubtask(reproduce(options, requests, path), incompleteReason => ({
       ...resultOf(incompleteReason),
-      isReplaying: true,
+      phase: 'replaying',
     }))
     if (found !== null) return resultOf(search === exhaustive ? null : 'there may be a shorter run', found, path.length)
     failedReplays++
@@ -254,7 +258,7 @@ export function* shortenCounterexample(
   const resultOf = (found: RunInputs | null, incompleteReason: string | null = null): Exploration => ({
     states: 1,
     depth: 0,
-    isReplaying: false,
+    phase: 'replaying',
     complete: incompleteReason === null,
     incompleteReason,
     found,

@@ -1,7 +1,7 @@
 import type { Detector, FindingName } from '../../check/finding.ts'
 import { allDetectors } from '../../check/findings/detectors.ts'
 import type { RunContext } from '../../check/run-context.ts'
-import type { History, Operation } from '../../kernel/operation.ts'
+import { type History, isOpen, type Operation } from '../../kernel/operation.ts'
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { NOTES } from '../../kernel/trace-texts.ts'
 import { Interner } from './interner.ts'
@@ -179,7 +179,7 @@ export class FindingMonitor {
     const { history, logicalTime, detectorState } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
     const atUs = otherEventUs(logicalTime)
-    const snapshot = { ...cluster, nowUs: atUs, history, ended: true, settlingUs: 0 }
+    const snapshot = { ...cluster, nowUs: atUs, history, ended: true, endedWithEventsPending: false, settlingUs: 0 }
     const state = this.#detector.observe(detectorState, { index: atUs, atUs, cause, effects: [] }, snapshot)
     return this.#detector.report(state, snapshot).some(({ final }) => final)
   }
@@ -202,6 +202,7 @@ export class FindingMonitor {
       nowUs: atUs,
       history,
       ended: false,
+      endedWithEventsPending: false,
       settlingUs: Number.POSITIVE_INFINITY,
     }
     const state = this.#detector.observe(detectorState, event, snapshot)
@@ -287,7 +288,7 @@ const completeOperation = (
   result: LocalTransition['completions'][number]['result'],
   atUs: number,
 ): Operation => {
-  if (open.outcome !== 'unknown' || open.gaveUpUs !== null) return open
+  if (!isOpen(open)) return open
   if (result.outcome === 'unknown') return { ...open, ...result, gaveUpUs: atUs }
   const { gaveUpUs: _waiting, ...rest } = open
   return { ...rest, ...result, returnedUs: atUs }

@@ -4,7 +4,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import { withCurrentFieldNames } from '../../protocols/former-state-names.ts'
 import type { DirectedLink } from '../../sim/link-actions.ts'
-import type { LinkSpec, SimAction, SimSpec } from '../../sim/spec.ts'
+import type { ActionRefusal, LinkSpec, SimAction, SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import type { Command } from '../language/command.ts'
@@ -17,13 +17,13 @@ import type { RunView } from './run-view.ts'
 
 /**
  * The simulator actions for a command, or the reason why there are none. `missing` means that the command's target,
- * such as a leader or a message, does not exist but may still appear. `refused` means that waiting cannot help.
+ * such as a leader or a message, does not exist but may still appear. A refusal means that waiting cannot help.
  * `settings` and `generatedValueCount`, if present, replace the `RunState` fields of the same names.
  */
 type Resolution =
   | { readonly acts: readonly SimAction[]; readonly settings?: KnobSettings; readonly generatedValueCount?: number }
   | { readonly missing: string }
-  | { readonly refused: string }
+  | ActionRefusal
 
 type CommandOf<Verb extends Command['verb']> = Extract<Command, { readonly verb: Verb }>
 type Found<T> = { readonly found: T } | { readonly missing: string }
@@ -59,7 +59,8 @@ const resolveCut = (command: CommandOf<'cut'>, run: RunView): Resolution => {
   const sides = sidesOf(command.sides, run)
   if ('missing' in sides) return sides
   const links = linksBetween(sides.found, command.oneWay)
-  if (links.length > 0 && links.every(([from, to]) => run.isCut(from, to))) return { refused: 'it is already cut' }
+  if (links.length > 0 && links.every(([from, to]) => run.isCut(from, to)))
+    return { refusalReason: 'it is already cut' }
   const actions: SimAction[] = []
   for (const [i, from] of sides.found.entries()) {
     for (const to of sides.found.slice(i + 1)) actions.push({ act: 'cut', from, to, oneWay: command.oneWay })
@@ -156,7 +157,7 @@ const resolveRequest = (command: CommandOf<'request'>, run: RunView): Resolution
   const clients = nodesOf(command.clients, run)
   if ('missing' in clients) return clients
   const server = clients.found.find(node => !run.clients.includes(node))
-  if (server !== undefined) return { refused: `${server} is a server and cannot make requests` }
+  if (server !== undefined) return { refusalReason: `${server} is a server and cannot make requests` }
   const actions: SimAction[] = []
   let { generatedValueCount } = run
   for (const client of clients.found) {
@@ -200,8 +201,8 @@ const diffSpecs = (before: SimSpec, after: SimSpec): readonly SimAction[] => {
 
 const resolveSetKnob = (name: string, value: string, run: RunView): Resolution => {
   const knob = run.lab.knobs.find(candidate => candidate.name === name)
-  if (knob === undefined) return { refused: `there is no knob ${name}` }
-  if (!knob.canChangeDuringRun) return { refused: `${knob.label} can only be chosen before a run` }
+  if (knob === undefined) return { refusalReason: `there is no knob ${name}` }
+  if (!knob.canChangeDuringRun) return { refusalReason: `${knob.label} can only be chosen before a run` }
   const settings = { ...run.settings, [name]: value }
   const { seed } = run.spec
   return { acts: diffSpecs(buildSimSpec(run.lab, run.settings, seed), buildSimSpec(run.lab, settings, seed)), settings }
@@ -209,9 +210,9 @@ const resolveSetKnob = (name: string, value: string, run: RunView): Resolution =
 
 const resolveKnobKey = (letter: string, run: RunView): Resolution => {
   const knob = run.lab.knobs.find(candidate => candidate.key === letter)
-  if (knob === undefined) return { refused: `this lab has no key ${letter}` }
+  if (knob === undefined) return { refusalReason: `this lab has no key ${letter}` }
   const next = nextKnobValue(knob, run.settings[knob.name])
-  return next === undefined ? { refused: `${knob.label} has no values` } : resolveSetKnob(knob.name, next, run)
+  return next === undefined ? { refusalReason: `${knob.label} has no values` } : resolveSetKnob(knob.name, next, run)
 }
 
 /**

@@ -160,7 +160,7 @@ const verbOf = (command: Command): string =>
 const queueActions = (run: RunState, id: string, command: Command): void => {
   const result = resolveCommand(command, new RunView(run))
   if (!('acts' in result)) {
-    logSkipped(run, id, 'missing' in result ? result.missing : result.refused)
+    logSkipped(run, id, 'missing' in result ? result.missing : result.refusalReason)
     return
   }
   const { acts, settings, generatedValueCount } = result
@@ -184,8 +184,8 @@ export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | n
     return null
   }
   const event = applyAction(run.constants.spec, run.world, step.action)
-  if ('refused' in event) {
-    logSkipped(run, step.id, event.refused)
+  if ('refusalReason' in event) {
+    logSkipped(run, step.id, event.refusalReason)
     return null
   }
   logDone(run, step.id, event)

@@ -67,8 +67,8 @@ export class RunView implements ConditionContext {
   get nowUs(): number {
     return this.run.world.nowUs
   }
-  /** The index that the next event will have, which equals the number of events so far. */
-  get index(): number {
+  /** The number of events so far, which is also the index of the next one. */
+  get eventCount(): number {
     return this.run.world.nextIndex
   }
   /** The latest event; null before the first. */

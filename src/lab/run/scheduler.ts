@@ -103,10 +103,10 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
     lab.values,
   )
   const event = applyAction(spec, run.world, request.action)
-  const op = 'refused' in event || event.cause.type !== 'invoke' ? null : event.cause.request.id
+  const op = 'refusalReason' in event || event.cause.type !== 'invoke' ? null : event.cause.request.id
   run.generatedValueCount = request.generatedValueCount
   run.workloadStates = run.workloadStates.with(index, workloadAfterRequest(workload, op, spec.seed))
-  return 'refused' in event ? null : event
+  return 'refusalReason' in event ? null : event
 }
 
 /**

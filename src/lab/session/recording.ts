@@ -15,7 +15,7 @@ interface Snapshot {
  * returns a new one.
  */
 export interface RunRecording extends Snapshot {
-  /** The events just before the playback position, oldest first; at most `MAX_EVENTS` of them. */
+  /** The events just before the playback position, oldest first; at most `MAX_RETAINED_EVENTS` of them. */
   readonly events: readonly TraceEvent[]
   /** Saved states to replay from, both before and after the playback position, and closest together near it. */
   readonly snapshots: readonly Snapshot[]
@@ -25,8 +25,8 @@ export interface RunRecording extends Snapshot {
  * Limits on `RunRecording.events`, a sliding window of recent events. The maximum bounds memory use. The minimum
  * ensures that `Session.trace` still has a recent past to show after a rewind.
  */
-const MAX_EVENTS = 4096
-const MIN_EVENTS = 256
+const MAX_RETAINED_EVENTS = 4096
+export const MIN_RETAINED_EVENTS = 256
 /** The number of events between snapshots near the playback position. It is small, so that stepping back is cheap. */
 const DENSE_SNAPSHOT_SPACING = 64
 /** Snapshots are kept dense within this many events of the playback position, and sparse elsewhere. */
@@ -79,8 +79,8 @@ const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }
  * Returns the recording moved to the state from which a seek starts to replay. That is the latest state before the
  * seek's target that still agrees with `commands`: either a snapshot or the recording's current state.
  *
- * `Session.trace` needs a recent past to show. So if a rewind would keep fewer than `MIN_EVENTS` events, the replay
- * starts from an earlier snapshot and produces those events again.
+ * `Session.trace` needs a recent past to show. So if a rewind would keep fewer than `MIN_RETAINED_EVENTS` events, the
+ * replay starts from an earlier snapshot and produces those events again.
  */
 const moveToReplayStart = (
   recording: RunRecording,
@@ -95,9 +95,9 @@ const moveToReplayStart = (
   const index = eventCountOf(start)
   const events = recording.events.filter(event => event.index < index)
   const hasEnoughEvents =
-    events.length >= Math.min(MIN_EVENTS, index) && (index === 0 || events.at(-1)?.index === index - 1)
+    events.length >= Math.min(MIN_RETAINED_EVENTS, index) && (index === 0 || events.at(-1)?.index === index - 1)
   if (hasEnoughEvents) return { ...start, events, snapshots }
-  const earlier = snapshots.filter((snapshot, i) => i === 0 || eventCountOf(snapshot) <= index - MIN_EVENTS)
+  const earlier = snapshots.filter((snapshot, i) => i === 0 || eventCountOf(snapshot) <= index - MIN_RETAINED_EVENTS)
   return { ...latest(earlier), events: [], snapshots }
 }
 
@@ -158,7 +158,7 @@ export const seekRecording = (
   return {
     run,
     lastIssued,
-    events: events.slice(-MAX_EVENTS),
+    events: events.slice(-MAX_RETAINED_EVENTS),
     snapshots: thinSnapshots(snapshots, run.world.nextIndex),
   }
 }

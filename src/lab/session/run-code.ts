@@ -32,7 +32,7 @@ export interface ParsedRunCode {
    */
   readonly atUs: number | null
   /** The lab's hash when the code was made. */
-  readonly hash: string
+  readonly labHash: string
 }
 
 const FORMAT_VERSION = 1
@@ -74,6 +74,9 @@ const unescapeLabId = (field: string): string => {
 /** A checksum of four base-36 digits (hence the modulus 36^4), which detects a truncated or mistyped run code. */
 const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toString(36).padStart(4, '0')
 
+/** What a run code says about the run itself, without its lab and the playback position. */
+export type RunCodeInputs = Omit<ParsedRunCode, 'lab' | 'labHash' | 'atUs'>
+
 /**
  * Formats a run as one line: `netsplit1:lab:seed:knobs:commands:end@position:hash-checksum`. `knobs` lists only the
  * settings that differ from the lab's defaults. `end` is when the run ends and `position` is how far it had been
@@ -83,7 +86,7 @@ const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toStri
  */
 export const formatRunCode = (
   lab: Lab,
-  { atUs = null, ...run }: Omit<ParsedRunCode, 'lab' | 'hash' | 'atUs'> & { readonly atUs?: number | null },
+  { atUs = null, ...run }: RunCodeInputs & { readonly atUs?: number | null },
 ): string => {
   const settings = completeKnobSettings(lab, run.settings)
   const knobs = lab.knobs
@@ -150,17 +153,25 @@ const parseCommandsField = (text: string): readonly ScheduledCommand[] => {
 
 /** Parses a run code without loading its lab. Throws RunCodeError if the code is damaged or has a newer format. */
 export const parseRunCode = (text: string): ParsedRunCode => {
-  const [lab, seedText, knobs, commands, end, hash] = splitFields(text)
+  const [lab, seedText, knobs, commands, end, labHash] = splitFields(text)
   const seed = Number(seedText)
   const [endUs = null, atUs = null] = end.split('@').map(ms => (ms === '' ? null : Math.round(Number(ms) * 1000)))
   const isInvalid = !Number.isSafeInteger(seed) || seed < 0 || (endUs !== null && !(endUs > 0)) || Number.isNaN(atUs)
   if (isInvalid) throw new RunCodeError(DAMAGED_MESSAGE)
-  return { lab, seed, settings: parseSettingsField(knobs), commands: parseCommandsField(commands), endUs, atUs, hash }
+  return {
+    lab,
+    seed,
+    settings: parseSettingsField(knobs),
+    commands: parseCommandsField(commands),
+    endUs,
+    atUs,
+    labHash,
+  }
 }
 
 /** The warning to show if the lab has changed since the run code was created; otherwise null. */
 export const labChangedNotice = (code: ParsedRunCode, lab: Lab): string | null =>
-  code.hash === lab.hash() ? null : 'The lab has changed since this code was made, so the run may differ.'
+  code.labHash === lab.hash() ? null : 'The lab has changed since this code was made, so the run may differ.'
 
 /** Throws RunCodeError if the run code mentions a node, keyboard key, knob or knob value that the lab lacks. */
 export const checkRunCodeFitsLab = (code: ParsedRunCode, lab: Lab): void => {

@@ -83,16 +83,16 @@ export class Session extends RunView {
   }
 
   stepForward(): Session {
-    return this.seek({ index: this.index + 1 })
+    return this.seek({ eventCount: this.eventCount + 1 })
   }
 
   stepBack(): Session {
-    return this.seek({ index: this.index - 1 })
+    return this.seek({ eventCount: this.eventCount - 1 })
   }
 
-  /** Moves the playback position to just after the first `to.index` events, or to the time `to.us`. */
-  seek(to: { readonly index: number } | { readonly us: number }): Session {
-    return this.#goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, index: to.index })
+  /** Moves the playback position to just after the first `to.eventCount` events, or to the time `to.us`. */
+  seek(to: { readonly eventCount: number } | { readonly us: number }): Session {
+    return this.#goTo('us' in to ? to : { us: Number.POSITIVE_INFINITY, index: to.eventCount })
   }
 
   /**
@@ -105,8 +105,8 @@ export class Session extends RunView {
   ): Session {
     const { events = Number.POSITIVE_INFINITY, isAt = () => false } = stop
     const shouldStop = (run: RunState): boolean =>
-      run.world.nextIndex > this.index && run.event !== null && isAt(run.event, new RunView(run))
-    return this.#goTo({ us, index: this.index + events, shouldStop })
+      run.world.nextIndex > this.eventCount && run.event !== null && isAt(run.event, new RunView(run))
+    return this.#goTo({ us, index: this.eventCount + events, shouldStop })
   }
 
   /**
@@ -114,10 +114,10 @@ export class Session extends RunView {
    * scheduled for a later time. If the session was rewound, the commands issued after this position are dropped.
    */
   issueCommand({ do: action, when }: ScheduledCommand): Session {
-    const { nowUs, index } = this
+    const { nowUs, eventCount } = this
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
     const previous = this.#recording.lastIssued
-    const undoStack = pushIssuedCommand({ command, atUs: nowUs, atIndex: index, previous })
+    const undoStack = pushIssuedCommand({ command, atUs: nowUs, atIndex: eventCount, previous })
     return this.#goTo({ us: nowUs, shouldStop: run => canStopAdvancingFor(run, command) }, undoStack)
   }
 

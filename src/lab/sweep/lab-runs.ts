@@ -57,21 +57,21 @@ export interface SeedSweepResults {
    * The commands that could not be carried out, keyed by their text. Each entry counts the runs in which this happened,
    * and gives an example reason.
    */
-  readonly skipped: { readonly [command: string]: { readonly runs: number; readonly why: string } }
+  readonly skippedCommands: { readonly [command: string]: { readonly runs: number; readonly why: string } }
   readonly readMs: LatencyHistogram
   /** The latencies of all successful operations other than reads. Compare-and-set counts as a write. */
   readonly writeMs: LatencyHistogram
 }
 
-type Skipped = { [command: string]: SeedSweepResults['skipped'][string] }
+type Skipped = { [command: string]: SeedSweepResults['skippedCommands'][string] }
 
 /**
  * Adds to the number of runs in which a command was skipped. Of the reasons for skipping it, the alphabetically first
  * is kept, so that the result does not depend on the order of the runs.
  */
-const countSkipped = (skipped: Skipped, command: string, { runs, why }: Skipped[string]): void => {
-  const previous = skipped[command] ?? { runs: 0, why }
-  skipped[command] = { runs: previous.runs + runs, why: previous.why < why ? previous.why : why }
+const countSkipped = (skippedCommands: Skipped, command: string, { runs, why }: Skipped[string]): void => {
+  const previous = skippedCommands[command] ?? { runs: 0, why }
+  skippedCommands[command] = { runs: previous.runs + runs, why: previous.why < why ? previous.why : why }
 }
 
 /** The linearizability checker's step budget. A history that needs more remains undecided. */
@@ -81,7 +81,7 @@ const CHECKER_STEPS_PER_RUN = 20_000
 export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: number, count: number): SeedSweepResults => {
   const findings: OccurrencesByName<FindingName> = {}
   const verdicts: OccurrencesByName<Verdict['answer']> = {}
-  const skipped: Skipped = {}
+  const skippedCommands: Skipped = {}
   const readMs = createLatencyHistogram()
   const writeMs = createLatencyHistogram()
   for (let seed = inputs.seed + first; seed < inputs.seed + first + count; seed++) {
@@ -99,23 +99,23 @@ export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: numbe
         thisRun,
       )
     const reasons = new Map(commandLog.flatMap(({ text, why }) => (why === null ? [] : [[text, why] as const])))
-    for (const [text, why] of reasons) countSkipped(skipped, text, { runs: 1, why })
+    for (const [text, why] of reasons) countSkipped(skippedCommands, text, { runs: 1, why })
     for (const op of history)
       if (op.outcome === 'ok' && op.returnedUs !== null)
         recordDurationMs(isRead(op) ? readMs : writeMs, (op.returnedUs - op.invokedUs) / 1000)
   }
-  return { count, findings, verdicts, skipped, readMs, writeMs }
+  return { count, findings, verdicts, skippedCommands, readMs, writeMs }
 }
 
 /** Combines the results of two batches of a sweep. Their order does not matter. */
 export const mergeSeedSweepResults = (a: SeedSweepResults, b: SeedSweepResults): SeedSweepResults => {
-  const skipped = { ...a.skipped }
-  for (const [command, more] of Object.entries(b.skipped)) countSkipped(skipped, command, more)
+  const skippedCommands = { ...a.skippedCommands }
+  for (const [command, more] of Object.entries(b.skippedCommands)) countSkipped(skippedCommands, command, more)
   return {
     count: a.count + b.count,
     findings: mergeOccurrences(a.findings, b.findings),
     verdicts: mergeOccurrences(a.verdicts, b.verdicts),
-    skipped,
+    skippedCommands,
     readMs: mergeHistograms(a.readMs, b.readMs),
     writeMs: mergeHistograms(a.writeMs, b.writeMs),
   }

@@ -140,7 +140,7 @@ const adviceForNextPress = (
   if (lastUs === undefined || next === undefined) return null
   const waitUs = lastUs + next.waitUs - session.nowUs
   if (waitUs <= 0 || !reachesGoal(session, goal, presses, waitUs)) return null
-  const cueLine = session.advanceTo(session.nowUs + waitUs).story.findLast(line => line.index >= session.index)
+  const cueLine = session.advanceTo(session.nowUs + waitUs).story.findLast(line => line.index >= session.eventCount)
   const worksRightAfterCue =
     cueLine !== undefined && reachesGoal(session, goal, presses, cueLine.atUs + 1 - session.nowUs)
   return { do: 'press', key: next.key, when: worksRightAfterCue ? { afterLine: cueLine.text } : 'later' }

@@ -120,7 +120,7 @@ const checkOverAllOrders = (lab: Lab, claim: Claim, run: DeclaredRun, finding: F
   const orderCounts =
     requests &&
     countLabInterleavings({ lab, inputs: { ...run, commands: [] }, atUs: searchStartUs(lab), finding, requests })
-  const { orders: orderCount, showing: matchingRunCount } = orderCounts ?? { orders: 1, showing: 0 }
+  const { total: orderCount, withFinding: matchingRunCount } = orderCounts ?? { total: 1, withFinding: 0 }
   const proportion = matchingRunCount / orderCount
   const holds = orderCounts !== null && hasExpectedFrequency(claim, matchingRunCount, orderCount)
   const description =

@@ -9,7 +9,7 @@ import type { Session } from '../session/session.ts'
  */
 export const replayUntilCondition = (session: Session, condition: Condition, untilUs: number): Session | null => {
   const found = session
-    .seek({ index: 0 })
+    .seek({ eventCount: 0 })
     .advanceTo(session.lab.openAtMs * 1000)
     .advanceTo(untilUs, { isAt: (_, run) => conditionHolds(condition, run) })
   return conditionHolds(condition, found) ? found : null

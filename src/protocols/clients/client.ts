@@ -193,8 +193,8 @@ const retryOrGiveUp = (
   memory.server = serverAfterTimeout(failedServer, memory.server, serversOf(memory.config))
   operation.currentAttempt = null
   const next = prepareRetry(memory, operation.request.id, operation.retries, out)
-  if (next === 'none' || next === 'budget spent') {
-    const reason = next === 'none' ? failureReason : `${failureReason}, retry budget spent`
+  if (next === 'retries used up' || next === 'budget spent') {
+    const reason = next === 'retries used up' ? failureReason : `${failureReason}, retry budget spent`
     completeOperation(memory, operation, { outcome: 'unknown', reason }, out)
     return
   }

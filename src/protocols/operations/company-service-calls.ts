@@ -52,7 +52,7 @@ const executeCall = (
   const { disk } = state
   if (!isRead(pendingCall.call)) disk.applied += 1
   const position = { term: 0, index: disk.applied }
-  const output = executeCommand({ values: disk.values, sessions: {} }, pendingCall.call, position, (key, op, over) =>
+  const output = executeCommand(disk, pendingCall.call, position, (key, op, over) =>
     out.note(NOTES.applied, { key, op, over }),
   )
   out.sync()

@@ -66,13 +66,14 @@ export type AtMostOnceResult =
   | { readonly is: 'expired' }
 
 // Keys and client names are arbitrary strings, such as `constructor`, so only own properties count.
-const storedAt = (machine: KvMachineState, key: string): StoredValue | undefined =>
+const storedAt = (machine: Pick<KvMachineState, 'values'>, key: string): StoredValue | undefined =>
   Object.hasOwn(machine.values, key) ? machine.values[key] : undefined
 
 const sessionOf = (machine: KvMachineState, client: NodeId): ClientSession | undefined =>
   Object.hasOwn(machine.sessions, client) ? machine.sessions[client] : undefined
 
-export const readValue = (machine: KvMachineState, key: string): Json => storedAt(machine, key)?.value ?? null
+export const readValue = (machine: Pick<KvMachineState, 'values'>, key: string): Json =>
+  storedAt(machine, key)?.value ?? null
 
 /** Looks up a command's output in the session table. Returns undefined if the command is new or has no key. */
 export const findCachedResult = (
@@ -130,7 +131,7 @@ const valueAfterAdd = (old: Json, input: Json): Json => {
  * log, which is stored with each value that it writes.
  */
 export const executeCommand = (
-  machine: KvMachineState,
+  machine: Pick<KvMachineState, 'values'>,
   command: Omit<KvCommand, 'session'>,
   position: { term: number; index: number },
   onWrite: WriteListener,

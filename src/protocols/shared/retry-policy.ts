@@ -183,15 +183,15 @@ export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, rep
  * Decides whether and when to retry the request `name`, and charges the retry to the budget. Returns:
  * - `now`: the caller must send the retry at once.
  * - `after a pause`: the caller must send it when the timer `pause:<name>`, which is set here, fires.
- * - `none` or `budget spent`: the request has used up its retries, or the caller its retry budget.
+ * - anything else: there is no retry.
  */
 export const prepareRetry = (
   { config, retry }: Caller,
   name: string,
   retriesSoFar: number,
   out: Timers,
-): 'now' | 'after a pause' | 'none' | 'budget spent' => {
-  if (retriesSoFar >= config.retries) return 'none'
+): 'now' | 'after a pause' | 'retries used up' | 'budget spent' => {
+  if (retriesSoFar >= config.retries) return 'retries used up'
   if (config.retryBudget > 0) {
     if (retry.budgetMillitokens < RETRY_COST_MILLITOKENS) return 'budget spent'
     retry.budgetMillitokens -= RETRY_COST_MILLITOKENS

@@ -24,8 +24,7 @@ export const executeAndNoteWrites = (
   if (!isRead(command)) store.applied += 1
   // There is no log and no election, so the count of writes serves as the index, and the term is always 0.
   const index = store.applied
-  const machine: KvMachineState = { values: store.values, sessions: {} }
-  return executeCommand(machine, command, { term: 0, index }, (key, op, over) =>
+  return executeCommand(store, command, { term: 0, index }, (key, op, over) =>
     out.note(NOTES.applied, { key, op, over, index }),
   )
 }

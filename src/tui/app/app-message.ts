@@ -66,8 +66,8 @@ export type AppMessage =
       readonly atUs?: number | null
       readonly notice?: string | null
     }
-  | { readonly type: 'atlas-opened'; readonly atlas: readonly AtlasSystem[] }
-  | { readonly type: 'glossary-opened'; readonly entries: readonly GlossaryEntry[] }
+  | { readonly type: 'atlas-loaded'; readonly atlas: readonly AtlasSystem[] }
+  | { readonly type: 'glossary-loaded'; readonly entries: readonly GlossaryEntry[] }
   /** The next question for the quiz screen has been loaded or generated. */
   | { readonly type: 'question-loaded'; readonly source: QuestionSource; readonly item: LoadedQuizItem }
   /** The review schedule has been computed. `startsReview` is true if the learner has asked for a review. */

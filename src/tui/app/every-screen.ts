@@ -64,16 +64,18 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
  * Handles a progress report from the sandbox's search for a run with a chosen finding. If the search succeeds, its
  * result replaces the run on the stage. If it fails, the notice says why.
  */
-export const onSearchProgress = (
-  model: AppModel,
-  { soFar: { status, run, why } }: AppMessageOf<'search-progress'>,
-): AppModel => {
-  const notice = run === null ? why : 'Found. Press space to watch it, or u to go back to your run.'
-  return updateScreen({ ...model, notice: notice ?? model.notice }, 'sandbox', state => {
+export const onSearchProgress = (model: AppModel, { soFar }: AppMessageOf<'search-progress'>): AppModel => {
+  const notice =
+    soFar.kind === 'found'
+      ? 'Found. Press space to watch it, or u to go back to your run.'
+      : soFar.kind === 'not-found'
+        ? soFar.reason
+        : model.notice
+  return updateScreen({ ...model, notice }, 'sandbox', state => {
     if (state.mode.kind !== 'search') return state
-    if (run !== null) return showFoundRun(state, run)
+    if (soFar.kind === 'found') return showFoundRun(state, soFar.run)
     return editState(state, draft => {
-      if (why === null && draft.mode.kind === 'search') draft.mode.status = status
+      if (soFar.kind === 'searching' && draft.mode.kind === 'search') draft.mode.status = soFar.status
       else draft.mode = RUN_MODE
     })
   })

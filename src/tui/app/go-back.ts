@@ -46,7 +46,7 @@ export const goBack = (model: AppModel): AppModel => {
     if (screen.kind === 'incident') draft.suspendedIncidents[screen.state.simulation.incident.id] = screen.state
     if (screen.kind !== 'sandbox') return
     draft.sandboxes[screen.state.labId] = screen.state
-    if (screen.state.running.session.index > 0)
+    if (screen.state.running.session.eventCount > 0)
       draft.notice = 'This run is kept until you quit. It resumes when you open the same sandbox again.'
   })
 }

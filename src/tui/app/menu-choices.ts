@@ -102,10 +102,10 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
     return [pushScreen(model, { kind: 'exercises', highlighted: initiallyHighlightedExerciseId(model) }), []]
   if (value === 'gallery')
     return [pushScreen(model, { kind: 'gallery', highlighted: model.course.gallery[0]?.id ?? '' }), []]
-  if (value === 'systems') return [pushScreen(model, { kind: 'systems', highlighted: '' }), [{ type: 'open-atlas' }]]
+  if (value === 'systems') return [pushScreen(model, { kind: 'systems', highlighted: '' }), [{ type: 'load-atlas' }]]
   if (value === 'quiz') return [pushScreen(model, { kind: 'topics', highlighted: 'runs' }), []]
   if (value === 'glossary')
-    return [pushScreen(model, { kind: 'glossary', highlighted: '' }), [{ type: 'open-glossary' }]]
+    return [pushScreen(model, { kind: 'glossary', highlighted: '' }), [{ type: 'load-glossary' }]]
   const route = value === 'continue' ? routeToContinue(model.course, model.progress) : undefined
   if (route !== undefined) return openRoute(model, route.id)
   const id = value === 'continue' ? lessonToContinue(model.course, model.progress)?.id : value
@@ -123,7 +123,7 @@ const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: strin
   if (value === 'about' || value === 'sources')
     return [replaceCurrentScreen(model, { ...screen, openText: value, scrolledRows: 0 }), []]
   if (value === 'glossary')
-    return [pushScreen(popScreen(model), { kind: 'glossary', highlighted: '' }), [{ type: 'open-glossary' }]]
+    return [pushScreen(popScreen(model), { kind: 'glossary', highlighted: '' }), [{ type: 'load-glossary' }]]
   const back = popScreen(model)
   if (value === 'go-to') return [openGoToScreen(back), []]
   const below = currentScreen(back)

@@ -65,7 +65,7 @@ export const update = (model: AppModel, message: AppMessage): UpdateResult => {
     next.glossary.length === 0
   return [
     next === model ? model : updateFocus(model, next, message.type === 'tick'),
-    needsGlossary ? [...effects, { type: 'open-glossary' }] : effects,
+    needsGlossary ? [...effects, { type: 'load-glossary' }] : effects,
   ]
 }
 
@@ -111,9 +111,9 @@ const dispatchMessage = (model: AppModel, message: AppMessage): UpdateResult => 
         pushScreen(model, { kind: 'sandbox', state: openFromGallery(message.entry, message.lab, message.run) }),
         [],
       ]
-    case 'atlas-opened':
+    case 'atlas-loaded':
       return [{ ...model, atlas: message.atlas }, []]
-    case 'glossary-opened':
+    case 'glossary-loaded':
       return [{ ...model, glossary: message.entries }, []]
     case 'question-loaded':
       return [onQuizQuestionLoaded(model, message), []]
@@ -172,17 +172,17 @@ const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: Presse
   if (action === 'help')
     return [
       screen.kind === 'help' ? popScreen(model) : pushScreen(model, { kind: 'help', highlighted: '', openText: null }),
-      [{ type: 'open-glossary' }, { type: 'open-atlas' }],
+      [{ type: 'load-glossary' }, { type: 'load-atlas' }],
     ]
   if (action === 'search')
     return [
       pushScreen(model, { kind: 'search', query: '', highlighted: '' }),
-      [{ type: 'open-glossary' }, { type: 'open-atlas' }],
+      [{ type: 'load-glossary' }, { type: 'load-atlas' }],
     ]
-  const tabbed = action === 'view' ? onTabKey(model, screen) : null
+  const tabbed = action === 'next-view' ? onTabKey(model, screen) : null
   if (tabbed !== null) return [tabbed, []]
   if (action === 'faster' || action === 'slower') return changeSpeed(model, action)
-  if (action === 'back' && !handlesEscape(screen)) return [goBack(model), []]
+  if (action === 'leave' && !handlesEscape(screen)) return [goBack(model), []]
   const offer =
     screen.kind === 'lesson' && exerciseKeyHints(screen.state, model).find(candidate => candidate.key === key.id)
   if (offer) return [model, [{ type: 'open-exercise', id: offer.id }]]

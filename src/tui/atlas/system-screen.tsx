@@ -8,7 +8,7 @@ import {
   realServerComparisonHeading,
   SIMULATION_ASSUMPTIONS_NOTE,
 } from '../../course/atlas/system.ts'
-import type { Block, Inline } from '../../course/lesson/prose.ts'
+import { type Block, paragraphBlock } from '../../course/lesson/prose.ts'
 import { alignLeftAndRight, type Line, line } from '../line.ts'
 import { Prose } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
@@ -24,20 +24,18 @@ import type { AtlasSystemScreenState } from './atlas-state.ts'
 import { type AtlasSystemPage, type PresetExperiments, systemPagesOf } from './atlas-state.ts'
 import { drawExperimentMap, experimentRequestCell, experimentResultCell } from './results.ts'
 
-const paragraph = (...text: readonly Inline[]): Block => ({ kind: 'paragraph', text })
-
 const proseOf = (system: AtlasSystem, page: AtlasSystemPage): readonly Block[] => {
-  const heading = (text: string): Block => paragraph({ text, style: 'strong' })
+  const heading = (text: string): Block => paragraphBlock({ text, style: 'strong' })
   if (page === 'comparedWith') {
     const { version = '', says = '' } = system.comparedWith ?? {}
-    return [heading(realServerComparisonHeading(system, version)), paragraph({ text: says })]
+    return [heading(realServerComparisonHeading(system, version)), paragraphBlock({ text: says })]
   }
   const paragraphs =
     page === 'settings'
       ? Object.entries(system.settings).map(([name, description]) =>
-          paragraph({ text: name, style: 'code' }, { text: `: ${description}` }),
+          paragraphBlock({ text: name, style: 'code' }, { text: `: ${description}` }),
         )
-      : [paragraph({ text: page === 'failure' ? system.failure.says : system[page] })]
+      : [paragraphBlock({ text: page === 'failure' ? system.failure.says : system[page] })]
   return [heading(ATLAS_HEADINGS[page]), ...paragraphs]
 }
 

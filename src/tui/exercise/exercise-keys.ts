@@ -48,11 +48,11 @@ const onTextViewKey = (state: ExerciseState, { action }: PressedKey, context: Sc
     state: { ...state, scrolledRows: Math.max(0, Math.min(maxScroll, state.scrolledRows + by)) },
   })
   if (action === 'up' || action === 'down') return scrollBy(action === 'up' ? -1 : 1)
-  if (action === 'back' || action === 'previous') return leave
+  if (action === 'leave' || action === 'previous') return leave
   if (state.view === 'step' && state.playback !== null && (action === 'left' || action === 'right'))
     return { state: { ...state, scrolledRows: 0, playback: applyPlaybackAction(replayDriver, state.playback, action) } }
-  if (state.view === 'step' && action === 'details') return leave
-  if (action !== 'next' && action !== 'run') return { state }
+  if (state.view === 'step' && action === 'inspect-step') return leave
+  if (action !== 'next' && action !== 'toggle-playback') return { state }
   if (state.scrolledRows < maxScroll) return scrollBy(rows - 2)
   return state.view === 'solution'
     ? (openNextExerciseOfProject(state, context) ?? { state, leaves: 'back', advancesInPlan: true })
@@ -69,12 +69,13 @@ const onReplayKey = (
     state: { ...state, playback: next },
     focus: 'stage',
   })
-  if (action === 'run' && isAtReplayEnd(playback)) return watch(playReplayFrom(playback.replay, 0, playback))
+  if (action === 'toggle-playback' && isAtReplayEnd(playback))
+    return watch(playReplayFrom(playback.replay, 0, playback))
   if (action === 'next') return watch(jumpToReplayEnd(playback.replay, playback))
   const moved = applyPlaybackAction(replayDriver, playback, action)
   if (moved !== null) return watch(moved)
   if (action === 'toggle-verbose') return watch({ ...playback, isFolded: !playback.isFolded })
-  if (action === 'details') return showView({ ...state, playback: pausePlayback(replayDriver, playback) }, 'step')
+  if (action === 'inspect-step') return showView({ ...state, playback: pausePlayback(replayDriver, playback) }, 'step')
   if (action === 'next-failing-run')
     return { state: startReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
   if (action === 'undo')
@@ -96,13 +97,13 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
   switch (key.action) {
     case 'edit':
       return { state, effects: [{ type: 'edit-exercise', judgingSetup }] }
-    case 'task':
+    case 'show-task':
       return showView(state, view === 'task' ? 'run' : 'task')
     case 'tip': {
       const next = tipIndex === null ? 0 : tipIndex + 1
       return showView({ ...state, tipIndex: next < currentExerciseTips(state).length ? next : null }, 'run')
     }
-    case 'solution':
+    case 'show-solution':
       if (hasPassedExercise(state, context.progress)) return showView(state, view === 'solution' ? 'run' : 'solution')
       return { state, notice: 'Our solution opens once yours passes. Press t for a tip.' }
     case 'restart':

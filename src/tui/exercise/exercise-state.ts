@@ -66,7 +66,7 @@ const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean =
  * this exercise.
  */
 export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
-  exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : state.playback?.replay.rule)
+  exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : (state.playback?.replay.rule ?? null))
 
 /** Whether the screen shows full-width text (the task, a replay step's details or the solution) instead of the run. */
 export const isTextView = ({ view }: ExerciseState): boolean =>

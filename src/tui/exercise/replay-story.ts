@@ -57,7 +57,7 @@ const STORY_KIND_BY_STEP_KIND = {
   change: 'machine',
   fault: 'lost',
   gap: 'aside',
-  finding: 'finding',
+  verdict: 'finding',
 } as const
 
 /**
@@ -187,7 +187,7 @@ export const replayStoryPanel = (
     },
     draw: (width, height, theme) => {
       const lines = linesAt(width, height)
-      // With an `outline` in exercise.yaml, the folded story is already limited to the faults and a few key events, so
+      // With an `outline` in exercise.yaml, the summary is already limited to the faults and a few key events, so
       // no steps need to be hidden to keep the faults in view.
       const hasOutline = state.judgingSetup.exercise.outline !== undefined
       const keepsFaultsInView =

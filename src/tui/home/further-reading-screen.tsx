@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { Block } from '../../course/lesson/prose.ts'
+import { paragraphBlock } from '../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import type { PressedKey } from '../keymap.ts'
 import { drawPageStage } from '../lesson/lesson-stage.ts'
@@ -28,9 +28,7 @@ const scrollWindowOf = (
   context: ScreenContext,
 ): ScrollWindow => {
   const blocks =
-    openText === 'about'
-      ? currentPageOf(state).more
-      : state.lesson.sources.map(({ cite }): Block => ({ kind: 'paragraph', text: [{ text: cite }] }))
+    openText === 'about' ? currentPageOf(state).more : state.lesson.sources.map(({ cite }) => paragraphBlock(cite))
   return scrollWindow(proseLines(blocks, columnsOf(state, context), context.theme.screenReader), context, scrolledRows)
 }
 

@@ -114,7 +114,7 @@ const copyResult = (state: IncidentState, progress: Progress): IncidentTransitio
 
 const onDebriefKey = (state: IncidentState, { action }: PressedKey): IncidentTransition => {
   const { kind } = state.step
-  if (action === 'back' || action === 'previous')
+  if (action === 'leave' || action === 'previous')
     return toStep(state, { kind: kind === 'debrief-follow-up' ? 'debrief-guesses' : 'debrief-cause' })
   if (action !== 'next') return { state }
   if (kind === 'debrief-follow-up') return { state, leaves: 'back' }
@@ -133,11 +133,11 @@ export const onIncidentKey = (
   const { simulation, step } = state
   const { id, action } = key
   if (state.shownMs < simulation.nowMs) return action === 'next' ? tickIncident(state, simulation.nowMs) : { state }
-  if (action === 'copy') return copyResult(state, progress)
+  if (action === 'share') return copyResult(state, progress)
   if (isIncidentSolved(state)) return onDebriefKey(state, key)
   if (/^[1-9]$/.test(id)) return choose(state, Number(id) - 1)
   if (action === 'next' && step.kind === 'evidence') return toStep(state, { kind: 'cause' })
-  if (action === 'back' || action === 'previous') return toStep(state, { kind: 'evidence' })
+  if (action === 'leave' || action === 'previous') return toStep(state, { kind: 'evidence' })
   if (action !== 'tip') return { state }
   const hints = incidentHints(simulation.incident)
   const tipsShown = Math.min(state.tipsShown + 1, hints.length)

@@ -85,7 +85,8 @@ export const initialIncidentState = (id: string): IncidentState => {
 
 /**
  * Formats a three-line result to share. It says how much evidence and how many tips and guesses the learner used,
- * without revealing what they were.
+ * without revealing what they were. The text is stored, and `class report` parses it (problem-reports.ts), so a new
+ * wording needs new patterns there.
  */
 export const formatIncidentResult = ({
   simulation: { incident },

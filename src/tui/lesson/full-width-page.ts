@@ -1,4 +1,5 @@
 import type { Page } from '../../course/lesson/page.ts'
+import { paragraphBlock } from '../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import type { KeyAction, PressedKey } from '../keymap.ts'
 import type { Line } from '../line.ts'
@@ -19,7 +20,7 @@ const FULL_WIDTH_COLUMNS = 78
 const { rows: FULL_WIDTH_ROWS } = layoutOf({ columns: 80, rows: 24 })
 
 const linesOf = ({ title, blocks }: Page, columns: number, screenReader = false): Line[] =>
-  proseLines([{ kind: 'paragraph', text: [{ text: title, style: 'strong' }] }, ...blocks], columns, screenReader)
+  proseLines([paragraphBlock({ text: title, style: 'strong' }), ...blocks], columns, screenReader)
 
 /** The part of a full-width page that is visible at its scroll position. */
 export const fullWidthPageWindow = (state: LessonState, context: ScreenContext): ScrollWindow => {

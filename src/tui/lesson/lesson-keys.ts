@@ -259,13 +259,13 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (task.kind === 'questions') return onQuestionsKey(state, key, progress)
   if (action === 'next') return advanceLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
-  if (task.kind === 'puzzle' && action !== undefined && action !== 'view' && action !== 'copy')
+  if (task.kind === 'puzzle' && action !== undefined && action !== 'next-view' && action !== 'share')
     return onPuzzleControlKey({ ...state, task, hasWarnedAboutSkipping: false }, action)
   if (action === 'tip') return showNextTip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
-  if (action === 'view') return { state }
+  if (action === 'next-view') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
-  if (action === 'copy') return { state, runCodeToShare: state.running.session.runCode() }
+  if (action === 'share') return { state, runCodeToShare: state.running.session.runCode() }
   if (action !== undefined) return applyLabTransition(state, onRunControlKey(state.running, action))
   // Ignore upper and lower case if there is no exact match, because caps lock may be on.
   const letter =

@@ -214,7 +214,7 @@ const MAX_SEEK_EVENTS = 200_000
 const seekToCondition = (session: Session, condition: string | null): Session => {
   if (condition === null) return session
   const wanted = parseCondition(condition, session.lab.names)
-  const start = session.seek({ index: 0 })
+  const start = session.seek({ eventCount: 0 })
   if (conditionHolds(wanted, start)) return start
   const found = start.advanceTo(Number.POSITIVE_INFINITY, {
     events: MAX_SEEK_EVENTS,

@@ -212,9 +212,10 @@ export const onPuzzleControlKey = (state: PuzzleState, action: KeyAction): Puzzl
   const { session } = running
   if (action === 'tip') return showNextTip(state)
   if (action === 'restart') return { state: restartAttempt(state) }
-  const movesForward = action === 'run' || action === 'right'
+  const movesForward = action === 'toggle-playback' || action === 'right'
   if (task.puzzle.kind === 'hold') {
-    const starts = task.scenarioResults.length === 0 ? movesForward : action === 'run' && isScenarioOver(task, running)
+    const starts =
+      task.scenarioResults.length === 0 ? movesForward : action === 'toggle-playback' && isScenarioOver(task, running)
     if (starts) return testSettingsAndPlay(state, learnerSettingsOf(state))
   } else if (movesForward && isAttemptOver(task, session)) return checkBreakAttempt(state)
   if (action === 'undo' && session.canUndo) {
@@ -261,7 +262,8 @@ export const tickPuzzle = (state: PuzzleState, elapsedMs: number): PuzzleTransit
   const isOver = (run: RunView): boolean =>
     finishedScenarioRun === undefined
       ? isAttemptOver(task, run)
-      : isAtDecisiveMoment(task, run) || (!finishedScenarioRun.ended && run.index >= finishedScenarioRun.index)
+      : isAtDecisiveMoment(task, run) ||
+        (!finishedScenarioRun.ended && run.eventCount >= finishedScenarioRun.eventCount)
   const running = tickLab(state.running, elapsedMs, isOver)
   if (
     finishedScenarioRun === undefined ||

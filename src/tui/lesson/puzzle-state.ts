@@ -93,5 +93,5 @@ export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): 
  */
 export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTask, { session }: RunningLab): boolean => {
   const run = scenarioResults[scenarioIndex]?.run
-  return run !== undefined && (run.ended ? session.ended : session.index >= run.index)
+  return run !== undefined && (run.ended ? session.ended : session.eventCount >= run.eventCount)
 }

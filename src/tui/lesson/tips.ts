@@ -1,5 +1,6 @@
-import type { Goal, Knob, KnobSettings } from '../../lab/definition/lab.ts'
+import type { Goal, KnobSettings } from '../../lab/definition/lab.ts'
 import { completeKnobSettings } from '../../lab/definition/lab-spec.ts'
+import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import type { Session } from '../../lab/session/session.ts'
@@ -110,8 +111,6 @@ export const explainMissingWait = ({ solution }: Goal, { commands, settings }: S
     ? 'Those are the right moves, but they came at the same moment. Let time run (space) between them.'
     : null
 }
-
-const restartsRunWhenPressed = (knob: Knob): boolean => !knob.canChangeDuringRun || knob.restartsOnKeyPress
 
 /**
  * The notice to show when playback stops by itself before the goal is reached, or when the goal has just become

@@ -63,7 +63,7 @@ const withQuestionLoading = (state: TopicQuiz): Transition<TopicQuiz> => ({
 })
 
 const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
-  if (action === 'next' || action === 'back') return { state, leaves: 'back' }
+  if (action === 'next' || action === 'leave') return { state, leaves: 'back' }
   if (id === QUIZ_RETRY_KEY && mistakesOf(state).length > 0)
     return withQuestionLoading(retryMistakes(state, context.progress))
   const { pages, current } = paginateWeakLessons(state, context)
@@ -83,7 +83,7 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
     return withQuestionLoading(startOrResumeQuizRound(state.topic, course, progress))
   if (state.source === null) return onResultKey(state, key, context)
-  if (action === 'back') {
+  if (action === 'leave') {
     // If anything has been answered, the learner sees their score before they leave.
     const stopped = stopTopicQuiz(state, progress)
     return firstTryResults(stopped).length > 0 ? { state: stopped } : { state, leaves: 'back' }

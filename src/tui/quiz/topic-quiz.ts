@@ -8,7 +8,7 @@ import {
   type QuizTopic,
   remainingTopicQuestions,
 } from '../../course/quiz/quiz-topic.ts'
-import { currentRound } from '../../course/quiz/round.ts'
+import { currentRound, roundNumberOf } from '../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, type ScoredAnswer, toScoredAnswer } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
@@ -126,9 +126,9 @@ export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, pr
  */
 export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
   const fullQuiz = startOrResumeFullQuiz(topic, progress)
-  // The full quiz has the topic's id, and a round has an id such as `fallacies#2`.
+  // The full quiz has the topic's id.
   const latest = answersTo(topic.handWrittenSets, progress).findLast(
-    ({ quiz }) => quiz === topic.id || quiz?.startsWith(`${topic.id}#`),
+    answer => answer.quiz === topic.id || roundNumberOf(answer, topic) > 0,
   )
   const stoppedInFullQuiz = fullQuiz.questionIndex > 0 && latest?.quiz === topic.id
   return !topic.hasRounds || stoppedInFullQuiz ? fullQuiz : startOrResumeQuizRound(topic, course, progress)

@@ -33,14 +33,10 @@ export interface FindingSearchTask {
   readonly finding: FindingName
 }
 
-/** A report from the search for a finding. */
 export type FindingSearchProgress =
-  /** The search goes on, and `status` says what it is doing. */
-  | { readonly status: string; readonly run: null; readonly why: null }
-  /** The search has found a run. */
-  | { readonly status: ''; readonly run: RunInputs; readonly why: null }
-  /** The search has ended without a run, and `why` tells the learner the reason. */
-  | { readonly status: ''; readonly run: null; readonly why: string }
+  | { readonly kind: 'searching'; readonly status: string }
+  | { readonly kind: 'found'; readonly run: RunInputs }
+  | { readonly kind: 'not-found'; readonly reason: string }
 
 /**
  * The sandbox's mode while the learner chooses from a paged menu which finding to look for, or while the search runs.
@@ -83,7 +79,7 @@ export const seekToFinding = (running: RunningLab, finding: FindingName): Runnin
   if (found === undefined) return null
   // Visit the later moment first, so that its story lines stay visible after the rewind.
   const withFullStory = withSession(running, extended)
-  return withSession(withFullStory, extended.seek({ index: found.atIndex + 1 }))
+  return withSession(withFullStory, extended.seek({ eventCount: found.atIndex + 1 }))
 }
 
 /**

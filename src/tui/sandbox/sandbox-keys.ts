@@ -111,7 +111,7 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
 const onLeftOutCommandKey = (state: SandboxState, { action }: PressedKey): SandboxTransition | null => {
   if (state.counterfactual === null) return null
   const { index, original } = state.counterfactual
-  if (action === 'leave-out-latest-fault' || action === 'back')
+  if (action === 'leave-out-latest-fault' || action === 'leave')
     return change(state, { counterfactual: null, running: original })
   if (action === 'up') return leaveOutCommand(state, Math.max(0, index - 1))
   return action === 'down' ? leaveOutCommand(state, Math.min(original.session.commands.length - 1, index + 1)) : null
@@ -129,7 +129,7 @@ const onFindingSearchKey = (
   search: FindingSearchMode,
   { id, action }: PressedKey,
 ): SandboxTransition => {
-  if (action === 'search-for-finding' || action === 'back') return change(state, { mode: RUN_MODE })
+  if (action === 'search-for-finding' || action === 'leave') return change(state, { mode: RUN_MODE })
   if (search.kind === 'search' || !/^[0-9]$/.test(id)) return { state }
   const mode = onFindingMenuDigit(search.page, Number(id), state.running.session)
   const running = mode.kind === 'search' ? seekToFinding(state.running, mode.task.finding) : null
@@ -168,7 +168,7 @@ export const onSandboxKey = (
 const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
   switch (state.mode.kind) {
     case 'sweep':
-      if (key.action === 'sweep' || key.action === 'back') return change(state, { mode: RUN_MODE })
+      if (key.action === 'sweep' || key.action === 'leave') return change(state, { mode: RUN_MODE })
       return onModeKey({ ...state, mode: RUN_MODE }, key)
     case 'findings':
     case 'search':
@@ -187,12 +187,12 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
   const paused = { ...state, running: pauseLabIfPlaying(state.running) }
   if (action === 'next') return moveSelection(paused, 1)
-  if (action === 'letters') return change(paused, { mode: { kind: 'letters' } })
+  if (action === 'select-by-letter') return change(paused, { mode: { kind: 'letters' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.running.session) })
   if (action === 'search-for-finding') return change(paused, { selection: null, mode: { kind: 'findings', page: 0 } })
-  if (action === 'back' && state.selection === null && state.stageMode === 'page')
+  if (action === 'leave' && state.selection === null && state.stageMode === 'page')
     return { state: paused, leaves: 'back' }
-  if (action === 'back') return change(state, state.selection === null ? { stageMode: 'page' } : { selection: null })
+  if (action === 'leave') return change(state, state.selection === null ? { stageMode: 'page' } : { selection: null })
   const running = state.replacedRuns.at(-1)
   if (action === 'undo' && running !== undefined && !state.running.session.canUndo) {
     const replacedRuns = state.replacedRuns.slice(0, -1)
@@ -203,7 +203,7 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
     return leaveOutCommand(state, defaultCommandToLeaveOut(state.running.session))
   if (action === 'restart')
     return applyLabTransition({ ...state, counterfactual: null }, onRunControlKey(state.running, action))
-  if (action === 'copy') return { state, runCodeToShare: state.running.session.runCode() }
+  if (action === 'share') return { state, runCodeToShare: state.running.session.runCode() }
   return action === undefined
     ? pressSandboxLabKey(state, id)
     : applyLabTransition(state, onRunControlKey(state.running, action))

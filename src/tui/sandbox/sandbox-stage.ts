@@ -3,7 +3,7 @@ import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
-import { isStaticPanel } from '../stage/requested-sections.ts'
+import { isStillPanel } from '../stage/requested-sections.ts'
 import type { DrawableLab } from '../stage/running-lab.ts'
 import { mapHeightOf, type StageOptions } from '../stage/stage.ts'
 import { nextTabDestination, type TabDestination, viewsInStageMode } from '../stage/tab-cycle.ts'
@@ -21,7 +21,7 @@ const MIN_STORY_ROWS = 9
  * without such a panel gets the map and the story.
  */
 const viewsOf = (lab: Lab, { isTall }: Layout): readonly ViewName[] => {
-  const panel = [...lab.panels.keys()].find(name => !isStaticPanel(lab, name))
+  const panel = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
   if (panel === undefined) return DEFAULT_VIEWS
   return isTall ? ['map', `panel=${panel}`, 'story'] : [`panel=${panel}`, 'story']
 }

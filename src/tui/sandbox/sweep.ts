@@ -73,7 +73,7 @@ const viewsOf = (runs: SeedSweepResults | null): readonly ChartView[] => [
 
 /** Warns about the command that was skipped most often, because skipped commands make the percentages misleading. */
 const warningOf = (runs: SeedSweepResults | null): string | null => {
-  const [worst] = Object.entries(runs?.skipped ?? {}).sort(([, a], [, b]) => b.runs - a.runs)
+  const [worst] = Object.entries(runs?.skippedCommands ?? {}).sort(([, a], [, b]) => b.runs - a.runs)
   if (worst === undefined) return null
   const [command, { runs: count, why }] = worst
   return sanitizeLine(`${command} was not carried out in ${count} of these runs: ${why}`)

@@ -29,8 +29,8 @@ export type AppEffect =
       readonly route?: { readonly id: string; readonly page: string }
     }
   | { readonly type: 'open-lab'; readonly name: string }
-  | { readonly type: 'open-glossary' }
-  | { readonly type: 'open-atlas' }
+  | { readonly type: 'load-glossary' }
+  | { readonly type: 'load-atlas' }
   /** Loads a question from its lesson, or generates it by simulating a run. */
   | { readonly type: 'load-question'; readonly source: QuestionSource }
   /** Computes the schedule of the spaced-repetition review. If `startsReview` is true, the review then starts. */

@@ -6,7 +6,7 @@ import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForViews } from '../stage/logs.ts'
-import { isStaticPanel } from '../stage/requested-sections.ts'
+import { isStillPanel } from '../stage/requested-sections.ts'
 import {
   createRunningLab,
   pauseLab,
@@ -47,7 +47,7 @@ const NORMAL_SPEED_MS = 20_000
 const MAX_DURATION_MS = 40_000
 
 const defaultViews = (lab: Lab): readonly ViewName[] => {
-  const first = [...lab.panels.keys()].find(name => !isStaticPanel(lab, name))
+  const first = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
   return first === undefined ? DEFAULT_VIEWS : [`panel=${first}`, 'story']
 }
 

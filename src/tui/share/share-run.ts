@@ -2,7 +2,7 @@ import { win32 } from 'node:path'
 import type { ViewName } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { runLab } from '../../lab/run/run-lab.ts'
-import { formatRunCode, type ParsedRunCode } from '../../lab/session/run-code.ts'
+import { formatRunCode, type RunCodeInputs } from '../../lab/session/run-code.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import { setupEndUsOf } from '../stage/running-lab.ts'
@@ -39,7 +39,7 @@ const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWit
  */
 export const exportRun = (
   lab: Lab,
-  code: Omit<ParsedRunCode, 'lab' | 'hash' | 'atUs'>,
+  code: RunCodeInputs,
   format: ShareFormat,
   views: readonly ViewName[] = [],
 ): string => {

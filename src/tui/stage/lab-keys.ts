@@ -1,4 +1,5 @@
 import type { Lab } from '../../lab/definition/lab.ts'
+import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
 import type { Command } from '../../lab/language/command.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
 import { nextKnobValue } from '../../lab/tasks/knob-settings.ts'
@@ -26,12 +27,12 @@ const withRestartNotice = (running: RunningLab, message: string): LabTransition 
 })
 
 /**
- * Handles an action that means the same in every lab: play or pause (`run`), the arrows, undo, redo, restart, and
+ * Handles an action that means the same in every lab: play or pause, the arrows, undo, redo, restart, and
  * showing or hiding background traffic. Any other action changes nothing.
  */
 export const onRunControlKey = (running: RunningLab, action: KeyAction): LabTransition => {
   const { session } = running
-  if (action === 'run' && session.ended)
+  if (action === 'toggle-playback' && session.ended)
     return { running, notice: 'This run is over. Step back with ←, or start it again with !.' }
   switch (action) {
     case 'undo':
@@ -85,8 +86,7 @@ const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition =
 export const onLabKey = (running: RunningLab, letter: string): LabTransition => {
   const { session } = running
   const knob = session.lab.knobs.find(candidate => candidate.key === letter)
-  if (knob !== undefined && (!knob.canChangeDuringRun || knob.restartsOnKeyPress))
-    return cycleKnobAndRestart(running, knob.name)
+  if (knob !== undefined && restartsRunWhenPressed(knob)) return cycleKnobAndRestart(running, knob.name)
   const key = session.lab.keys.find(candidate => candidate.letter === letter)
   if (knob === undefined && key === undefined) return { running }
   if (key !== undefined && !isLabKeyUsable(key, session.lab, [...session.servers, ...session.clients]))

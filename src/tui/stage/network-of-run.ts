@@ -1,6 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeView } from '../../kernel/view.ts'
+import { MIN_RETAINED_EVENTS } from '../../lab/session/recording.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
@@ -73,12 +74,6 @@ export const formatLinkDelay = (latencies: readonly Distribution[]): string | un
 
 /** A message counts as recent for this long, so that its link does not flicker under load. */
 const RECENT_TRAFFIC_US = 1_000_000
-/**
- * How many of the latest events to search for messages. It equals `MIN_EVENTS` in lab/session/recording.ts, the number
- * of recent events that a session keeps even after a rewind. The map therefore looks the same however the learner
- * reached this moment.
- */
-const RECENT_EVENTS = 256
 
 /**
  * The `pairKey` of each pair of nodes that has a message in flight, or has exchanged one in the last
@@ -90,7 +85,8 @@ const pairsWithRecentTraffic = (
   includesBackgroundTraffic: boolean,
 ): ReadonlySet<string> => {
   const messages = messagesInFlight.map(({ message }) => message)
-  for (const { atUs, effects, cause } of trace.slice(-RECENT_EVENTS).reverse()) {
+  // Read only the events that survive a rewind, so that the map looks the same however the learner reached this moment.
+  for (const { atUs, effects, cause } of trace.slice(-MIN_RETAINED_EVENTS).reverse()) {
     if (atUs < nowUs - RECENT_TRAFFIC_US || (cause.type === 'act' && cause.kind === 'configure')) break
     for (const effect of effects) if (effect.type === 'sent') messages.push(effect.message)
   }

@@ -89,7 +89,7 @@ export const pausePlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): Pause
 })
 
 /**
- * Applies a playback key, or returns null for any other key. Space (`'run'`) plays or pauses. Left and right move by
+ * Applies a playback key, or returns null for any other key. Space plays or pauses. Left and right move by
  * one visible event, and up and down by one story line. Moving pauses playback.
  */
 export const applyPlaybackAction = <Run>(
@@ -97,7 +97,7 @@ export const applyPlaybackAction = <Run>(
   playback: Playback<Run>,
   action: KeyAction | undefined,
 ): Playback<Run> | null => {
-  if (action === 'run')
+  if (action === 'toggle-playback')
     return !playback.playing || playback.spaceKeepsPlaying
       ? startPlayback<Run>(driver, playback)
       : pausePlayback<Run>(driver, playback)

@@ -53,7 +53,7 @@ export const requiredSections = (showList: readonly ViewName[]): readonly StageS
  * Whether the lab's panel of this name is a fixed picture, which does not depend on the run (`kind: still` in the lab
  * file).
  */
-export const isStaticPanel = ({ definition }: Lab, panel: string): boolean =>
+export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
   definition.panels?.[panel]?.kind === 'still'
 
 /**
@@ -62,4 +62,4 @@ export const isStaticPanel = ({ definition }: Lab, panel: string): boolean =>
  */
 export const showsRun = (showList: readonly ViewName[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
-  shownNames(showList, 'panel').some(name => !isStaticPanel(lab, name))
+  shownNames(showList, 'panel').some(name => !isStillPanel(lab, name))

@@ -215,7 +215,7 @@ export const tickLab = (running: RunningLab, elapsedMs: number, shouldEndTick?: 
     elapsedMs,
   )
 
-const seekPastEvent = (session: Session, eventIndex: number): Session => session.seek({ index: eventIndex + 1 })
+const seekPastEvent = (session: Session, eventIndex: number): Session => session.seek({ eventCount: eventIndex + 1 })
 
 /** How many events one press of the right arrow may simulate in search of an event that shows on the map. */
 const MAX_EVENTS_PER_ARROW_PRESS = 5000
@@ -250,7 +250,9 @@ export const stepToVisibleEvent = (run: DisplayedRun, direction: 1 | -1): Runnin
  * whether it has happened.
  */
 export const currentStoryLineIndex = ({ story, session }: Pick<RunningLab, 'story' | 'session'>): number =>
-  story.findLastIndex(({ index, atUs }) => index < session.index || (index === session.index && atUs < session.nowUs))
+  story.findLastIndex(
+    ({ index, atUs }) => index < session.eventCount || (index === session.eventCount && atUs < session.nowUs),
+  )
 
 /** Moves the run to the next or previous story line, skipping other lines about the current event. */
 const stepStoryLine = (run: DisplayedRun, direction: 1 | -1): DisplayedRun => {

@@ -37,9 +37,11 @@ export const onVoteKey = (
   if (rounds === null) return null
   if (/^[1-9]$/.test(id))
     return role === 'instructor' ? { state } : answerPrediction(state, Number(id), Math.min(2, rounds + 1))
-  if (action !== 'run' && action !== 'next') return null
+  if (action !== 'toggle-playback' && action !== 'next') return null
   if (rounds === 2 || role === 'instructor')
-    return action === 'run' ? { state: startPredictionRun(state) } : { state, notice: 'Space starts the run.' }
+    return action === 'toggle-playback'
+      ? { state: startPredictionRun(state) }
+      : { state, notice: 'Space starts the run.' }
   const notice =
     rounds === 0
       ? 'Vote first: press the number of your answer.'

@@ -15,7 +15,7 @@ const onLockedPageKey = (
   workshop: WorkshopState,
 ): LessonTransition | null => {
   const { role, acceptedUnlockCodes, typedUnlockDigits } = workshop
-  if (action === 'back') return null
+  if (action === 'leave') return null
   if (action === 'previous')
     return typedUnlockDigits === '' ? null : { state, workshop: { typedUnlockDigits: typedUnlockDigits.slice(0, -1) } }
   const digits = /^\d$/.test(id) ? typedUnlockDigits + id : typedUnlockDigits

@@ -54,6 +54,7 @@ export class Play {
       faulty: this.#faulty,
       serverMessagesInFlight: this.#inFlight,
       ended: this.#ended,
+      endedWithEventsPending: false,
       settlingUs: 1_000_000,
       initial: this.initial,
       invariants: this.invariants,

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
-import type { ProtocolEntry } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { countInterleavings } from '../../../src/lab/explore/count-interleavings.ts'
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../../../src/lab/explore/state-space-search.ts'
-import { defineOptions, textListOption, textOption } from '../../../src/protocols/options.ts'
+import { defineOptions, type ProtocolWithOptions, textListOption, textOption } from '../../../src/protocols/options.ts'
 import { quietLab, raftLab } from '../mini-labs.ts'
 import { resourceManager, transactionManager } from './two-phase.ts'
 
@@ -16,7 +15,7 @@ const reach = { depth: 1000, states: 1_000_000 }
 /** The number of situations that all runs of two-phase commit go through. */
 const statesOfTwoPhase = (managers: number): number => {
   const names = Array.from({ length: managers }, (_, at) => `rm${at + 1}`)
-  const entry = (protocol: ProtocolEntry['protocol']): ProtocolEntry => ({
+  const entry = (protocol: ProtocolWithOptions['protocol']): ProtocolWithOptions => ({
     protocol,
     options: defineOptions({ managers: textListOption({ doc: '' }), tm: textOption({ default: '', doc: '' }) }),
   })
@@ -61,7 +60,7 @@ test('two clients that read and write back do so in 6 orders, 4 of which lose an
   ]
   const bounds = { finding: 'lost-update', requests, faults: [], maxFaults: 0, deliversBeforeTimers: true } as const
   const runs = new StateSpace(createSearchOrigin(quietLab, {}, 0), bounds)
-  expect(countInterleavings(runs, 1000)).toEqual({ orders: 6, showing: 4 })
+  expect(countInterleavings(runs, 1000)).toEqual({ total: 6, withFinding: 4 })
 })
 
 test('orders are not counted where timers go off without end', () => {

@@ -47,7 +47,7 @@ describe('a run code', () => {
       commands,
       endUs: 12_500_000,
       atUs: 1_234_567,
-      hash: raftLab.hash(),
+      labHash: raftLab.hash(),
     })
   })
 

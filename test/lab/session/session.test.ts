@@ -13,7 +13,7 @@ import { quietLab, raftDefinition, raftLab, registerLab, registry, watchingLab }
 /** All that can be seen of a session at its cursor. */
 const seen = (session: Session) => ({
   nowUs: session.nowUs,
-  index: session.index,
+  eventCount: session.eventCount,
   history: session.history,
   log: session.commandLog,
   messagesInFlight: session.messagesInFlight,
@@ -28,7 +28,7 @@ const seen = (session: Session) => ({
  */
 const expectSameInOneGo = (session: Session): void => {
   const run = runLab(session.lab, { ...parseRunCode(session.runCode()), untilUs: session.nowUs }, { trace: true })
-  expect(run.index).toBe(session.index)
+  expect(run.eventCount).toBe(session.eventCount)
   expect(traceHash(session.trace)).toBe(traceHash(run.trace.slice(session.trace[0]?.index ?? 0)))
 }
 
@@ -53,7 +53,9 @@ const moves = (lab: Lab): fc.Arbitrary<{ readonly name: string; readonly run: (s
     fc
       .integer({ min: 1, max: 400_000 })
       .map(us => ({ name: `rewind ${us}`, run: (s: Session) => s.seek({ us: s.nowUs - us }) })),
-    fc.integer({ min: 0, max: 400 }).map(index => ({ name: `go to ${index}`, run: (s: Session) => s.seek({ index }) })),
+    fc
+      .integer({ min: 0, max: 400 })
+      .map(index => ({ name: `go to ${index}`, run: (s: Session) => s.seek({ eventCount: index }) })),
     fc.constant({ name: 'undo', run: (s: Session) => s.undo() }),
     fc.constant({ name: 'redo', run: (s: Session) => s.redo() }),
   )
@@ -117,10 +119,10 @@ describe.each([
     let session = Session.create(lab, { seed: 2 }).advanceTo(800_000).press('w').advanceTo(1_300_000).stepForward()
     const there = seen(session)
     for (let k = 0; k < 40; k++) session = session.stepBack()
-    expect(session.index).toBe(there.index - 40)
+    expect(session.eventCount).toBe(there.eventCount - 40)
     for (let k = 0; k < 40; k++) session = session.stepForward()
     expect(seen(session)).toEqual(there)
-    expect(seen(session.seek({ us: 100_000 }).seek({ index: there.index }))).toEqual(there)
+    expect(seen(session.seek({ us: 100_000 }).seek({ eventCount: there.eventCount }))).toEqual(there)
   })
 
   it('leaves older sessions as they were', () => {
@@ -256,7 +258,7 @@ describe('the same run without a fault', () => {
 
 it('finds the way back in a long run', () => {
   const session = Session.create(raftLab).advanceTo(40_000_000)
-  expect(session.index).toBeGreaterThan(6000)
+  expect(session.eventCount).toBeGreaterThan(6000)
   expect(session.trace.length).toBeLessThanOrEqual(4096)
   const middle = session.seek({ us: 20_000_000 })
   expect(middle.nowUs).toBe(20_000_000)

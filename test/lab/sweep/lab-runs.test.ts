@@ -34,7 +34,7 @@ describe('many runs of a lab', () => {
     expect(findingProportions(parts)).toEqual(findingProportions(whole))
     expect(latencyPercentilesOf(parts.readMs)).toEqual(latencyPercentilesOf(whole.readMs))
     expect(parts.verdicts).toEqual(whole.verdicts)
-    expect(parts.skipped).toEqual(whole.skipped)
+    expect(parts.skippedCommands).toEqual(whole.skippedCommands)
   })
 
   it('have no verdict if the lab asks for none', () => {

@@ -49,7 +49,13 @@ const swept = (trial: Trial, from: number): Trial => {
   const findings = allDetectors.slice(from, from + 5).map(({ name }) => [name, { runs: 990, seed: 1 }])
   const requests = createLatencyHistogram()
   recordDurationMs(requests, 1234)
-  const runs = { count: 1000, findings: Object.fromEntries(findings), skipped: {}, readMs: requests, writeMs: requests }
+  const runs = {
+    count: 1000,
+    findings: Object.fromEntries(findings),
+    skippedCommands: {},
+    readMs: requests,
+    writeMs: requests,
+  }
   return trial.choose('sandbox').choose('raft').press('w %').send({ type: 'sweep-progress', runs })
 }
 

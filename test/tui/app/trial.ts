@@ -193,11 +193,11 @@ export class Trial {
       case 'load-track-recap':
         this.send(loadTrackRecap(this.course, effect))
         return
-      case 'open-atlas':
-        this.send({ type: 'atlas-opened', atlas: this.course.atlas() })
+      case 'load-atlas':
+        this.send({ type: 'atlas-loaded', atlas: this.course.atlas() })
         return
-      case 'open-glossary':
-        this.send({ type: 'glossary-opened', entries: this.course.glossary() })
+      case 'load-glossary':
+        this.send({ type: 'glossary-loaded', entries: this.course.glossary() })
     }
   }
 }

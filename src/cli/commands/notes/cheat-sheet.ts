@@ -1,6 +1,6 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { type Block, type Inline, linkTargetsOf } from '../../../course/lesson/prose.ts'
+import { type Block, type Inline, linkTargetsOf, paragraphBlock } from '../../../course/lesson/prose.ts'
 import { isSummaryPage } from '../../../course/lesson/summary-page.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
@@ -8,7 +8,7 @@ import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 /** The blocks of the lesson's "To remember" page or, if it has none, its `recap` sentence. */
 const summaryOf = ({ pages, recap }: Lesson): readonly Block[] => {
   const blocks = pages.filter(isSummaryPage).flatMap(page => page.blocks)
-  return blocks.length > 0 ? blocks : [{ kind: 'paragraph', text: [{ text: recap }] }]
+  return blocks.length > 0 ? blocks : [paragraphBlock(recap)]
 }
 
 const termsOf = ({ pages }: Lesson, glossary: readonly GlossaryEntry[]): readonly string[] => {

@@ -3,6 +3,7 @@ import { blockTexts } from '../../../course/lesson/prose.ts'
 import { joinWithAnd } from '../../../kernel/join-words.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { Goal, Lab } from '../../../lab/definition/lab.ts'
+import { restartsRunWhenPressed } from '../../../lab/definition/restarts-run.ts'
 import type { Session } from '../../../lab/session/session.ts'
 import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
@@ -118,7 +119,7 @@ const keysNamedBy = ({ blocks, keys }: Page): readonly string[] =>
  */
 const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (readonly string[])[] => {
   const isRestartingKnob = (key: string): boolean =>
-    lab.knobs.some(knob => knob.key === key && !knob.canChangeDuringRun)
+    lab.knobs.some(knob => knob.key === key && restartsRunWhenPressed(knob))
   const starts = keyPresses.flatMap((key, index) =>
     index === 0 || (isRestartingKnob(key) && keyPresses[index - 1] === 'space') ? index : [],
   )

@@ -1,9 +1,10 @@
+import { paragraphBlock } from '../../../course/lesson/prose.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { ASCII_GLYPHS, type Glyphs, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import type { LessonPrintOptions } from './lesson-notes.ts'
 import { renderNotesInParallel } from './parallel-notes.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
-import { inlineCode, paragraphBlock } from './task-blocks.ts'
+import { inlineCode } from './task-blocks.ts'
 
 const preface = ({ now, note }: Glyphs): string =>
   renderMarkdown([

@@ -2,7 +2,7 @@ import { foldProgress } from '../../../course/learner/progress.ts'
 import { shownNames } from '../../../course/lesson/lab-view.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ViewName } from '../../../course/lesson/page.ts'
-import type { Block, Inline } from '../../../course/lesson/prose.ts'
+import { type Block, type Inline, paragraphBlock } from '../../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../../course/lesson/summary-page.ts'
 import { labOf } from '../../../course/loading/lab-validator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
@@ -12,6 +12,7 @@ import {
   inheritsRun,
   type LessonState,
   openPage,
+  pageAt,
   type TaskState,
   upcomingPredictionCommands,
 } from '../../../tui/lesson/lesson-state.ts'
@@ -27,7 +28,6 @@ import {
   inlineCode,
   labelledParagraph,
   listBlockUnlessEmpty,
-  paragraphBlock,
   puzzleBlocks,
   questionBlocks,
   withFullStop,
@@ -160,7 +160,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
     .flatMap(({ views }) => shownNames(views, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
   // A prediction page needs the goals too, because `describeRelevantKnobs` reads the knob settings of their solutions.
-  const needsGoals = ['goal', 'predict'].includes(currentPageOf({ lesson, page: index }).task.kind)
+  const needsGoals = ['goal', 'predict'].includes(pageAt(lesson, index).task.kind)
   return { ...lab, panels, goals: needsGoals ? lab.goals : [] }
 }
 

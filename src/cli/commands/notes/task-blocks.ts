@@ -1,14 +1,9 @@
-import type { Block, Inline } from '../../../course/lesson/prose.ts'
+import { type Block, type Inline, paragraphBlock } from '../../../course/lesson/prose.ts'
 import type { Goal } from '../../../lab/definition/lab.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import type { PuzzleTask } from '../../../tui/lesson/puzzle-state.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
 import type { ResolvedQuizItem } from '../../../tui/quiz/resolved-items.ts'
-
-export const paragraphBlock = (...text: readonly (Inline | string)[]): Block => ({
-  kind: 'paragraph',
-  text: text.map(part => (typeof part === 'string' ? { text: part } : part)),
-})
 
 export const inlineCode = (text: string): Inline => ({ text, style: 'code' })
 

@@ -87,7 +87,7 @@ export const sweepLab = async (
     findings: findingProportions(last),
     readMs: latencyPercentilesOf(last.readMs),
     writeMs: latencyPercentilesOf(last.writeMs),
-    skipped: Object.entries(last.skipped)
+    skipped: Object.entries(last.skippedCommands)
       .map(([command, { runs, why }]) => ({ command, runs, why }))
       .sort((a, b) => (a.command < b.command ? -1 : 1)),
     notLinearizable: nonLinearizableProportion(last),

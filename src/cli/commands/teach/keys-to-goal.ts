@@ -14,7 +14,7 @@ const MAX_STEPS = 40
 
 const stepUntil = (from: RunningLab, storyText: string): RunningLab => {
   const hasAppeared = ({ session }: RunningLab): boolean =>
-    session.story.some(({ index, text }) => index >= from.session.index && text === storyText)
+    session.story.some(({ index, text }) => index >= from.session.eventCount && text === storyText)
   let running = from
   for (let step = 0; step < MAX_STEPS && !hasAppeared(running); step++)
     running = onRunControlKey(running, 'right').running

@@ -20,10 +20,10 @@ export interface GridRow {
   /** Drawn to the right of the row, or below it if there is no room. */
   readonly note?: Label | undefined
   /**
-   * Whether to draw a box around the row's cells, with `note` as its label. If false, the box's space is still
-   * reserved, so that nothing moves when a box appears. If undefined, no space is reserved.
+   * A box around the row's cells, with `note` as its label. A `reserved` box only takes up its space, so that nothing
+   * moves when it is drawn.
    */
-  readonly framed?: boolean | undefined
+  readonly frame?: 'drawn' | 'reserved' | undefined
   /** A request from this row's node to the next row's, and the response, drawn as two labelled arrows. */
   readonly exchange?: { readonly down: GridCell; readonly up: GridCell } | undefined
 }
@@ -31,10 +31,10 @@ export interface GridRow {
 /** A box that is drawn around some columns to call attention to them, with a label below. */
 interface ColumnFrame {
   /**
-   * The columns' indexes. If there are none, only the label is shown, but the box's space is still reserved, so that
-   * nothing moves when it appears.
+   * If there are none, only the label is shown, but the box's space is still reserved, so that nothing
+   * moves when it appears.
    */
-  readonly columns: readonly number[]
+  readonly columnIndexes: readonly number[]
   readonly label: Label
 }
 

@@ -201,7 +201,7 @@ export const createLogsGrid = (cluster: ClusterLogs): GridShape => {
     headWidth: 'term 1, cut off'.length,
     columns: indexes.map(index => ({ text: String(index), tint: index === caption?.index ? 'highlight' : undefined })),
     rows: logs.map(log => ({ head: headOf(cluster, log), cells: indexes.map(index => cellOf(cluster, log, index)) })),
-    frame: { columns: [], label: caption ?? { text: '' } },
+    frame: { columnIndexes: [], label: caption ?? { text: '' } },
     divider: {
       after: Math.min(lastCommitted(commits) - first, indexes.length - 1),
       label: { text: '← committed ', tint: 'ok' },

@@ -118,17 +118,17 @@ const overlapOf = (
 
 const rowOf = (context: QuorumContext, node: NodeId, isReplica: boolean): GridRow => {
   const { run, key, write, reads, colourOf } = context
-  const framed = overlapOf(write, reads.at(-1))?.includes(node) ?? false
+  const isInBoth = overlapOf(write, reads.at(-1))?.includes(node) ?? false
   const held = run.details(node).quorum?.storedValue(key)
   const remark = !isReplica ? 'stand-in' : write?.repaired.includes(node) ? 'repaired' : ''
   return {
-    head: { text: node, tint: framed ? 'highlight' : (colourOf(node) ?? 'strong') },
+    head: { text: node, tint: isInBoth ? 'highlight' : (colourOf(node) ?? 'strong') },
     cells: [
       ...[write, ...reads].map(operation => cellOf(context, operation, node)),
       held === undefined ? { text: 'down', tint: 'bad' } : valueLabel(context, held),
     ],
-    framed,
-    note: { text: framed ? 'in both' : remark, tint: 'highlight' },
+    frame: isInBoth ? 'drawn' : 'reserved',
+    note: { text: isInBoth ? 'in both' : remark, tint: 'highlight' },
   }
 }
 

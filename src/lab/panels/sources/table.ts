@@ -61,14 +61,17 @@ const compileFrames = (
     const unknown = columns.find(column => column > length)
     if (unknown !== undefined)
       throw new LabError([...path, index, 'columns'], `there is no column ${unknown}; use 1 to ${length}.`)
-    return { columns: columns.map(column => column - 1), live: compileLiveLabel(label, lab, [...path, index, 'label']) }
+    return {
+      columnIndexes: columns.map(column => column - 1),
+      live: compileLiveLabel(label, lab, [...path, index, 'label']),
+    }
   })
   return (run, pageContext) => {
-    for (const { columns, live } of choices) {
+    for (const { columnIndexes, live } of choices) {
       const label = live(run, pageContext)
-      if (label !== undefined) return { columns, label }
+      if (label !== undefined) return { columnIndexes, label }
     }
-    return choices.length > 0 ? { columns: [], label: BLANK } : undefined
+    return choices.length > 0 ? { columnIndexes: [], label: BLANK } : undefined
   }
 }
 

@@ -138,7 +138,7 @@ const columnWidths = (shape: GridShape, room: number): readonly number[] => {
  */
 const visibleRange = (shape: GridShape, widths: readonly number[], room: number): readonly [number, number] => {
   const end = widths.length - 1
-  const focus = shape.sequence?.focus ?? shape.frame?.columns[0] ?? (shape.sequence ? end : 0)
+  const focus = shape.sequence?.focus ?? shape.frame?.columnIndexes[0] ?? (shape.sequence ? end : 0)
   let first = Math.max(0, Math.min(end, focus))
   let last = first
   const fits = (from: number, to: number): boolean =>
@@ -187,7 +187,7 @@ const withExchange = (row: PlacedRow, exchange: GridRow['exchange'], width: numb
 /** Decides which columns are shown and how wide they are, and wraps their text. */
 export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
   const count = shape.columns.length
-  const reservesRowFrames = shape.rows.some(({ framed }) => framed !== undefined)
+  const reservesRowFrames = shape.rows.some(({ frame }) => frame !== undefined)
   const room = width - (shape.frame || shape.divider || reservesRowFrames ? 1 : 0)
   const [naturalHead = 0, ...natural] = columnWidths(shape, room - count - (shape.noteWidth ? shape.noteWidth + 1 : 0))
   const omitted = shape.sequence?.earlier ?? 0
@@ -220,7 +220,7 @@ export const layOutGrid = (shape: GridShape, width: number): GridLayout => {
         row.exchange,
         width,
       ),
-      isFramed: row.framed === true,
+      isFramed: row.frame === 'drawn',
     })),
     reservesRowFrames,
     hiddenColumnsAtRight: count - first - columns.length + (shape.sequence?.later ?? 0),

@@ -82,8 +82,8 @@ const drawRow = (canvas: Canvas, { texts }: PlacedRow, top: number, theme: Theme
 }
 
 /**
- * Draws a box around each column listed in `frame.columns`, and writes the frame's label below. Adjacent columns share
- * a box. The top edge of a box is on the same line as the column headers.
+ * Draws a box around each column listed in `frame.columnIndexes`, and writes the frame's label below. Adjacent columns
+ * share a box. The top edge of a box is on the same line as the column headers.
  */
 const drawColumnFrames = (
   canvas: Canvas,
@@ -94,7 +94,7 @@ const drawColumnFrames = (
 ): void => {
   if (frame === undefined) return
   const colour = frame.label.tint ?? 'highlight'
-  const framed = layout.columns.filter(({ index }) => frame.columns.includes(index))
+  const framed = layout.columns.filter(({ index }) => frame.columnIndexes.includes(index))
   const lefts = framed.filter(({ index }, at) => framed[at - 1]?.index !== index - 1).map(({ x }) => x - 1)
   const rights = framed.filter(({ index }, at) => framed[at + 1]?.index !== index + 1).map(({ x, width }) => x + width)
   for (const [box, left] of lefts.entries()) {
@@ -192,7 +192,7 @@ const describeGrid = ({ corner, columns, rows, frame, divider, sequence }: GridS
       ]
     }),
     ...(divider && divider.after >= 0 ? [withSubject(`Up to ${name(divider.after)}`, divider.label)] : []),
-    ...(frame?.label.text ? [withSubject(frame.columns.map(name).join(' and '), frame.label)] : []),
+    ...(frame?.label.text ? [withSubject(frame.columnIndexes.map(name).join(' and '), frame.label)] : []),
     ...formatMore(sequence?.later ?? 0, 'column'),
   ]
 }

@@ -32,18 +32,18 @@ const anyGrid: fc.Arbitrary<GridShape> = fc.record({
       head: cell,
       cells: fc.array(maybe(cell)),
       note: maybe(label),
-      framed: maybe(fc.boolean()),
+      frame: maybe(fc.constantFrom('drawn' as const, 'reserved' as const)),
       exchange: maybe(fc.record({ down: cell, up: cell })),
     }),
   ),
-  frame: maybe(fc.record({ columns: fc.array(fc.nat(10)), label })),
+  frame: maybe(fc.record({ columnIndexes: fc.array(fc.nat(10)), label })),
   divider: maybe(fc.record({ after: fc.nat(10), label })),
   sequence: maybe(fc.record({ focus: fc.nat(12), earlier: fc.nat(500) })),
 })
 
 describe('the grid', () => {
   it('frames and labels the deciding column', () => {
-    const shape = { ...numbered(2, 3), frame: { columns: [1], label: { text: 'here' } } }
+    const shape = { ...numbered(2, 3), frame: { columnIndexes: [1], label: { text: 'here' } } }
     expect(draw(shape, 46, 5)).toEqual([
       '    1 +-2-+ 3',
       'n1 [x]|[x]|[x]',

@@ -1,0 +1,3 @@
+import type { Knob } from './lab.ts'
+
+export const restartsRunWhenPressed = (knob: Knob): boolean => !knob.canChangeDuringRun || knob.restartsOnKeyPress
