@@ -3,8 +3,8 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { allLessons } from '../src/course/catalogue/course.ts'
 import { findLab } from '../src/course/labs/labs.ts'
-import { shownNames } from '../src/course/lesson/lab-view.ts'
 import type { Page } from '../src/course/lesson/page.ts'
+import { shownNames } from '../src/course/lesson/show-list.ts'
 import { openCompiledCourse } from '../src/course/loading/load.ts'
 import { PROGRAM, type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
 
@@ -159,9 +159,9 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
     const page = course
       .lesson(lesson)
       .pages.toSorted((a, b) => a.number - b.number)
-      .find(({ id, number, task, views }) =>
+      .find(({ id, number, task, showList }) =>
         wanted === undefined
-          ? task.kind === 'goal' && shownNames(views, 'panel').length > 0
+          ? task.kind === 'goal' && shownNames(showList, 'panel').length > 0
           : [id, `${number}`].includes(wanted),
       )
     if (page === undefined) {
@@ -169,7 +169,7 @@ const targetsOf = (names: readonly string[]): readonly Target[] => {
       return []
     }
     const { keys } = findLab(course, lesson)
-    return { lesson, page, letters: page.keys.filter(key => keys.some(({ letter }) => letter === key)).join('') }
+    return { lesson, page, letters: page.offeredKeys.filter(key => keys.some(({ letter }) => letter === key)).join('') }
   })
 }
 

@@ -5,7 +5,7 @@ import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTINGS } from '../../src/course/lesson/page.ts'
 import { createLabValidator, labOf } from '../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../src/course/loading/load-lab.ts'
-import { quizItemSchema } from '../../src/course/quiz/quiz-item.ts'
+import { quizQuestionSchema } from '../../src/course/quiz/quiz-question.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
 import type { Json } from '../../src/kernel/json.ts'
 import { labSchema } from '../../src/lab/definition/lab-schema.ts'
@@ -92,7 +92,7 @@ const objectsOf = (schema: z.ZodType): readonly Schema[] =>
 
 /** What all kinds of questions have, then each kind with what only some have. */
 const questionList = (): string => {
-  const kinds = objectsOf(quizItemSchema)
+  const kinds = objectsOf(quizQuestionSchema)
   const isShared = (name: string): boolean => kinds.every(({ properties = {} }) => Object.hasOwn(properties, name))
   const partOf = (kind: Schema, shared: boolean): Schema => ({
     ...kind,

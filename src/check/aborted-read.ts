@@ -1,7 +1,7 @@
 import { isSameJson, type Json } from '../kernel/json.ts'
 import { type History, isRead, type Operation } from '../kernel/operation.ts'
 import { formatValue, sanitizeAndElide, toDisplayName } from './format.ts'
-import { casInput, isCasMismatch, mutexStepOf } from './model.ts'
+import { casInput, isCasMismatch, mutexOperationOf } from './model.ts'
 import { type TransactionAccess, transactionAccessesOf } from './transaction.ts'
 
 /**
@@ -31,7 +31,7 @@ const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || isCasMism
  * sentence that names one of those operations. Reads of nil and operations on a mutex never count.
  */
 export const explainAbortedRead = (reader: Operation, history: History): string | undefined => {
-  if (mutexStepOf(reader) !== undefined) return undefined
+  if (mutexOperationOf(reader) !== undefined) return undefined
   const seen = readsAndWritesOf(reader).filter(({ f, value }) => f === 'r' && value !== null)
   const writes = history
     .filter(op => op.invokedUs <= (reader.returnedUs ?? Number.POSITIVE_INFINITY))

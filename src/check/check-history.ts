@@ -8,11 +8,11 @@ import { readHistory } from './history/read-history.ts'
 import { countIgnored } from './ignored-counts.ts'
 import { type InterruptibleWork, runToCompletion } from './interruptible-work.ts'
 import { checkLinearizableInterruptibly } from './linearizable.ts'
-import { type ModelName, mutexStepOf, type ObjectModel, objectModels } from './model.ts'
+import { mutexOperationOf, type ObjectModel, type ObjectModelName, objectModels } from './model.ts'
 import { type CheckReport, HISTORY_TIME_FORMATS, type RequestedConsistency } from './report.ts'
 import { checkSequentialInterruptibly } from './sequential.ts'
 import { checkSessionGuaranteeInterruptibly, sessionGuarantees } from './sessions.ts'
-import { inferModel } from './subhistory.ts'
+import { inferObjectModel } from './subhistory.ts'
 import type { ConsistencyModel, Verdict } from './verdict.ts'
 
 /** A history file to check, with the options of `netsplit check`. */
@@ -20,7 +20,7 @@ export interface CheckRequest extends HistoryParsingOptions {
   readonly text: string
   /** The file's name, for error messages. */
   readonly file: string
-  readonly model?: ModelName
+  readonly model?: ObjectModelName
   readonly consistency?: RequestedConsistency
   /**
    * How many search steps to take before giving up with the verdict `unknown`. With Infinity, only the caller or the
@@ -43,9 +43,9 @@ const formatKinds = ({ name, kinds }: ObjectModel): string => (name === 'mutex' 
  * The model that was requested, or else the one that the file names, or else the one that fits its operations.
  * @throws BadHistory if the model does not fit the history.
  */
-const chooseModel = (parsed: ParsedHistory, requested: ModelName | undefined, file: string): ObjectModel => {
+const chooseModel = (parsed: ParsedHistory, requested: ObjectModelName | undefined, file: string): ObjectModel => {
   const name = requested ?? parsed.model
-  const model = name === undefined ? inferModel(parsed.history) : objectModels[name]
+  const model = name === undefined ? inferObjectModel(parsed.history) : objectModels[name]
   if (model === undefined) {
     const kinds = [...new Set(parsed.history.map(op => op.kind))].join(', ')
     const known = Object.values(objectModels).map(candidate => `${candidate.name} (${formatKinds(candidate)})`)
@@ -57,7 +57,7 @@ const chooseModel = (parsed: ParsedHistory, requested: ModelName | undefined, fi
     throw new BadHistory(file, undefined, reason)
   }
   const unsupported = parsed.history.find(
-    op => !model.kinds.includes(op.kind) || (model.name === 'mutex' && mutexStepOf(op) === undefined),
+    op => !model.kinds.includes(op.kind) || (model.name === 'mutex' && mutexOperationOf(op) === undefined),
   )
   if (unsupported !== undefined) {
     const reason = `a ${model.name} has no ${unsupported.kind}: its operations are ${formatKinds(model)}`
@@ -85,7 +85,7 @@ const hasNonNumericValue = ({ kind, input, output, outcome }: Operation): boolea
 }
 
 /** For each kind of object that restricts its initial value: a hint for the user, and the test of a valid value. */
-const INITIAL_VALUE_RULES: { readonly [model in ModelName]?: readonly [string, (value: Json) => boolean] } = {
+const INITIAL_VALUE_RULES: { readonly [model in ObjectModelName]?: readonly [string, (value: Json) => boolean] } = {
   counter: ['a number, as in --initial 5', value => typeof value === 'number'],
   set: ['a list, as in --initial "[1,2]"', value => Array.isArray(value)],
   mutex: ['--initial free or --initial held', value => value === 'free' || value === 'held'],

@@ -1,6 +1,6 @@
 import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
-import { casInput, isCasMismatch, mutexStepOf } from './model.ts'
+import { casInput, isCasMismatch, mutexOperationOf } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 
 /** How an explanation formats a time. A history file without timestamps uses line or record numbers as times. */
@@ -78,7 +78,7 @@ export const describeOperation = (op: Operation): string => {
     case 'add':
       return `${isIndeterminate ? 'asked to add' : 'added'} ${formatValue(op.input)}`
     case 'cas': {
-      const step = mutexStepOf(op)
+      const step = mutexOperationOf(op)
       if (step === 'acquire') return isIndeterminate ? 'asked for the lock' : 'acquired the lock'
       if (step === 'release') return isIndeterminate ? 'asked to release the lock' : 'released the lock'
       const { from, to } = casInput(op)

@@ -7,7 +7,7 @@ import type { Operation, OperationKind } from '../kernel/operation.ts'
  * and transactions. A `kv` is a string with get, put and append. A `counter` and a `set` have add and read. A `mutex`
  * is a register that is "free" or "held", so acquiring it is a cas.
  */
-export type ModelName = 'register' | 'kv' | 'counter' | 'set' | 'mutex'
+export type ObjectModelName = 'register' | 'kv' | 'counter' | 'set' | 'mutex'
 
 /** The state of one object, as text. Equal states have equal text, so they can be compared with `===`. */
 export type ObjectState = string
@@ -16,7 +16,7 @@ export type ObjectState = string
  * What one operation does to the state of its object. `apply` defines that completely. All other fields are hints with
  * which the searches for a legal order of operations save work.
  */
-export interface StateTransition {
+export interface ObjectTransition {
   /** The state after the operation, or undefined if the operation's recorded response is impossible in `state`. */
   apply(state: ObjectState): ObjectState | undefined
   readonly isReadOnly: boolean
@@ -47,7 +47,7 @@ export interface StateTransition {
  * checker.
  */
 export interface ObjectModel {
-  readonly name: ModelName
+  readonly name: ObjectModelName
   readonly kinds: readonly OperationKind[]
   /** The state of an object before the first operation. `initial` overrides the default initial value. */
   init(initial?: Json): ObjectState
@@ -55,7 +55,7 @@ export interface ObjectModel {
    * What `op` does. Undefined if it constrains nothing, like a read without a response or a rejected request. A cas
    * whose comparison failed does constrain the state (see `isCasMismatch`).
    */
-  transitionOf(op: Operation): StateTransition | undefined
+  transitionOf(op: Operation): ObjectTransition | undefined
   /**
    * Whether `target` is unreachable from `state` by `append` or `add` operations alone. For example, "ab" cannot grow
    * into "ac". Only `kv` and `set` have this test.
@@ -101,7 +101,7 @@ export const withoutResponse = ({ reason: _, ...op }: Operation): Operation => (
 })
 
 /** Whether a cas acquires or releases a mutex; undefined for every other operation. */
-export const mutexStepOf = (op: Operation): keyof typeof mutexInputs | undefined => {
+export const mutexOperationOf = (op: Operation): keyof typeof mutexInputs | undefined => {
   if (op.kind !== 'cas') return undefined
   const { from, to } = casInput(op)
   if (from === 'free' && to === 'held') return 'acquire'
@@ -112,14 +112,14 @@ const readOnlyTransition = (
   holds: (state: ObjectState) => boolean,
   effectId: string,
   observedState?: ObjectState,
-): StateTransition => ({
+): ObjectTransition => ({
   apply: state => (holds(state) ? state : undefined),
   isReadOnly: true,
   effectId,
   ...(observedState === undefined ? {} : { observedState }),
 })
 
-const blindWrite = (value: ObjectState): StateTransition => ({
+const blindWrite = (value: ObjectState): ObjectTransition => ({
   apply: () => value,
   isReadOnly: false,
   overwritesWith: value,
@@ -127,7 +127,7 @@ const blindWrite = (value: ObjectState): StateTransition => ({
   effectId: `w${value}`,
 })
 
-const registerTransition = (op: Operation): StateTransition | undefined => {
+const registerTransition = (op: Operation): ObjectTransition | undefined => {
   if (isCasMismatch(op)) {
     const from = canonicalJson(casInput(op).from)
     return { ...readOnlyTransition(state => state !== from, `n${from}`), mismatchedState: from }
@@ -155,7 +155,7 @@ const registerTransition = (op: Operation): StateTransition | undefined => {
   }
 }
 
-const kvTransition = (op: Operation): StateTransition | undefined => {
+const kvTransition = (op: Operation): ObjectTransition | undefined => {
   if (op.outcome === 'fail') return undefined
   switch (op.kind) {
     case 'get': {
@@ -180,7 +180,7 @@ const kvTransition = (op: Operation): StateTransition | undefined => {
  */
 const counterState = (total: number): ObjectState => String(Number.isInteger(total) ? total : Number(total.toFixed(9)))
 
-const counterTransition = (op: Operation): StateTransition | undefined => {
+const counterTransition = (op: Operation): ObjectTransition | undefined => {
   if (op.outcome === 'fail') return undefined
   if (op.kind === 'read') {
     if (op.outcome !== 'ok') return undefined
@@ -198,7 +198,7 @@ const setState = (elements: Json): ObjectState =>
 
 const hasElement = (state: ObjectState, element: string): boolean => `\n${state}\n`.includes(`\n${element}\n`)
 
-const setTransition = (op: Operation): StateTransition | undefined => {
+const setTransition = (op: Operation): ObjectTransition | undefined => {
   if (op.outcome === 'fail') return undefined
   if (op.kind === 'read') {
     if (op.outcome !== 'ok') return undefined
@@ -224,7 +224,7 @@ const hasElementMissingFrom = (state: ObjectState, target: ObjectState): boolean
  * The sequential specification of each kind of object, by name. `register` accepts histories with `txn` operations, but
  * the checkers use `multiRegisterModel` to apply those.
  */
-export const objectModels: { readonly [name in ModelName]: ObjectModel } = {
+export const objectModels: { readonly [name in ObjectModelName]: ObjectModel } = {
   register: {
     name: 'register',
     kinds: ['read', 'write', 'cas', 'txn'],

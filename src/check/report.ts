@@ -11,7 +11,7 @@ import {
 } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
 import { formatIgnoredCounts, type IgnoredCounts } from './ignored-counts.ts'
-import type { ModelName } from './model.ts'
+import type { ObjectModelName } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type { LinearizabilityProgress, UndecidedObject, Verdict, ViolationEvidence } from './verdict.ts'
 
@@ -29,7 +29,7 @@ export interface CheckReport {
   /** The unit of the operations' times. */
   readonly times: ParsedHistory['timeUnit']
   /** The kind of object, such as a register. */
-  readonly model: ModelName
+  readonly model: ObjectModelName
   /** The consistency model that the user asked for with `--consistency`. */
   readonly question: RequestedConsistency
   /** The number of operations in the history, including those that the check ignores. */

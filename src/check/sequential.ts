@@ -10,7 +10,7 @@ import {
   MAX_SEARCH_BYTES,
   outOfMemoryReason,
 } from './linearizable.ts'
-import type { ObjectModel, ObjectState, StateTransition } from './model.ts'
+import type { ObjectModel, ObjectState, ObjectTransition } from './model.ts'
 import { type ProgramOrder, programOrderOf } from './program-order.ts'
 import { shrinkResponses, type ViolationTest } from './shrink.ts'
 import { multiRegisterModel } from './transaction.ts'
@@ -51,7 +51,7 @@ interface SearchState {
   readonly placedIndeterminateMask: bigint
 }
 
-type Placeable = { readonly op: Operation; readonly transition: StateTransition; readonly key: string }
+type Placeable = { readonly op: Operation; readonly transition: ObjectTransition; readonly key: string }
 
 const DEFAULT_STATES_PER_YIELD = 100
 /** The memory that a visited search state takes: a fixed part, and a part for each client. */

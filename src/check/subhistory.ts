@@ -1,7 +1,7 @@
 import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { type ObjectModel, objectModels } from './model.ts'
-import { keysTouchedBy, multiRegisterModel } from './transaction.ts'
+import { keysOfOperation, multiRegisterModel } from './transaction.ts'
 
 /** The part of a history that concerns one object: one key, or several keys that transactions tie together. */
 export interface Subhistory {
@@ -29,7 +29,7 @@ export const splitByObject = (history: History, model: ObjectModel, initial?: Js
     return at
   }
   for (const op of history) {
-    const keys = keysTouchedBy(op)
+    const keys = keysOfOperation(op)
     for (const key of keys) {
       if (!parents.has(key)) parents.set(key, key)
       parents.set(findRoot(key), findRoot(keys[0] as string))
@@ -37,7 +37,7 @@ export const splitByObject = (history: History, model: ObjectModel, initial?: Js
   }
   const groups = new Map<string, Operation[]>()
   for (const op of history) {
-    const first = keysTouchedBy(op)[0]
+    const first = keysOfOperation(op)[0]
     if (first === undefined) continue
     const root = findRoot(first)
     const group = groups.get(root)
@@ -45,7 +45,7 @@ export const splitByObject = (history: History, model: ObjectModel, initial?: Js
     else groups.set(root, [op])
   }
   return [...groups.values()].map(operations => {
-    const keys = [...new Set(operations.flatMap(keysTouchedBy))].sort()
+    const keys = [...new Set(operations.flatMap(keysOfOperation))].sort()
     const groupModel = operations.some(op => op.kind === 'txn') ? multiRegisterModel(initial) : model
     return { key: keys.join(','), model: groupModel, initial: groupModel.init(initial), operations }
   })
@@ -56,7 +56,7 @@ export const splitByObject = (history: History, model: ObjectModel, initial?: Js
  * If several kinds do, it takes `set` if the values look like those of a set, and otherwise the first match in
  * `objectModels`.
  */
-export const inferModel = (history: History): ObjectModel | undefined => {
+export const inferObjectModel = (history: History): ObjectModel | undefined => {
   const kinds = new Set(history.map(op => op.kind))
   const candidates = Object.values(objectModels).filter(model => [...kinds].every(kind => model.kinds.includes(kind)))
   // A counter and a set have the same operations. It is a set if a read returns a list, or an add is not of a number.

@@ -1,6 +1,6 @@
 import { canonicalJson, type Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
-import { type ObjectModel, type ObjectState, objectModels, type StateTransition } from './model.ts'
+import { type ObjectModel, type ObjectState, type ObjectTransition, objectModels } from './model.ts'
 
 /** One read or write of a transaction. */
 export interface TransactionAccess {
@@ -40,7 +40,7 @@ export const transactionAccessesOf = (op: Operation): readonly TransactionAccess
   })
 }
 
-export const keysTouchedBy = (op: Operation): readonly string[] =>
+export const keysOfOperation = (op: Operation): readonly string[] =>
   op.kind === 'txn' ? transactionAccessesOf(op).map(access => access.key) : [op.key]
 
 type Registers = Map<string, ObjectState>
@@ -48,7 +48,7 @@ const encode = (registers: Registers): ObjectState =>
   JSON.stringify([...registers].sort(([a], [b]) => (a < b ? -1 : 1)))
 const decode = (state: ObjectState): Registers => new Map(JSON.parse(state) as [string, string][])
 
-const txnTransition = (op: Operation, start: ObjectState): StateTransition | undefined => {
+const txnTransition = (op: Operation, start: ObjectState): ObjectTransition | undefined => {
   const accesses = transactionAccessesOf(op)
   if (op.outcome === 'fail' || (op.outcome !== 'ok' && accesses.every(access => access.f === 'r'))) return undefined
   const apply = (state: ObjectState): ObjectState | undefined => {
@@ -73,7 +73,7 @@ const txnTransition = (op: Operation, start: ObjectState): StateTransition | und
  */
 export const multiRegisterModel = (initial?: Json): ObjectModel => {
   const start = objectModels.register.init(initial)
-  const singleKeyTransition = (op: Operation): StateTransition | undefined => {
+  const singleKeyTransition = (op: Operation): ObjectTransition | undefined => {
     const transition = objectModels.register.transitionOf(op)
     if (transition === undefined) return undefined
     const apply = (state: ObjectState): ObjectState | undefined => {

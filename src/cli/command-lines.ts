@@ -1,5 +1,5 @@
 import type { Course } from '../course/loading/load.ts'
-import { trackAndLessonIds } from './names.ts'
+import { idsOfTracksAndLessons } from './names.ts'
 import { shellQuote } from './shell-quote.ts'
 
 /** The `--lessons` option for a printed command. Empty if `folder` is null, which means the bundled course. */
@@ -16,4 +16,4 @@ export const learnCommandLine = (lesson: string, page: string, folder: string | 
  * the value of `--lessons`, if any.
  */
 export const notesCommandLine = (name: string, course: Course, folder: string | null): string =>
-  `netsplit notes ${trackAndLessonIds(course).includes(name) ? `${name} ` : ''}--full${lessonsOption(folder)}`
+  `netsplit notes ${idsOfTracksAndLessons(course).includes(name) ? `${name} ` : ''}--full${lessonsOption(folder)}`

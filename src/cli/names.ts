@@ -62,7 +62,7 @@ export const requireLearnTarget = (noun: string, argument: string, course: Cours
   requireKnownName(noun, name, [...known, ...course.index.routes.map(({ id }) => id)], 'netsplit list')
 }
 
-export const trackAndLessonIds = ({ index }: Course): readonly string[] =>
+export const idsOfTracksAndLessons = ({ index }: Course): readonly string[] =>
   index.tracks.flatMap(track => [track.id, ...track.lessons.map(({ id }) => id)])
 
 /** The names of the labs that `netsplit lab --list` shows, and those of the lessons' puzzles. */
@@ -86,7 +86,7 @@ export const requireLab = async (argument: string, course: Course): Promise<void
  * successor and does not use the old id itself. Any other name is returned unchanged.
  */
 export const redirectRetiredLessonId = (name: string, course: Course): string => {
-  const ids = trackAndLessonIds(course)
+  const ids = idsOfTracksAndLessons(course)
   const successor = RETIRED_LESSON_SUCCESSOR
   return name === RETIRED_LESSON && !ids.includes(name) && ids.includes(successor) ? successor : name
 }

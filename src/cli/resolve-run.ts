@@ -1,6 +1,6 @@
 import { labByNameOrPath } from '../course/labs/lab-by-name-or-path.ts'
 import { resolveRunCode } from '../course/labs/resolve-run-code.ts'
-import { migrationNotices } from '../course/migrations/notices.ts'
+import { formatMigrationNotices } from '../course/migrations/notices.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { parseKnobSettings } from '../lab/language/knob-text.ts'
 import { parseScript } from '../lab/language/script-text.ts'
@@ -42,7 +42,7 @@ export const resolveRunArguments = async (args: RunArguments, context: CommandCo
   }
   await requireLab(args.what, course)
   const lab = await labByNameOrPath(course, args.what)
-  for (const notice of migrationNotices(lab)) context.warn(notice)
+  for (const notice of formatMigrationNotices(lab)) context.warn(notice)
   const commands = parseScript(args.do ?? '', lab.names)
   return { lab, seed: seed ?? lab.seed, settings: parseKnobSettings(args.set ?? '', lab.names), commands, endUs: null }
 }

@@ -1,5 +1,5 @@
 import { foldProgress } from '../course/learner/progress.ts'
-import { routeStatus } from '../course/route/route-progress.ts'
+import { statusOfRoute } from '../course/route/route-progress.ts'
 import { configDirectory } from '../progress/config-directory.ts'
 import { readProgress } from '../progress/read-progress.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
@@ -22,7 +22,7 @@ export const loadRouteRows = async (context: CommandContext): Promise<readonly R
     id: route.id,
     title: route.title,
     minutes: route.minutes,
-    status: routeStatus(route, progress),
+    status: statusOfRoute(route, progress),
   }))
 }
 

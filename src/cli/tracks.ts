@@ -45,7 +45,7 @@ export const loadTrackRows = async (context: CommandContext): Promise<readonly T
       title: lesson.title,
       minutes: lesson.minutes,
       goals: lesson.goalIds.length,
-      quizItems: lesson.quizItems.length,
+      quizItems: lesson.questionIds.length,
       predictions: lesson.predictionIds.length,
       claims: lesson.claimIds.length,
       status: lessonProgress(progress, lesson.id).status,

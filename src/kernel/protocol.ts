@@ -3,7 +3,7 @@ import type { NodeId, RequestId } from './ids.ts'
 import type { Json } from './json.ts'
 import type { ClientRequest, Completion } from './operation.ts'
 import type { Sealed, Signed } from './signature.ts'
-import type { NOTES } from './trace-texts.ts'
+import type { NOTE_TEXTS } from './trace-texts.ts'
 import type { NodeView } from './view.ts'
 
 /**
@@ -172,11 +172,11 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
 export type AnyProtocol = Protocol<any, any, any, any, any>
 
 /** The data argument of `Outbox.note`, with the fields that the checkers require for a note with this text. */
-type NoteData<Text extends string> = Text extends typeof NOTES.applied | typeof NOTES.rolledBack
+type NoteData<Text extends string> = Text extends typeof NOTE_TEXTS.applied | typeof NOTE_TEXTS.rolledBack
   ? [data: WithFields<'key' | 'op'>]
-  : Text extends typeof NOTES.suspect | typeof NOTES.trust
+  : Text extends typeof NOTE_TEXTS.suspect | typeof NOTE_TEXTS.trust
     ? [data: WithFields<'node'>]
-    : Text extends typeof NOTES.decided
+    : Text extends typeof NOTE_TEXTS.decided
       ? [data: WithFields<'about' | 'value'>]
       : [data?: Json]
 

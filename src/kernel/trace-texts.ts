@@ -1,7 +1,7 @@
 // Texts that a protocol writes and another layer recognises. They appear in traces and labs, so they must not change.
 
 /** The texts of the notes (`Outbox.note`) that code outside the protocols reads. */
-export const NOTES = {
+export const NOTE_TEXTS = {
   applied: 'applied',
   rolledBack: 'rolled back',
   suspect: 'suspect',

@@ -78,9 +78,9 @@ const SELECTABLE_STATES = [
 ] as const
 
 /** The words by which a lab command such as `crash(leader)` can select nodes. */
-export const ROLES_AND_STATES = [...PROTOCOL_ROLES, ...SELECTABLE_STATES] as const
+export const SELECTABLE_ROLES_AND_STATES = [...PROTOCOL_ROLES, ...SELECTABLE_STATES] as const
 
-type RoleOrState = (typeof ROLES_AND_STATES)[number]
+type RoleOrState = (typeof SELECTABLE_ROLES_AND_STATES)[number]
 
 /** A summary of a node's state, for its card, the panels and the anomaly detectors. */
 export interface NodeView {

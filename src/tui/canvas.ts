@@ -1,4 +1,4 @@
-import type { Line, Span } from './line.ts'
+import type { Line, TextSpan } from './line.ts'
 import type { Style, Theme } from './theme.ts'
 import { isNarrowCodeUnit, stringWidth } from './width.ts'
 
@@ -80,7 +80,7 @@ export class Canvas {
   }
 
   #lineAt(y: number): Line {
-    const spans: Span[] = []
+    const spans: TextSpan[] = []
     const first = y * this.width
     const end = first + this.width
     for (let cell = first; cell < end; ) {

@@ -4,13 +4,13 @@ import { isNarrowCodeUnit, stringWidth } from './width.ts'
 /**
  * A piece of text in one style. It contains no control characters. Only the input of `wrapText` may contain newlines.
  */
-export interface Span {
+export interface TextSpan {
   readonly text: string
   readonly style?: Style
 }
 
 /** One row of styled text. `paintLine` turns it into terminal output. */
-export type Line = readonly Span[]
+export type Line = readonly TextSpan[]
 
 export const line = (text: string, style: Style = 'plain'): Line => [{ text, style }]
 
@@ -43,7 +43,7 @@ export const takeColumns = (text: string, columns: number): string => {
 
 /** Cuts the line off after at most `columns`, without an ellipsis. */
 export const clipLine = (spans: Line, columns: number): Line => {
-  const kept: Span[] = []
+  const kept: TextSpan[] = []
   let left = columns
   for (const span of spans) {
     if (left <= 0) break
@@ -91,7 +91,7 @@ export const joinColumns = (columns: readonly TextColumn[], theme: Theme, gap = 
   const height = Math.max(0, ...columns.map(({ lines }) => lines.length))
   const separator: Line = gap > 0 ? [{ text: ' '.repeat(gap) }] : []
   return Array.from({ length: height }, (_, y) => {
-    const row: Span[] = []
+    const row: TextSpan[] = []
     for (const [index, { lines, width }] of columns.entries()) {
       if (index > 0) row.push(...separator)
       row.push(...fitToWidth(lines[y] ?? blankLine, width, theme))

@@ -1,18 +1,18 @@
-import { type Line, line, lineWidth, type Span, takeColumns } from './line.ts'
+import { type Line, line, lineWidth, type TextSpan, takeColumns } from './line.ts'
 import { stringWidth } from './width.ts'
 
 /** By default, prose is wrapped no wider than this, however wide the screen is. */
 export const MAX_PROSE_COLUMNS = 72
 
 interface Word {
-  readonly spans: readonly Span[]
+  readonly spans: readonly TextSpan[]
   readonly width: number
 }
 
 /** Splits a line into words at spaces. A word may have several styles. A newline becomes the marker 'line end'. */
 const splitIntoWords = (spans: Line): (Word | 'line end')[] => {
   const words: (Word | 'line end')[] = []
-  let current: Span[] = []
+  let current: TextSpan[] = []
   const finish = (): void => {
     if (current.length > 0) {
       words.push({ spans: current, width: current.reduce((sum, { text }) => sum + stringWidth(text), 0) })
@@ -66,7 +66,7 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
   const width = Math.max(1, Math.min(columns, maxColumns))
   const spans = typeof prose === 'string' ? [{ text: prose }] : prose
   if (needsNoWrapping(spans, width)) return [spans]
-  const lines: Span[][] = [[]]
+  const lines: TextSpan[][] = [[]]
   let used = 0
   let needsSpace = false
   for (const entry of splitIntoWords(spans)) {
@@ -92,7 +92,7 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
 }
 
 /** Creates the space between two words. It is styled only if the text on both sides has the same style. */
-const spaceBetween = (before: Span | undefined, after: Span | undefined): Span =>
+const spaceBetween = (before: TextSpan | undefined, after: TextSpan | undefined): TextSpan =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 
 /** Wraps text after `prefix`, and indents the later rows by the prefix's width. */

@@ -9,8 +9,8 @@ import { runLab } from '../lab/run/run-lab.ts'
 import type { RunInputs } from '../lab/run/run-state.ts'
 import { startRun } from '../lab/run/start-run.ts'
 import { shrinkCommandsStepwise } from '../lab/session/shrink-commands.ts'
-import type { FindingSearchProgress, FindingSearchTask } from '../tui/sandbox/finding-search.ts'
-import { sweepRuns, type WorkerPoolOptions } from './parallel-sweep.ts'
+import type { FindingSearchJob, FindingSearchProgress } from '../tui/sandbox/finding-search.ts'
+import { sweepLabInParallel, type WorkerPoolOptions } from './parallel-sweep.ts'
 
 /** How long the search runs before it yields to the event loop, so that keys are handled. */
 const TIME_SLICE_MS = 15
@@ -39,7 +39,7 @@ const notFound = (reason: string): FindingSearchProgress => ({ kind: 'not-found'
  * that never stop.
  */
 export async function* findRunWithFinding(
-  task: FindingSearchTask,
+  task: FindingSearchJob,
   signal: AbortSignal,
   { seedSweepMs, exhaustiveSearchMs }: SearchTimeouts = DEFAULT_TIMEOUTS,
   pool?: WorkerPoolOptions,
@@ -53,7 +53,7 @@ export async function* findRunWithFinding(
   const abortSweep = (): void => sweepAbort.abort()
   setTimeout(abortSweep, seedSweepMs).unref()
   signal.addEventListener('abort', abortSweep)
-  for await (const runs of sweepRuns(task.seedSweep, sweepAbort.signal, pool)) {
+  for await (const runs of sweepLabInParallel(task.seedSweep, sweepAbort.signal, pool)) {
     const occurrence = runs.findings[task.finding]
     if (occurrence !== undefined) {
       const run = { ...inputs, seed: occurrence.seed }
@@ -101,7 +101,7 @@ const shrinkCommands = async (
  * down. It works in short time slices, and gives up after `searchMs` or at its limits on depth and states.
  */
 async function* searchExhaustively(
-  { seedSweep: { lab, inputs }, settings, requests, finding }: FindingSearchTask,
+  { seedSweep: { lab, inputs }, settings, requests, finding }: FindingSearchJob,
   signal: AbortSignal,
   searchMs: number,
 ): AsyncGenerator<FindingSearchProgress, void, void> {

@@ -4,12 +4,12 @@ import { fileURLToPath } from 'node:url'
 import { parentPort, Worker, workerData } from 'node:worker_threads'
 import { mergeStalenessTrials, type StalenessTrials } from '../lab/staleness/trials.ts'
 import type { WarsModel } from '../lab/staleness/wars.ts'
+import { createBatchRunner, type SweepJob } from '../lab/sweep/job.ts'
 import { mergeSeedSweepResults, type SeedSweep, type SeedSweepResults } from '../lab/sweep/lab-runs.ts'
-import { createBatchRunner, type SweepTask } from '../lab/sweep/task.ts'
 
 /**
  * The part of a sweep that a worker runs at once: `count` consecutive repetitions, from index `first`. A repetition is
- * either a full run of a lab (`sweepRuns`) or one random trial of the staleness model (`sweepStalenessTrials`).
+ * either a full run of a lab (`sweepRuns`) or one random trial of the staleness model (`sweepStalenessInParallel`).
  */
 interface Batch {
   readonly first: number
@@ -21,7 +21,7 @@ interface Batch {
  * Runs each batch that it receives, until it is terminated.
  */
 export const runSweepWorker = (): void => {
-  const runBatch = createBatchRunner(workerData as SweepTask)
+  const runBatch = createBatchRunner(workerData as SweepJob)
   parentPort?.on('message', ({ first, count }: Batch) => parentPort?.postMessage(runBatch(first, count)))
 }
 
@@ -40,7 +40,7 @@ export const defaultPoolOptions = (): WorkerPoolOptions => ({
 
 /** A whole sweep, which simulates `task` a total of `count` times with different random numbers. */
 interface BatchedWork<Result> {
-  readonly task: SweepTask
+  readonly task: SweepJob
   readonly count: number
   readonly batchSize: number
   readonly merge: (a: Result, b: Result) => Result
@@ -90,7 +90,7 @@ async function* runBatches<Result>(
  * Estimates how often a quorum store's reads are stale, from `count` random trials on all cores. Yields the cumulative
  * result after each batch. The final result does not depend on the number of cores.
  */
-export const sweepStalenessTrials = (
+export const sweepStalenessInParallel = (
   model: WarsModel,
   { seed, count }: { readonly seed: number; readonly count: number },
   signal: AbortSignal,
@@ -106,7 +106,7 @@ export const sweepStalenessTrials = (
  * Runs a lab with `count` seeds on all cores, and yields the cumulative result after each batch. Ends early, without an
  * error, if `signal` aborts.
  */
-export const sweepRuns = (
+export const sweepLabInParallel = (
   { lab, inputs, count }: SeedSweep,
   signal: AbortSignal,
   pool = defaultPoolOptions(),

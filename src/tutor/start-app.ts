@@ -21,15 +21,15 @@ import { type AppPorts, type RunningApp, runApp } from '../tui/app/run-app.tsx'
 import { update } from '../tui/app/update.ts'
 import { reviewSchedulingEffects } from '../tui/review/review.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
-import type { SandboxLabEntry } from '../tui/screen/context.ts'
+import type { SandboxLabSummary } from '../tui/screen/context.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { createTheme } from '../tui/theme.ts'
 import type { WorkshopRole } from '../tui/workshop/workshop.ts'
 import type { ExerciseEffectContext } from './exercise-effects.ts'
 import type { ExerciseOptions } from './exercise-options.ts'
+import { loadQuestion, loadTrackRecap } from './load-question.ts'
 import { openTopicQuiz } from './open-topic-quiz.ts'
 import { diskPersistence, inMemoryPersistence } from './persistence.ts'
-import { loadTrackRecap, resolveQuestion } from './resolve-question.ts'
 
 /**
  * The screen on which the app opens. A lab is passed already loaded, because only the CLI can read run codes and lab
@@ -128,7 +128,7 @@ export const startApp = async (
 
 /** `sweep`, `judge` and `searchForFinding` import their modules on first use, to avoid delaying the first frame. */
 const sweep: AppPorts['sweep'] = async function* (...args) {
-  const { sweepRuns } = await import('./parallel-sweep.ts')
+  const { sweepLabInParallel: sweepRuns } = await import('./parallel-sweep.ts')
   yield* sweepRuns(...args)
 }
 
@@ -176,7 +176,7 @@ const openStartScreen = (home: AppModel, start: AppStart): UpdateResult => {
   }
 }
 
-const labEntries = ({ labs }: Course): readonly SandboxLabEntry[] =>
+const labEntries = ({ labs }: Course): readonly SandboxLabSummary[] =>
   labs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
 /**
@@ -201,7 +201,7 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
         return { type: 'lab-opened', lab, run: { seed: lab.seed } }
       }
       case 'load-question':
-        return { type: 'question-loaded', source: effect.source, item: resolveQuestion(course, effect.source) }
+        return { type: 'question-loaded', source: effect.source, item: loadQuestion(course, effect.source) }
       case 'schedule-review': {
         const { reviewScheduleOf } = await import('../course/review/schedule.ts')
         return {

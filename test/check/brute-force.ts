@@ -1,8 +1,8 @@
-import type { ObjectModel, StateTransition } from '../../src/check/model.ts'
+import type { ObjectModel, ObjectTransition } from '../../src/check/model.ts'
 import type { History } from '../../src/kernel/operation.ts'
 
 interface Placeable {
-  readonly step: StateTransition
+  readonly step: ObjectTransition
   readonly from: number
   readonly runUntil: number
   readonly must: boolean

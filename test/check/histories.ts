@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { ModelName } from '../../src/check/model.ts'
+import type { ObjectModelName } from '../../src/check/model.ts'
 import { nodeId, requestId } from '../../src/kernel/ids.ts'
 import type { Json } from '../../src/kernel/json.ts'
 import type { History, Operation, OperationKind, Outcome } from '../../src/kernel/operation.ts'
@@ -41,7 +41,7 @@ const word = fc.constantFrom('', 'a', 'b', 'ab')
 const words = fc.constantFrom('', 'a', 'b', 'ab', 'ba', 'aab', 'aba')
 const acquires = fc.constant({ from: 'free', to: 'held' })
 const releases = fc.constant({ from: 'held', to: 'free' })
-const shapes: { readonly [model in ModelName]: fc.Arbitrary<Pick<Draft, 'kind' | 'input' | 'output'>> } = {
+const shapes: { readonly [model in ObjectModelName]: fc.Arbitrary<Pick<Draft, 'kind' | 'input' | 'output'>> } = {
   register: fc.oneof(
     fc.record({
       kind: fc.constant('read' as const),
@@ -79,7 +79,7 @@ const shapes: { readonly [model in ModelName]: fc.Arbitrary<Pick<Draft, 'kind' |
  * Small histories of `clients` clients with random answers, right and wrong. Times collide on purpose; a client pauses
  * at least `pause`.
  */
-export const randomHistory = (model: ModelName, clients = 3, perClient = 3, pause = 0): fc.Arbitrary<History> => {
+export const randomHistory = (model: ObjectModelName, clients = 3, perClient = 3, pause = 0): fc.Arbitrary<History> => {
   const outcome = fc.constantFrom<Outcome[]>('ok', 'ok', 'ok', 'unknown', 'fail')
   const timing = { outcome, gap: fc.integer({ min: pause, max: pause + 2 }), length: fc.integer({ min: 0, max: 4 }) }
   const draft = fc.tuple(shapes[model], fc.record(timing)).map(([shape, rest]): Draft => ({ ...shape, ...rest }))

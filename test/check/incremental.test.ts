@@ -8,7 +8,7 @@ import {
   verdictWithCounterexample,
 } from '../../src/check/incremental.ts'
 import { checkLinearizable } from '../../src/check/linearizable.ts'
-import { type ModelName, type ObjectModel, objectModels } from '../../src/check/model.ts'
+import { type ObjectModel, type ObjectModelName, objectModels } from '../../src/check/model.ts'
 import type { History, Operation } from '../../src/kernel/operation.ts'
 import type { TraceEvent } from '../../src/kernel/trace.ts'
 import { atomicHistory, op, randomHistory } from './histories.ts'
@@ -70,7 +70,7 @@ const follow = (history: History, model: ObjectModel): IncrementalCheckState =>
 const givingUp = (history: History): History =>
   history.map((one, at) => (one.outcome === 'unknown' && at % 2 === 0 ? { ...one, gaveUpUs: one.invokedUs + 3 } : one))
 
-for (const [at, name] of (Object.keys(objectModels) as ModelName[]).entries()) {
+for (const [at, name] of (Object.keys(objectModels) as ObjectModelName[]).entries()) {
   test(`at every moment the live verdict on a ${name} is that of the checker`, () => {
     const model = objectModels[name]
     fc.assert(

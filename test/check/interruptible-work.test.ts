@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { checkCausal, checkCausalInterruptibly } from '../../src/check/causal.ts'
 import { type InterruptibleWork, runToCompletion } from '../../src/check/interruptible-work.ts'
 import { checkLinearizable, checkLinearizableInterruptibly } from '../../src/check/linearizable.ts'
-import { type ModelName, objectModels, withoutResponse } from '../../src/check/model.ts'
+import { type ObjectModelName, objectModels, withoutResponse } from '../../src/check/model.ts'
 import { checkSequential, checkSequentialInterruptibly } from '../../src/check/sequential.ts'
 import type { Verdict } from '../../src/check/verdict.ts'
 import type { History } from '../../src/kernel/operation.ts'
@@ -25,7 +25,7 @@ const course = (work: InterruptibleWork<Verdict>): readonly Verdict[] => {
 const slice = fc.integer({ min: 1, max: 50 })
 
 describe('slices of any size lead to the same verdict', () => {
-  for (const [at, name] of (Object.keys(objectModels) as ModelName[]).entries()) {
+  for (const [at, name] of (Object.keys(objectModels) as ObjectModelName[]).entries()) {
     test(`on a ${name}`, () => {
       const model = objectModels[name]
       fc.assert(

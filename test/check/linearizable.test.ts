@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizable } from '../../src/check/linearizable.ts'
-import { type ModelName, objectModels } from '../../src/check/model.ts'
+import { type ObjectModelName, objectModels } from '../../src/check/model.ts'
 import { linearizableByDefinition } from './brute-force.ts'
 import { op, randomHistory } from './histories.ts'
 
@@ -9,7 +9,7 @@ const register = objectModels.register
 const answer = (...history: Parameters<typeof checkLinearizable>[0]) => checkLinearizable(history, register).answer
 
 describe('the checker agrees with the definition on small random histories', () => {
-  for (const [at, name] of (Object.keys(objectModels) as ModelName[]).entries()) {
+  for (const [at, name] of (Object.keys(objectModels) as ObjectModelName[]).entries()) {
     test(`of a ${name}`, () => {
       const counts = { holds: 0, violated: 0 }
       fc.assert(

@@ -6,7 +6,7 @@ import { renderMarkdown } from '../../src/cli/commands/notes/render-markdown.ts'
 import { findPage, type Lesson } from '../../src/course/lesson/lesson.ts'
 import { labOf } from '../../src/course/loading/lab-validator.ts'
 import { isGoalReached } from '../../src/lab/tasks/goal-parts.ts'
-import { createRunningLab } from '../../src/tui/stage/running-lab.ts'
+import { createStageRun } from '../../src/tui/stage/stage-run.ts'
 import { builtCourse } from '../compatibility/built-course.ts'
 import { netsplit } from './session.ts'
 
@@ -85,7 +85,7 @@ test('a solution that begins at time 0 reaches its goal', () => {
     goal,
     findPage(lesson, 'request-coalescing')!,
     lab,
-    createRunningLab(lab),
+    createStageRun(lab),
   )
   expect(isGoalReached(goal, running.session)).toBe(true)
   expect(actionPhrases).toContain('press b (Alice loads) and d (Dave loads) at 0.00 s')

@@ -17,8 +17,8 @@ import {
   survivingValuesOf,
 } from '../../src/course/generated/what-survives-question.ts'
 import { generateWhoAcceptsSetup, simulateWhoAccepts } from '../../src/course/generated/who-accepts-question.ts'
-import { checkMisconceptions } from '../../src/course/quiz/misconceptions.ts'
-import { quizItemSchema } from '../../src/course/quiz/quiz-item.ts'
+import { validateMisconceptions } from '../../src/course/quiz/misconceptions.ts'
+import { quizQuestionSchema } from '../../src/course/quiz/quiz-question.ts'
 import type { History, Operation } from '../../src/kernel/operation.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
@@ -28,7 +28,7 @@ describe.each(QUESTION_GENERATORS)('questions of the kind $name', generator => {
   it('are whole items, each with one right option and a reason for every one', () => {
     for (const seed of seeds(12)) {
       const { figure, ...item } = generator.generate(seed)
-      expect(quizItemSchema.parse(item).id).toBe(`${generator.name}-${seed}`)
+      expect(quizQuestionSchema.parse(item).id).toBe(`${generator.name}-${seed}`)
       expect(figure).toBeDefined()
     }
   })
@@ -36,7 +36,7 @@ describe.each(QUESTION_GENERATORS)('questions of the kind $name', generator => {
   it('name misconceptions that are explained', () => {
     const file = { file: 'drawn', text: '' }
     const items = seeds(12).map(seed => generator.generate(seed))
-    expect(() => checkMisconceptions(file, 'items', items, bundledCourse.index.misconceptions)).not.toThrow()
+    expect(() => validateMisconceptions(file, 'items', items, bundledCourse.index.misconceptions)).not.toThrow()
   })
 
   it('are the same for the same seed and others for another', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { partsToCheckWithUiRules } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
-import { shownNames } from '../../src/course/lesson/lab-view.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { blockTexts } from '../../src/course/lesson/prose.ts'
+import { shownNames } from '../../src/course/lesson/show-list.ts'
 import { takesWholeWidth } from '../../src/course/lesson/summary-page.ts'
 import { misconceptionReferences } from '../../src/course/quiz/misconceptions.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -72,8 +72,8 @@ describe('the course', () => {
 
   it('draws the idea of at least 35 lessons in a panel that follows the run', () => {
     const drawn = lessons.filter(({ pages, lab }) =>
-      mainPath(pages).some(({ views }) =>
-        shownNames(views, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
+      mainPath(pages).some(({ showList }) =>
+        shownNames(showList, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
       ),
     )
     expect(drawn.length).toBeGreaterThanOrEqual(35)
@@ -88,11 +88,11 @@ describe('the course', () => {
       pages
         .filter(({ task }) => task.kind === 'goal')
         .slice(1)
-        .flatMap(({ title, blocks, keys }) =>
+        .flatMap(({ title, blocks, offeredKeys }) =>
           blocks
             .flatMap(blockTexts)
             .flat()
-            .filter(({ style, text }) => style !== undefined && keys.includes(text))
+            .filter(({ style, text }) => style !== undefined && offeredKeys.includes(text))
             .map(({ text }) => `${id}, "${title}": ${text}`),
         ),
     )

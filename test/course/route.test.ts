@@ -72,8 +72,8 @@ it('an excerpt brings the answer to a prediction, and puts an introduction above
 
 it.each(bundledCourse.index.routes)('a workshop on the route $id has all of its stops and nothing else', route => {
   const course = resolveChosenCourse(route.id, bundledCourse)
-  const { slots, leftOut } = planWorkshop(course, bundledCourse.index, workshopMinutesForWholeCourse(course, []), [])
+  const { schedule, leftOut } = planWorkshop(course, bundledCourse.index, workshopMinutesForWholeCourse(course, []), [])
   expect(leftOut).toEqual([])
-  const taught = slots.flatMap(slot => (slot.kind === 'break' ? [] : 'lesson' in slot ? slot.lesson.id : slot.kind))
+  const taught = schedule.flatMap(slot => (slot.kind === 'break' ? [] : 'lesson' in slot ? slot.lesson.id : slot.kind))
   expect(taught).toEqual(route.stops.map(({ lesson }) => lesson))
 })

@@ -23,9 +23,9 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   const plans = LENGTHS.map(minutes => plan(id, minutes))
 
   it('add up, have their break, and never part a vote from its answer', () => {
-    for (const { minutes, slots, spareMinutes } of plans) {
+    for (const { minutes, schedule, spareMinutes } of plans) {
       let now = 5
-      for (const slot of slots) {
+      for (const slot of schedule) {
         expect(slot.at).toBe(now)
         now += slot.minutes
         const tasks = slot.pages?.map(({ page }) => page.task) ?? []
@@ -36,25 +36,26 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
       }
       expect(spareMinutes).toBeGreaterThanOrEqual(0)
       expect(now + spareMinutes + 5).toBe(minutes)
-      expect(ofKind(slots, 'break').length > 0).toBe(minutes >= 60)
+      expect(ofKind(schedule, 'break').length > 0).toBe(minutes >= 60)
     }
   })
 
   it('leave out nothing that fits the spare time', () => {
-    for (const { minutes, slots, leftOut, spareMinutes } of plans) {
+    for (const { minutes, schedule, leftOut, spareMinutes } of plans) {
       // The problems of a lesson wait until the plan has the whole of it.
-      const whole = slots.flatMap(({ lesson }) => (lesson && !isShortened(lesson) ? lesson.id : []))
+      const whole = schedule.flatMap(({ lesson }) => (lesson && !isShortened(lesson) ? lesson.id : []))
       const [first] = leftOut.filter(
         one => one.kind === 'lesson' || whole.includes(one.lesson?.id ?? one.afterLessonId),
       )
       expect(first?.minutes ?? Infinity, `${minutes} minutes`).toBeGreaterThan(spareMinutes)
-      if (slots.some(({ lesson }) => isShortened(lesson))) expect(spareMinutes, `${minutes} minutes`).toBeLessThan(10)
+      if (schedule.some(({ lesson }) => isShortened(lesson)))
+        expect(spareMinutes, `${minutes} minutes`).toBeLessThan(10)
     }
   })
 
   it('have every core before anything else, or say how long that takes', () => {
-    for (const { slots, minutesToCoverAllLessons } of plans) {
-      const taken = ofKind(slots, 'lesson')
+    for (const { schedule, minutesToCoverAllLessons } of plans) {
+      const taken = ofKind(schedule, 'lesson')
       if (minutesToCoverAllLessons === undefined) {
         for (const lesson of main)
           expect(idsOf(taken.find(one => one.lesson.id === lesson.id))).toEqual(
@@ -62,7 +63,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
           )
         continue
       }
-      expect(slots.filter(({ kind }) => kind !== 'break').map(({ pages }) => pages)).toEqual(
+      expect(schedule.filter(({ kind }) => kind !== 'break').map(({ pages }) => pages)).toEqual(
         main.slice(0, taken.length).map(coreTimes),
       )
       expect(plan(id, minutesToCoverAllLessons).minutesToCoverAllLessons).toBeUndefined()
@@ -71,17 +72,17 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   })
 
   it('have only exercises of the track while a lesson is shortened, and one in 90 minutes', () => {
-    for (const { minutes, slots, selection } of plans) {
-      const after = ofKind(slots, 'exercise').map(({ exercise }) => exercise.after.split('/')[0])
+    for (const { minutes, schedule, selection } of plans) {
+      const after = ofKind(schedule, 'exercise').map(({ exercise }) => exercise.after.split('/')[0])
       if (selection !== undefined) expect(after.filter(track => track !== id)).toEqual([])
       if (minutes >= 90) expect(after).toContain(id)
     }
   })
 
   it('are the whole track in order when there is time', () => {
-    const { slots, selection } = plan(id, 600)
+    const { schedule, selection } = plan(id, 600)
     expect(selection).toBeUndefined()
-    expect(slots.filter(({ kind, isOptional }) => kind !== 'break' && !isOptional)).toMatchObject(
+    expect(schedule.filter(({ kind, isOptional }) => kind !== 'break' && !isOptional)).toMatchObject(
       agendaOf(resolveChosenCourse(id, bundledCourse), []).map(({ kind, number, minutes }) => ({
         kind,
         number,
@@ -94,7 +95,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
 it('only exercises for which a core has been written follow a shortened lesson', () => {
   const afterCores = index.tracks.flatMap(({ id }) =>
     LENGTHS.flatMap(minutes =>
-      plan(id, minutes).slots.flatMap(({ exercise }, _, slots) =>
+      plan(id, minutes).schedule.flatMap(({ exercise }, _, slots) =>
         exercise && slots.some(({ lesson }) => isShortened(lesson) && lesson.id === exercise.after) ? exercise.id : [],
       ),
     ),
@@ -130,12 +131,12 @@ it('a lesson without a list has a core up to its first task, and its takeaway', 
 
 it('any track or lesson fills 90 minutes, with an exercise and no page of less than a minute', () => {
   for (const { id } of index.tracks.flatMap(track => [track, ...track.lessons])) {
-    const { slots, spareMinutes } = plan(id, 90)
+    const { schedule, spareMinutes } = plan(id, 90)
     expect(spareMinutes, id).toBeLessThan(10)
     expect(
-      slots.map(({ kind }) => kind),
+      schedule.map(({ kind }) => kind),
       id,
     ).toContain('exercise')
-    expect(slots.flatMap(({ pages = [] }) => pages).filter(({ minutes }) => minutes < 1)).toEqual([])
+    expect(schedule.flatMap(({ pages = [] }) => pages).filter(({ minutes }) => minutes < 1)).toEqual([])
   }
 })

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath, pagePosition, questionsOn } from '../../src/course/lesson/main-path.ts'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
-import type { QuizItem } from '../../src/course/quiz/quiz-item.ts'
+import type { QuizQuestion } from '../../src/course/quiz/quiz-question.ts'
 import { run } from './program.ts'
 import type { RunningTerminal } from './terminal.ts'
 import { launch } from './tutor.ts'
@@ -19,7 +19,7 @@ const press = async (terminal: RunningTerminal, keys: string, then: string | Reg
 }
 
 /** Whatever answers an item of a kind at all. */
-const answerTo = (item: QuizItem): string => {
+const answerTo = (item: QuizQuestion): string => {
   switch (item.kind) {
     case 'estimate':
       return '1\r'
@@ -32,7 +32,7 @@ const answerTo = (item: QuizItem): string => {
   }
 }
 
-const answerAll = async (terminal: RunningTerminal, items: readonly QuizItem[]): Promise<void> => {
+const answerAll = async (terminal: RunningTerminal, items: readonly QuizQuestion[]): Promise<void> => {
   for (const [index, item] of items.entries()) {
     await terminal.runUntil(`Question ${index + 1} of`)
     await press(terminal, answerTo(item), 'enter next')

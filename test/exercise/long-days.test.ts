@@ -11,8 +11,8 @@ import {
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
 import { WATCHDOG_MEMORY_INDEXES } from '../../src/exercise/code/execution-monitor.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
+import { checkJudge } from '../../src/exercise/judge/check-judge.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
-import { validateJudge } from '../../src/exercise/judge/validate-judge.ts'
 import { formatRoughDurationMs as storyDuration } from '../../src/exercise/replay/exercise-narrator.ts'
 
 const MACHINES = `export function user(machine, world) {
@@ -105,7 +105,7 @@ it('a proof can demand that a wrong solution fails in several runs', async () =>
   const answering = value => ({ file: `${value}.ts`, text: `export default m => m.on('ask', () => ${value})` })
   const files = { ...exercise.files, starter: answering(1), solution: answering(0) }
   const rare = { ...exercise, files, runs: 30, starter: { breaks: 'seen', empty: true } }
-  const troubles = minFailingRuns => validateJudge(new Realm(new Int32Array(2)), rare, [], { seed: 1, minFailingRuns })
+  const troubles = minFailingRuns => checkJudge(new Realm(new Int32Array(2)), rare, [], { seed: 1, minFailingRuns })
   expect(await troubles(1)).toEqual([])
   expect((await troubles(20))[0].text).toMatch(/it must break "seen", but it does so in only \d of 30 runs/)
 })

@@ -189,7 +189,7 @@ describe('the summary', () => {
       replay.steps.at(-1).text,
     ])
     expect(replay.steps.filter(({ kind }) => kind !== 'gap').length).toBeLessThan(4100)
-    expect(replay.envelopes.length).toBeLessThan(4100)
+    expect(replay.messages.length).toBeLessThan(4100)
     expect(replay.steps.filter(({ kind }) => kind === 'gap').at(-1).text).toMatch(/^\d+,\d{3} steps are left out$/)
     expect(replay.steps.filter(({ atUs }) => atUs >= 244e6 && atUs < 245e6)).toHaveLength(60)
   })
@@ -242,7 +242,7 @@ it.each([
   ['{ ids: [], more: false }', 'reply'],
 ])('the answer %s is labelled %s', async (answer, word) => {
   const { replay } = await recorded(`m.on('vote', () => (${answer})); if (id === 'n1') await m.call('n2', 'vote')`)
-  expect(replay.envelopes.map(trip => trip.label)).toEqual(['vote', word])
+  expect(replay.messages.map(trip => trip.label)).toEqual(['vote', word])
 })
 
 it('a long string in a message does not hide the fields after it', async () => {

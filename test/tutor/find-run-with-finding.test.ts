@@ -6,8 +6,8 @@ import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
 import { Session } from '../../src/lab/session/session.ts'
 import {
+  type FindingSearchJob,
   type FindingSearchProgress,
-  type FindingSearchTask,
   onFindingMenuDigit,
 } from '../../src/tui/sandbox/finding-search.ts'
 import { findRunWithFinding, type SearchTimeouts } from '../../src/tutor/find-run-with-finding.ts'
@@ -20,14 +20,14 @@ const crew: WorkerPoolOptions = { threads: 1, program: resolve('bin', 'netsplit.
 const never = new AbortController().signal
 const HOUR = 3_600_000
 
-const taskOf = (name: string, script: string, finding: FindingName, settings = {}): FindingSearchTask => {
+const taskOf = (name: string, script: string, finding: FindingName, settings = {}): FindingSearchJob => {
   const lab = findLab(bundledCourse, name)
   const commands = parseScript(script, lab.names)
   const inputs = { seed: lab.seed, settings, commands, untilUs: lab.untilUs }
   return { seedSweep: { lab, inputs, count: 300 }, usesSyntheticRequests: false, settings, requests: [], finding }
 }
 
-const endOf = async (task: FindingSearchTask, patience: SearchTimeouts): Promise<FindingSearchProgress | undefined> => {
+const endOf = async (task: FindingSearchJob, patience: SearchTimeouts): Promise<FindingSearchProgress | undefined> => {
   let last: FindingSearchProgress | undefined
   for await (const soFar of findRunWithFinding(task, never, patience, crew)) last = soFar
   return last

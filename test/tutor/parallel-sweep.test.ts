@@ -5,7 +5,7 @@ import { parseScript } from '../../src/lab/language/script-text.ts'
 import { warsModelOfProfile } from '../../src/lab/staleness/published-latencies.ts'
 import { stalenessReport } from '../../src/lab/staleness/trials.ts'
 import { findingProportions, latencyPercentilesOf, runSeedBatch } from '../../src/lab/sweep/lab-runs.ts'
-import { sweepRuns, sweepStalenessTrials, type WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
+import { sweepLabInParallel, sweepStalenessInParallel, type WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 // The threads run what is in dist/.
 import '../e2e/program.ts'
@@ -23,7 +23,7 @@ describe('a sweep', () => {
   it('has the same figures on one core and on three', async () => {
     const store = warsModelOfProfile('lnkd-disk', 3, 1, 2)
     const [one, three] = await Promise.all(
-      [1, 3].map(cores => allOf(sweepStalenessTrials(store, { seed: 7, count: 420_000 }, never, crewOf(cores)))),
+      [1, 3].map(cores => allOf(sweepStalenessInParallel(store, { seed: 7, count: 420_000 }, never, crewOf(cores)))),
     )
     expect(one?.map(({ count }) => count)).toEqual([100_000, 200_000, 300_000, 400_000, 420_000])
     expect(three?.map(trials => stalenessReport(trials)).at(-1)).toEqual(
@@ -35,7 +35,7 @@ describe('a sweep', () => {
     const stop = new AbortController()
     const store = warsModelOfProfile('ymmr', 3, 1, 1)
     let told = 0
-    for await (const { count } of sweepStalenessTrials(store, { seed: 1, count: 1e9 }, stop.signal, crewOf(2))) {
+    for await (const { count } of sweepStalenessInParallel(store, { seed: 1, count: 1e9 }, stop.signal, crewOf(2))) {
       told = count
       stop.abort()
     }
@@ -49,7 +49,7 @@ describe('a sweep', () => {
       settings: {},
       commands: parseScript('write(alice x)@1000 read(bob x)@when(alice ok)', lab.names),
     }
-    const sums = await allOf(sweepRuns({ lab, inputs, count: 12 }, never, crewOf(2)))
+    const sums = await allOf(sweepLabInParallel({ lab, inputs, count: 12 }, never, crewOf(2)))
     const [last, byHand] = [sums.at(-1), runSeedBatch(lab, inputs, 0, 12)]
     expect(last && findingProportions(last)).toEqual(findingProportions(byHand))
     expect(last && latencyPercentilesOf(last.writeMs)).toEqual(latencyPercentilesOf(byHand.writeMs))

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Detector } from '../finding.ts'
 import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
@@ -57,7 +57,7 @@ export const disagreementDetector: Detector<Decisions> = {
     const faulty = withFaulty(state.faulty, event)
     let { firstByInstance, findings } = state
     for (const effect of event.effects) {
-      if (effect.type !== 'note' || effect.text !== NOTES.decided || faulty.has(effect.node)) continue
+      if (effect.type !== 'note' || effect.text !== NOTE_TEXTS.decided || faulty.has(effect.node)) continue
       const data = effect.data as { readonly about?: Json; readonly value?: Json } | null
       if (typeof data?.about !== 'string') continue
       const { about, value = null } = data

@@ -6,7 +6,7 @@ import type { RunContext } from '../run-context.ts'
 import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
-import { committedLiveCopiesOf, copiesAgree, type ServerCopy, touchedKeys } from './replica-convergence.ts'
+import { committedLiveCopiesOf, copiesAgree, keysAffectedByEvent, type ServerCopy } from './replica-convergence.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
 /**
@@ -139,7 +139,7 @@ const noPredecessors: WritePredecessors = new Map()
  *   is in flight, because a crashed node or a message may still carry another value.
  */
 const keysToCheck = (state: DivergenceState, event: TraceEvent, context: RunContext): Iterable<string> => {
-  const touched = touchedKeys(event, context)
+  const touched = keysAffectedByEvent(event, context)
   if (state.differing.size === 0) return touched
   const keys = new Set(touched)
   const quiet = context.serverMessagesInFlight === 0 && !context.faulty

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Detector } from '../finding.ts'
 import { secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
@@ -13,7 +13,7 @@ export const falseSuspicionDetector: Detector<FindingList> = {
   observe(state, event, context) {
     let findings = state
     for (const effect of event.effects) {
-      if (effect.type !== 'note' || effect.text !== NOTES.suspect) continue
+      if (effect.type !== 'note' || effect.text !== NOTE_TEXTS.suspect) continue
       const suspect = (effect.data as { readonly node?: Json } | null)?.node
       if (typeof suspect !== 'string' || context.status(suspect as NodeId) !== 'up') continue
       findings = appendFinding(findings, {

@@ -65,7 +65,7 @@ const authorityOf = (node: NodeId, context: RunContext): Authority | undefined =
  * Updates, after one event, which servers believe they are a leader or hold a lock; both count as leadership. A crashed
  * node loses that belief, but a paused node keeps it.
  */
-export const trackLeadership = memoizeFold<Leadership>((state, event, context) => {
+export const leadershipAfterEvent = memoizeFold<Leadership>((state, event, context) => {
   let { leaders } = state
   for (const node of nodesTouchedBy(event)) {
     if (!context.servers.includes(node)) continue

@@ -62,7 +62,7 @@ export const convergenceOf = (context: RunContext): Convergence => {
  * The keys whose copies the event may have changed. Normally these are the keys to which a replica applied a write. A
  * node's start or an outside action, such as a fault, may change any key.
  */
-export const touchedKeys = (event: TraceEvent, context: RunContext): readonly string[] => {
+export const keysAffectedByEvent = (event: TraceEvent, context: RunContext): readonly string[] => {
   const { type } = event.cause
   if (type === 'start' || type === 'act') return keysOnLiveServers(context)
   const keys = appliedWritesOf(event).map(note => note.key)

@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import type { ClientRequest, History, Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { casInput, isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
 import { transactionAccessesOf } from '../transaction.ts'
@@ -29,7 +29,7 @@ export interface AppliedWriteReport {
 export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteReport[] => {
   const notes: AppliedWriteReport[] = []
   for (const effect of event.effects) {
-    if (effect.type !== 'note' || effect.text !== NOTES.applied) continue
+    if (effect.type !== 'note' || effect.text !== NOTE_TEXTS.applied) continue
     const data = effect.data as { readonly [name in 'key' | 'op' | 'over' | 'index' | 'keeps' | 'by']?: Json }
     if (typeof data?.key !== 'string' || typeof data.op !== 'string') continue
     const predecessor = typeof data.over === 'string' ? (data.over as RequestId) : null
@@ -58,7 +58,7 @@ export const invokedRequestOf = ({ cause }: TraceEvent): ClientRequest | undefin
 /** The writes that replicas reported undoing during an event, with `out.note('rolled back', …)`. */
 export const rolledBackWritesOf = (event: TraceEvent): readonly Pick<AppliedWriteReport, 'node' | 'key' | 'op'>[] =>
   event.effects.flatMap(effect => {
-    if (effect.type !== 'note' || effect.text !== NOTES.rolledBack) return []
+    if (effect.type !== 'note' || effect.text !== NOTE_TEXTS.rolledBack) return []
     const data = effect.data as { readonly key?: Json; readonly op?: Json } | null
     if (typeof data?.key !== 'string' || typeof data.op !== 'string') return []
     return [{ node: effect.node, key: data.key, op: data.op as RequestId }]

@@ -5,7 +5,7 @@ import type { Detector, Finding } from '../finding.ts'
 import { describeOperation, secondsFormat, toDisplayName } from '../format.ts'
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type Leadership, NO_LEADERS, type TwoLeaderPeriod, trackLeadership } from './leadership.ts'
+import { type Leadership, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 
 /** A reply that `node` sent while it and another node both believed they were the leader. */
@@ -181,7 +181,7 @@ export const splitBrainDetector: Detector<SplitBrainState> = {
     findings: NO_FINDINGS,
   },
   observe(state, event, context) {
-    const leadership = trackLeadership(state.leadership, event, context)
+    const leadership = leadershipAfterEvent(state.leadership, event, context)
     const { twoLeaderPeriods: current } = leadership
     const isUncontested = current.length + state.endedPeriods.length + state.repliesInTransit.size === 0
     if (isUncontested && leadership === state.leadership) return state

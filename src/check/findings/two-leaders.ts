@@ -1,7 +1,7 @@
 import type { Detector } from '../finding.ts'
 import { secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type Leadership, NO_LEADERS, trackLeadership } from './leadership.ts'
+import { type Leadership, leadershipAfterEvent, NO_LEADERS } from './leadership.ts'
 
 interface TwoLeaders {
   readonly leadership: Leadership
@@ -18,7 +18,7 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
     'Two nodes that have not crashed both believe that they are in charge of the same thing. This is harmless as long as only one of them can act on it.',
   initial: { leadership: NO_LEADERS, findings: NO_FINDINGS },
   observe(state, event, context) {
-    const leadership = trackLeadership(state.leadership, event, context)
+    const leadership = leadershipAfterEvent(state.leadership, event, context)
     if (leadership === state.leadership) return state
     let { findings } = state
     for (const period of leadership.twoLeaderPeriods) {

@@ -12,8 +12,8 @@ import {
   isQuiescent,
   settledAtUs,
   survivingWritesOf,
-  trackWriteSurvival,
   type WriteSurvival,
+  writeSurvivalAfterEvent,
 } from './write-survival.ts'
 import { writtenKeys } from './written-keys.ts'
 
@@ -219,7 +219,7 @@ export const createWriteOutcomeDetector = (
     final: NO_FINDINGS,
   },
   observe(state, event, context) {
-    const survival = trackWriteSurvival(state.survival, event, context)
+    const survival = writeSurvivalAfterEvent(state.survival, event, context)
     const fresh = newlyTrackedWrites(options, state, event, context)
     let next = state
     if (fresh.length > 0) next = { ...next, tracked: [...next.tracked, ...fresh].slice(-MAX_TRACKED_WRITES) }

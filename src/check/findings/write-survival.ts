@@ -70,7 +70,7 @@ const MAX_PREDECESSOR_EDGES_PER_KEY = 96
  * Records the writes that replicas applied in this event, and whether a fault is active. It is memoized because several
  * detectors call it with the same state and event.
  */
-export const trackWriteSurvival = memoizeFold<WriteSurvival>((state, event, context) => {
+export const writeSurvivalAfterEvent = memoizeFold<WriteSurvival>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []

@@ -29,7 +29,7 @@ export const isDefaultNemesisProcess = (process: Edn): boolean => keywordNameOf(
 export const isNonNil = (value: Edn | undefined): value is Edn => value !== undefined && value.is !== 'nil'
 
 /** The items of a list or vector; undefined for any other value. */
-export const listItemsOf = (value: Edn | undefined): readonly Edn[] | undefined => {
+export const itemsOfList = (value: Edn | undefined): readonly Edn[] | undefined => {
   const bare = value && stripTags(value)
   return bare?.is === 'list' ? bare.items : undefined
 }

@@ -2,7 +2,7 @@ import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { stripTags } from './edn.ts'
 import { ednText, ednToName } from './edn-json.ts'
-import { isNonNil, type JepsenEntry, listItemsOf } from './entry.ts'
+import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
 /**
@@ -47,14 +47,14 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
  */
 export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string): void => {
   const allKeyed = pairs.every(({ invocation }) => {
-    const [key, ...rest] = listItemsOf(invocation.value) ?? []
-    return rest.length === 1 && isNonNil(key) && listItemsOf(key) === undefined
+    const [key, ...rest] = itemsOfList(invocation.value) ?? []
+    return rest.length === 1 && isNonNil(key) && itemsOfList(key) === undefined
   })
   for (const { kind, invocation } of pairs) {
-    const items = listItemsOf(invocation.value)
+    const items = itemsOfList(invocation.value)
     if (invocation.key !== undefined || items?.length !== 2) continue
     const isRead = kind === 'read' || kind === 'get'
-    const isNested = allKeyed && (isRead || kind === 'cas' || kind === 'txn') && listItemsOf(items[1]) !== undefined
+    const isNested = allKeyed && (isRead || kind === 'cas' || kind === 'txn') && itemsOfList(items[1]) !== undefined
     if (!isNested && !(isRead && !isNonNil(items[1]))) continue
     const reason = `this ${kind} has a key, as Jepsen's independent tuples [key value] do; check it with --independent`
     throw new BadHistory(file, invocation.line, reason)

@@ -5,7 +5,7 @@ import { mutexInputs, withoutResponse } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { ednToJson, ednToName, initialValueToEdn } from './edn-json.ts'
-import { isNonNil, type JepsenEntry, listItemsOf } from './entry.ts'
+import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { extractIndependentKey, rejectUnmarkedTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
 import { markTransactions, microOperationsOf } from './micro-operations.ts'
@@ -95,7 +95,7 @@ const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields =
   const { value = EDN_NIL, line } = isNonNil(response?.value) ? response : invocation
   if (kind !== 'cas')
     return { kind, input: isAppendedTo ? ednToJson(value) : valueConverter.convert(value), output: null }
-  const [from, to, ...more] = listItemsOf(value) ?? []
+  const [from, to, ...more] = itemsOfList(value) ?? []
   if (from === undefined || to === undefined || more.length > 0)
     throw new BadHistory(file, line, 'a cas needs a value of the form [old new]')
   return { kind, input: { from: valueConverter.convert(from), to: valueConverter.convert(to) }, output: true }

@@ -2,7 +2,7 @@ import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn } from './edn.ts'
 import { ednText } from './edn-json.ts'
-import { isNonNil, type JepsenEntry, keywordNameOf, listItemsOf } from './entry.ts'
+import { isNonNil, itemsOfList, type JepsenEntry, keywordNameOf } from './entry.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
 /** One step of a transaction. Jepsen's tests write `[:r x nil]` and `[:w x 1]`, Knossos writes `:read` and `:write`. */
@@ -16,8 +16,8 @@ const isReadStep = (f: string): boolean => f === 'r' || f === 'read'
 const isWriteStep = (f: string): boolean => f === 'w' || f === 'write'
 
 const hasStep = (entry: JepsenEntry | undefined, matches: (f: string) => boolean): boolean =>
-  (listItemsOf(entry?.value) ?? []).some(step => {
-    const [f, ...rest] = listItemsOf(step) ?? []
+  (itemsOfList(entry?.value) ?? []).some(step => {
+    const [f, ...rest] = itemsOfList(step) ?? []
     // A micro-operation (one step of a transaction) has three items, as in [:r x nil]. A pair like ["r" 255] is
     // ordinary data.
     return f !== undefined && rest.length >= 2 && matches(keywordNameOf(f))
@@ -49,8 +49,8 @@ const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: strin
     const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${sanitizeAndElide(ednText(found))}`
     throw new BadHistory(file, line, reason)
   }
-  return (listItemsOf(list) ?? rejectMalformed(list)).map(step => {
-    const [name, key, value, ...more] = listItemsOf(step) ?? []
+  return (itemsOfList(list) ?? rejectMalformed(list)).map(step => {
+    const [name, key, value, ...more] = itemsOfList(step) ?? []
     if (name === undefined || key === undefined) return rejectMalformed(step)
     const f = keywordNameOf(name)
     if (!isReadStep(f) && !isWriteStep(f))

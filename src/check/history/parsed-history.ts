@@ -1,7 +1,7 @@
 import type { Json } from '../../kernel/json.ts'
 import type { History } from '../../kernel/operation.ts'
 import type { IgnoredByParserCounts } from '../ignored-counts.ts'
-import type { ModelName } from '../model.ts'
+import type { ObjectModelName } from '../model.ts'
 
 export interface ParsedHistory {
   readonly history: History
@@ -9,7 +9,7 @@ export interface ParsedHistory {
   /** In Jepsen's formats, an operation's time is just the number of its line, or of its entry (`records`). */
   readonly timeUnit: 'microseconds' | 'lines' | 'records'
   /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
-  readonly model?: ModelName
+  readonly model?: ObjectModelName
   readonly skipped?: IgnoredByParserCounts
   /**
    * The user's `--initial` value, converted like the file's values. Set only if look-alike values, such as `:a` and

@@ -3,7 +3,7 @@ import type { Json, JsonObject } from '../../kernel/json.ts'
 import type { History, Operation, Outcome } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { formatValue, sanitizeAndElide } from '../format.ts'
-import { type ModelName, objectModels } from '../model.ts'
+import { type ObjectModelName, objectModels } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
 
 export const NETSPLIT_HISTORY_FORMAT = 'netsplit-history/1'
@@ -97,7 +97,7 @@ const operationOf = (value: Json, fail: (reason: string) => never): Operation =>
 export const readNetsplitHistory = (
   text: string,
   file: string,
-): { readonly history: History; readonly model?: ModelName } => {
+): { readonly history: History; readonly model?: ObjectModelName } => {
   const root = asFields(parse(text, file))
   if (root?.format !== NETSPLIT_HISTORY_FORMAT) {
     throw new BadHistory(file, 1, `expected "format": "${NETSPLIT_HISTORY_FORMAT}", found ${formatValue(root?.format)}`)
@@ -134,7 +134,7 @@ export const readNetsplitHistory = (
 }
 
 /** Formats a history in netsplit's own format, one operation per line. */
-export const formatNetsplitHistory = (history: History, model: ModelName): string =>
+export const formatNetsplitHistory = (history: History, model: ObjectModelName): string =>
   `{"format":${JSON.stringify(NETSPLIT_HISTORY_FORMAT)},"model":${JSON.stringify(model)},"operations":[\n${history
     .map(op => JSON.stringify(op))
     .join(',\n')}\n]}\n`

@@ -1,4 +1,4 @@
-import type { StateTransition } from '../model.ts'
+import type { ObjectTransition } from '../model.ts'
 import type { RankedOperation } from './ranked-operation.ts'
 
 /**
@@ -14,7 +14,7 @@ export interface CompletedOperation extends RankedOperation {
  * may take effect once, at any time after its invocation, or never.
  */
 export interface IndeterminateGroup {
-  readonly transition: StateTransition
+  readonly transition: ObjectTransition
   /** The `invocationRank` of each of `operations`, in ascending order. */
   readonly invocationRanks: readonly number[]
   readonly operations: readonly RankedOperation[]

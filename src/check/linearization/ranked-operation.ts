@@ -1,6 +1,6 @@
 import type { History, Operation } from '../../kernel/operation.ts'
 import { hasResponse } from '../../kernel/operation.ts'
-import type { ObjectModel, StateTransition } from '../model.ts'
+import type { ObjectModel, ObjectTransition } from '../model.ts'
 
 /**
  * An operation whose times have been replaced with ranks. A rank is a position in the list of all invocations and
@@ -8,7 +8,7 @@ import type { ObjectModel, StateTransition } from '../model.ts'
  */
 export interface RankedOperation {
   readonly op: Operation
-  readonly transition: StateTransition
+  readonly transition: ObjectTransition
   readonly invocationRank: number
   /**
    * Infinity if there was no response. The operation may then take effect at any time after its invocation, or never.
@@ -18,7 +18,7 @@ export interface RankedOperation {
 
 interface Endpoint {
   readonly op: Operation
-  readonly transition: StateTransition
+  readonly transition: ObjectTransition
   readonly atUs: number
   readonly side: 'invocation' | 'response'
 }

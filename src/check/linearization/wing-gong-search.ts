@@ -1,4 +1,4 @@
-import type { StateTransition } from '../model.ts'
+import type { ObjectTransition } from '../model.ts'
 import { Frontier } from './frontier.ts'
 import { type CompletedOperation, type IndexedHistory, isInvokedBeforeResponse } from './indexed-history.ts'
 import { linearizeEagerly } from './linearize-eagerly.ts'
@@ -12,7 +12,7 @@ import { VisitedSet } from './visited-set.ts'
  */
 const COMPARISONS_PER_STEP = 64
 
-const overwritesUnreadWrite = (transition: StateTransition, from: PartialLinearization): boolean =>
+const overwritesUnreadWrite = (transition: ObjectTransition, from: PartialLinearization): boolean =>
   from.endsInUnreadWrite && transition.overwritesWith !== undefined
 
 const hasUnlinearizedWithEffect = (
@@ -157,7 +157,7 @@ export class WingGongSearch {
   }
 
   /** False for the kinds of operation that are left to `linearizeEagerly`. */
-  #needsBranch({ isReadOnly, addedElement }: StateTransition): boolean {
+  #needsBranch({ isReadOnly, addedElement }: ObjectTransition): boolean {
     return !isReadOnly && (this.#lookahead === undefined || addedElement === undefined)
   }
 
@@ -244,7 +244,7 @@ export class WingGongSearch {
   #continueFrom(
     responseIndex: number,
     reached: PartialLinearization,
-    earlyTransition: StateTransition | undefined,
+    earlyTransition: ObjectTransition | undefined,
   ): void {
     const advanced = this.#linearizeEagerly(responseIndex, reached)
     const { state, linearizedMask, skippableMask, indeterminateCounts } = advanced

@@ -1,7 +1,7 @@
 import { findRoute } from '../../course/route/route.ts'
 import { defineCommand } from '../command.ts'
 import { notesCommandLine } from '../command-lines.ts'
-import { requireKnownName, throwIfBrokenRoute, trackAndLessonIds } from '../names.ts'
+import { idsOfTracksAndLessons, requireKnownName, throwIfBrokenRoute } from '../names.ts'
 import { flagOption, optionalPositional } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
@@ -14,7 +14,7 @@ export const notesCommand = defineCommand({
     ['$0 notes fallacies > fallacies.md', 'Save the key points and terms of each fallacy'],
     ['$0 notes cap/cp-or-ap --full > cp-or-ap.md', 'Save a lesson to read without the tutor'],
   ],
-  complete: trackAndLessonIds,
+  complete: idsOfTracksAndLessons,
   handler: async ({ track = null, full }, context) => {
     const course = await context.course()
     throwIfBrokenRoute(track, course)
@@ -25,7 +25,7 @@ export const notesCommand = defineCommand({
         `"${route.id}" is a route, and notes are for tracks and lessons; read its first lesson with ${example}`,
       )
     }
-    if (track !== null) requireKnownName('track', track, trackAndLessonIds(course), 'netsplit list')
+    if (track !== null) requireKnownName('track', track, idsOfTracksAndLessons(course), 'netsplit list')
     if (!full) {
       const { renderCheatSheet } = await import('./notes/cheat-sheet.ts')
       return context.stdout.write(renderCheatSheet(course, track))

@@ -1,6 +1,6 @@
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'
-import { redirectRetiredLessonId, requireKnownName, throwIfBrokenRoute, trackAndLessonIds } from '../names.ts'
+import { idsOfTracksAndLessons, redirectRetiredLessonId, requireKnownName, throwIfBrokenRoute } from '../names.ts'
 import { flagOption, optionalPositional } from '../options.ts'
 
 export const quizCommand = defineCommand({
@@ -13,7 +13,7 @@ export const quizCommand = defineCommand({
     ['$0 quiz cap --all', 'Answer every question on CAP'],
     ['$0 quiz runs', 'Answer questions about newly generated runs until you quit'],
   ],
-  complete: trackAndLessonIds,
+  complete: idsOfTracksAndLessons,
   handler: async (args, context) => {
     const course = await context.course()
     const topic = args.topic === undefined ? null : redirectRetiredLessonId(args.topic, course)

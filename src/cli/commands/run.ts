@@ -35,7 +35,7 @@ export const runCommand = defineCommand({
     if (format === 'story') return stdout.write(formatRunStory(report, unicode))
     if (format === 'history') {
       const { formatNetsplitHistory } = await import('../../check/history/read-netsplit.ts')
-      const { inferModel } = await import('../../check/subhistory.ts')
+      const { inferObjectModel: inferModel } = await import('../../check/subhistory.ts')
       return stdout.write(formatNetsplitHistory(report.history, inferModel(report.history)?.name ?? 'register'))
     }
     const { exportRun } = await import('../../tui/share/share-run.ts')

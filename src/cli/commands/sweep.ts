@@ -49,7 +49,7 @@ export const sweepCommand = defineCommand({
     else rejectOptions(args, ['latency', 'n', 'r', 'w'], 'applies only to "netsplit sweep staleness"')
     const n = parsePositiveInteger(args.n, 'n', MAX_REPLICAS) ?? 3
     const [r, w] = [parsePositiveInteger(args.r, 'r', n) ?? 1, parsePositiveInteger(args.w, 'w', n) ?? 1]
-    const { sweepLab, sweepStaleness } = await import('./sweep/sweeps.ts')
+    const { runLabSweep: sweepLab, runStalenessSweep: sweepStaleness } = await import('./sweep/sweeps.ts')
     const output = isStaleness
       ? await sweepStaleness(
           { latency: args.latency ?? 'lnkd-ssd', n, r, w },

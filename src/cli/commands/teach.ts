@@ -1,6 +1,6 @@
 import { findRoute } from '../../course/route/route.ts'
 import { defineCommand } from '../command.ts'
-import { requireLearnTarget, trackAndLessonIds } from '../names.ts'
+import { idsOfTracksAndLessons, requireLearnTarget } from '../names.ts'
 import { choiceOption, parsePositiveInteger, requiredPositional, stringOption, variadicPositional } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 import { sanitizeWithAsciiFallback } from '../workshop/plain-text.ts'
@@ -24,7 +24,7 @@ export const teachCommand = defineCommand({
     ['$0 teach cap --minutes 90', 'Prepare a workshop on CAP'],
     ['$0 teach cap --launch "node netsplit"', 'Prepare it for a group that uses the offline folder'],
   ],
-  complete: course => [...trackAndLessonIds(course), ...course.index.routes.map(({ id }) => id)],
+  complete: course => [...idsOfTracksAndLessons(course), ...course.index.routes.map(({ id }) => id)],
   handler: async ({ track, times = [], only, ...args }, context) => {
     const minutes = parsePositiveInteger(args.minutes, 'minutes', 600) ?? 90
     const launchCommand = parseLaunchCommand(args.launch)
@@ -49,7 +49,7 @@ export const teachCommand = defineCommand({
       coversFullRoute ? workshopMinutesForWholeCourse(course, earlierEvents) : minutes,
       earlierEvents,
     )
-    if (plan.slots.length === 0) {
+    if (plan.schedule.length === 0) {
       const minMinutes = Math.min(
         ACTIVITY_MINUTES.welcome + (plan.leftOut[0]?.minutes ?? 0) + ACTIVITY_MINUTES.closing,
         plan.minutesToCoverAllLessons ?? Infinity,

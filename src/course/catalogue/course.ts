@@ -30,8 +30,8 @@ export interface QuestionSet {
   /** The id of the lesson, such as `cap/cp-or-ap`, or of the track. */
   readonly id: string
   readonly title: string
-  /** The ids of the quiz's questions (`QuizItem`s). */
-  readonly quizItems: readonly string[]
+  /** The ids of the quiz's questions (`QuizQuestion`s). */
+  readonly questionIds: readonly string[]
   readonly predictionIds: readonly string[]
   readonly teachingPageByQuestion?: TeachingPages | undefined
 }
@@ -58,7 +58,7 @@ export interface LessonSummary extends QuestionSet {
 /** What the course index says about a track's own `quiz.yaml`. */
 export interface TrackQuizSummary {
   /** The ids of its questions. Their answers are saved under the track's id. */
-  readonly quizItems: readonly string[]
+  readonly questionIds: readonly string[]
   /**
    * The ids of the questions that describe a failure and ask which lesson covers it. Their options are lesson titles.
    * `pickQuizRound` gives them about half of each round.
@@ -76,7 +76,7 @@ export interface Track extends Partial<TrackQuizSummary> {
 }
 
 /** A demo in `netsplit gallery`: a replay of the solution to one goal of a lesson. */
-export type GalleryEntry = CourseFile['gallery'][number]
+export type GalleryDemo = CourseFile['gallery'][number]
 
 export interface CourseIndex {
   /**
@@ -89,7 +89,7 @@ export interface CourseIndex {
   /** Routes with errors. They are left out of `routes`, so that the rest of the course remains usable. */
   readonly brokenRoutes?: readonly BrokenRoute[]
   readonly exercises: readonly ExerciseSummary[]
-  readonly gallery: readonly GalleryEntry[]
+  readonly gallery: readonly GalleryDemo[]
   readonly misconceptions: Misconceptions
 }
 
@@ -101,8 +101,8 @@ export const allLessons = (course: Pick<CourseIndex, 'tracks'>): readonly Lesson
  * and then one set per lesson.
  */
 export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =>
-  tracks.flatMap(({ id, lessons, quizItems = [], teachingPageByQuestion }) => [
-    { id, title: 'Mixed questions', quizItems, predictionIds: [], teachingPageByQuestion },
+  tracks.flatMap(({ id, lessons, questionIds = [], teachingPageByQuestion }) => [
+    { id, title: 'Mixed questions', questionIds, predictionIds: [], teachingPageByQuestion },
     ...lessons,
   ])
 

@@ -2,7 +2,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunCodeInputs } from '../../lab/session/run-code.ts'
 import { labOf } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
-import type { GalleryEntry } from './course.ts'
+import type { GalleryDemo } from './course.ts'
 
 /**
  * The lab of a demo in `netsplit gallery`, and the inputs of its run. They come from the solution of a goal, so
@@ -10,7 +10,7 @@ import type { GalleryEntry } from './course.ts'
  */
 export const galleryDemoInputs = (
   course: Course,
-  { lesson, goal }: GalleryEntry,
+  { lesson, goal }: GalleryDemo,
 ): { readonly lab: Lab; readonly run: RunCodeInputs } => {
   const lab = labOf(course.lesson(lesson).lab)
   const solution = lab.goals.find(({ id }) => id === goal)?.solution

@@ -43,7 +43,7 @@ export const exerciseSummary = (exercise: Exercise): ExerciseSummary => {
  * The exercise that follows the exercise `id` in a project, which is a series of exercises that extend one program.
  * Undefined if none follows.
  */
-export const nextProjectStage = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
+export const nextExerciseInProject = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
   exercises.find(({ continues }) => continues === id)
 
 /** The tips for the broken rule, or the general tips if that rule has none or no rule is broken. */

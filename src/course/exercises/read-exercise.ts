@@ -9,9 +9,9 @@ import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from '../loading/yaml-file.ts'
+import { parseContinuingExercise } from './continuing-exercise.ts'
 import { CODE_ERROR_RULE, type Exercise, LEARNER_PROGRAM, type SampleSolution } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
-import { parseContinuingExercise } from './project-stages.ts'
 
 type ExerciseDefinition = Omit<Exercise, 'id' | 'mapPositions' | 'files' | 'earlierProjectStages'>
 
@@ -100,7 +100,7 @@ const readWithEarlierProjectStages = (folder: string, visitedIds: readonly strin
 }
 
 /** Throws ContentError if the exercise's `after` key names a lesson that is not in `lessonIds`. */
-export const checkPrecedingLessonExists = (folder: string, lessonIds: readonly string[]): void => {
+export const validatePrecedingLesson = (folder: string, lessonIds: readonly string[]): void => {
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
   const { after } = validateYaml(yaml, exerciseSchema.pick({ after: true }).loose())

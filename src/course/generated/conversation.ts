@@ -1,6 +1,6 @@
 import { toDisplayName } from '../../check/format.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { type LaneEvent, laneEvents } from '../../lab/story/lane-events.ts'
+import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
 import { labOf } from '../loading/lab-validator.ts'
 import { runForQuestion } from './run-for-question.ts'
 import type { SeededRandom } from './seeded-random.ts'
@@ -34,7 +34,7 @@ export const createSkewedPhonesLab = (random: SeededRandom, loss: number): Lab =
  * for a space-time diagram. There are three messages and four local writes, A to D. Each person's phone is a node, and
  * each event's `stamp` is the time on that phone's skewed clock.
  */
-export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): readonly LaneEvent[] => {
+export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
   let lastInvolved = random.choose(PHONE_OWNERS)
   // Each pattern gives the order of the steps. A letter is a local write with that name, and a dash is a message.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
@@ -44,13 +44,13 @@ export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): reado
     const argument = step === '-' ? `to ${lastInvolved}` : `note ${step}`
     return `write(${actor} ${argument})@${2000 * (index + 1)}`
   })
-  return laneEvents(runForQuestion(lab, commands.join(' '), random.between(1, 1e6), true).trace)
+  return spaceTimeEventsOf(runForQuestion(lab, commands.join(' '), random.between(1, 1e6), true).trace)
 }
 
 /** Two write events of a run, the earlier one first, and the causal path between them. */
 export interface WritePair {
-  readonly first: LaneEvent
-  readonly second: LaneEvent
+  readonly first: SpaceTimeEvent
+  readonly second: SpaceTimeEvent
   /**
    * The display names of the nodes along the chain of messages from the first write to the second, including both
    * writers. It has a single name if one node made both writes, and is empty if the writes are concurrent.
@@ -59,7 +59,7 @@ export interface WritePair {
 }
 
 /** All pairs of writes in a space-time diagram, concurrent or not. The writes are the events of the kind `local`. */
-export const writePairsOf = (events: readonly LaneEvent[]): readonly WritePair[] =>
+export const writePairsOf = (events: readonly SpaceTimeEvent[]): readonly WritePair[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []
     const pairs: WritePair[] = []

@@ -1,6 +1,6 @@
 import type { History } from '../../kernel/operation.ts'
-import type { LaneEvent } from '../../lab/story/lane-events.ts'
-import type { QuizItem } from '../quiz/quiz-item.ts'
+import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
+import type { QuizQuestion } from '../quiz/quiz-question.ts'
 import type { GeneratedQuestionKind } from './kinds.ts'
 
 /** What a question shows above its options: a history of operations, a space-time diagram, or lines of text. */
@@ -9,12 +9,12 @@ export type QuestionFigure =
   | {
       readonly kind: 'lanes'
       readonly lanes: readonly { readonly id: string; readonly name: string }[]
-      readonly events: readonly LaneEvent[]
+      readonly events: readonly SpaceTimeEvent[]
     }
   | { readonly kind: 'lines'; readonly lines: readonly string[] }
 
 /** A quiz question generated from a simulated run. The simulator and the checkers supply its answer. */
-export type GeneratedQuestion = Extract<QuizItem, { kind: 'single' }> & { readonly figure: QuestionFigure }
+export type GeneratedQuestion = Extract<QuizQuestion, { kind: 'single' }> & { readonly figure: QuestionFigure }
 
 /** Generates any number of questions of one kind. The same seed gives the same question on every machine. */
 export interface QuestionGenerator {

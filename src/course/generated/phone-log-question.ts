@@ -1,5 +1,5 @@
 import { toDisplayName } from '../../check/format.ts'
-import type { LaneEvent } from '../../lab/story/lane-events.ts'
+import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
 import {
   createSkewedPhonesLab,
   explainCausalOrder,
@@ -21,12 +21,12 @@ const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
  * Formats the events as one log per node, without the message losses. Writes get their names, and messages their
  * numbers, in the order of the printed lines. Assigning them chronologically would reveal which event happened first.
  */
-const logOf = (events: readonly LaneEvent[]) => {
+const logOf = (events: readonly SpaceTimeEvent[]) => {
   const logged = PHONE_OWNERS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
   const [writes, sent] = [logged.filter(({ kind }) => kind === 'local'), logged.filter(({ kind }) => kind === 'sent')]
-  const nameOf = (event: LaneEvent): string =>
+  const nameOf = (event: SpaceTimeEvent): string =>
     DISHES[writes.indexOf(event)] ?? `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
-  const textOf = (event: LaneEvent): string => {
+  const textOf = (event: SpaceTimeEvent): string => {
     if (event.kind === 'local') return `picks ${nameOf(event)}`
     return event.kind === 'sent'
       ? `sends ${nameOf(event)} to ${toDisplayName(event.message.to)}`
@@ -39,7 +39,7 @@ const logOf = (events: readonly LaneEvent[]) => {
   return { lines, nameOf }
 }
 
-type NameOf = (event: LaneEvent) => string
+type NameOf = (event: SpaceTimeEvent) => string
 
 const orderOption = ({ first, second, path }: WritePair, nameOf: NameOf): Option => {
   const [a, b] = [nameOf(first), nameOf(second)]
@@ -50,7 +50,7 @@ const orderOption = ({ first, second, path }: WritePair, nameOf: NameOf): Option
     : { say, right: true, why: `${why} The stamps come from two clocks. In this run ${a} was first.` }
 }
 
-const arrivalOption = (end: LaneEvent, nameOf: NameOf): Option => {
+const arrivalOption = (end: SpaceTimeEvent, nameOf: NameOf): Option => {
   const say = `Whether ${nameOf(end)} ever arrives`
   return end.kind === 'lost'
     ? {
@@ -61,7 +61,7 @@ const arrivalOption = (end: LaneEvent, nameOf: NameOf): Option => {
     : { say, why: `${toDisplayName(end.node)} has logged it, so it arrived.` }
 }
 
-const delayOption = (end: LaneEvent, nameOf: NameOf): Option => ({
+const delayOption = (end: SpaceTimeEvent, nameOf: NameOf): Option => ({
   say: `How many seconds ${nameOf(end)} took`,
   right: true,
   why: 'Its two stamps come from different clocks. Their difference mixes the travel time with the error of the clocks.',

@@ -34,7 +34,7 @@ export interface IncidentCause {
   /**
    * Two hints that the learner can ask for while diagnosing the incident. The second gives away more than the first.
    */
-  readonly hints: readonly [string, string]
+  readonly tips: readonly [string, string]
   /** Two questions for an instructor to ask the learners. */
   readonly questions: readonly [string, string]
   /** The id of the lesson that teaches this kind of failure. */
@@ -52,7 +52,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       '$db crashed. web has no health checks, so it kept sending requests there. Nobody heard from $db, and its metrics stopped too.',
     expectedEvidence: 'one db would report no metrics at all',
     preventionAdvice: 'Let web check the health of the dbs and skip a silent one.',
-    hints: [
+    tips: [
       'Only some requests fail. Do the logs say what they have in common?',
       'Look at the machines. Does $db still report anything?',
     ],
@@ -72,7 +72,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       "Some of the bank's answers were lost, so pay asked again and the bank charged again. Answers still get lost, but with a key the bank recognises a payment that it has made.",
     expectedEvidence: 'the bank would send more answers than pay receives',
     preventionAdvice: 'Never retry a payment without an idempotency key.',
-    hints: [
+    tips: [
       'Follow a bad payment in the traces. What does the bank do, and what does pay see?',
       'The bank answers at once, and pay still asks again. How could asking again be safe?',
     ],
@@ -88,7 +88,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       'Nothing got through from $db to web. To web that looked like a crash. But $db got every request and answered it, so even the writes that timed out were saved.',
     expectedEvidence: 'a db would answer web, and no answer would arrive',
     preventionAdvice: 'Check each db from web. Its own metrics looked healthy.',
-    hints: [
+    tips: [
       'web hears nothing from one db. Do the other dbs complain too?',
       'Look at the network. Compare the link to $db with the link back.',
     ],
@@ -108,7 +108,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       "The backup ran without a rate limit, on the line that web uses to reach the dbs. Each small request waited behind the backup's data, while the dbs had little to do.",
     expectedEvidence: 'somebody would send close to 1000 kB/s',
     preventionAdvice: 'Give every bulk job a rate limit, or a line of its own.',
-    hints: [
+    tips: [
       'Is it one db or all of them? The traces show where the time goes.',
       'Look at the network. Who sends the most bytes?',
     ],
@@ -124,7 +124,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       "$db's clock was 3 s behind. The write with the latest timestamp wins, so new writes at $db lost to older ones. Each of them still got an OK, and no machine saw an error.",
     expectedEvidence: 'a trace would jump by seconds between web and one db',
     preventionAdvice: 'Watch the clocks, and order writes without trusting them.',
-    hints: [
+    tips: [
       'Every message arrives. In the traces, which db took the writes that went missing?',
       'Read the times in a trace. Can $db get a request before web has sent it?',
     ],
@@ -143,7 +143,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       'The bank froze for 2.5 s, and a queue built up. After that each answer came too late, so pay asked again, which kept the queue full. The retries kept the outage going long after the freeze.',
     expectedEvidence: 'the bank would log a full queue',
     preventionAdvice: 'Use a retry budget and keys. With no retries, one lost answer fails a payment.',
-    hints: [
+    tips: [
       'Look at the machines. Compare the requests that pay gets with those that the bank gets.',
       'There are no more customers than before. Who makes the extra work?',
     ],
@@ -162,7 +162,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       '$db was cut off from the other dbs, but web reached them all. Both sides kept answering from their own copies, so each side missed the writes of the other.',
     expectedEvidence: 'a db would still answer web, but reach no other db',
     preventionAdvice: 'Wait for a majority wherever an old answer does harm.',
-    hints: [
+    tips: [
       'Read the logs. Who complains about whom?',
       'Look at the network. What gets through between $db and the other dbs?',
     ],
@@ -181,7 +181,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       "$db's hardware was failing, so everything it did took longer. Requests reached it quickly and then spent their time inside it. A restart leaves it on the same hardware.",
     expectedEvidence: 'one db would need over 100 ms by its own measure',
     preventionAdvice: 'Let web skip a db that is much slower than the others.',
-    hints: [
+    tips: [
       'Look at a few traces. Is the time spent between machines, or inside one?',
       'Look at the machines. How long does $db take, by its own measure?',
     ],
@@ -197,7 +197,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       'The bank moved to another address, and pay kept using the old one. The bank was healthy the whole time, but no request reached it.',
     expectedEvidence: 'no request would reach the bank',
     preventionAdvice: 'Look an address up again when nobody answers there.',
-    hints: [
+    tips: [
       'Look at the machines. Is the bank busy?',
       'The bank is up and gets nothing. Where does pay send its requests?',
     ],
@@ -213,7 +213,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       "$db's network card dropped most of what came in, whoever had sent it. $db answered the rest quickly, so its own metrics looked healthy.",
     expectedEvidence: "one db would get some of web's requests, but not all",
     preventionAdvice: 'Let web count the failures of each db and skip a bad one.',
-    hints: [
+    tips: [
       'Look at the network. Is everything lost, or only some of it?',
       '$db misses messages from every sender. What do all those messages pass through?',
     ],
@@ -232,7 +232,7 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
       'Messages between web and $db took a detour of 80 ms each way. Nothing was lost, and $db worked as fast as ever.',
     expectedEvidence: 'the link to one db would be slow in both directions',
     preventionAdvice: 'Measure the round trip to each db, and alert when it grows.',
-    hints: [
+    tips: [
       'Look at a few traces. Is the time spent between machines, or inside one?',
       '$db answers at once. How long do messages take in each direction?',
     ],

@@ -2,9 +2,9 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { joinWithOr } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
-import { NO_ANSWER_PREFIX, NOTES, REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
+import { NO_ANSWER_PREFIX, NOTE_TEXTS, REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
 import { type IncidentSimulation, inMetricsWindow, METRICS_WINDOW_MS } from './incident-simulation.ts'
-import { RESTART_NOTE, type TelemetryEntry } from './telemetry.ts'
+import { RESTART_LOG_TEXT, type TelemetryEntry } from './telemetry.ts'
 
 /**
  * A table of logs, metrics, a request trace or recent changes, which the learner opens to diagnose an incident. Keep
@@ -29,14 +29,14 @@ const messageEntries = (entries: readonly TelemetryEntry[], kind: 'sent' | 'rece
 
 /** The log message for each note, keyed by the note's text. `peer` is the other machine involved. */
 const LOG_MESSAGES: { readonly [note: string]: (peer: string) => string } = {
-  [RESTART_NOTE]: () => 'started',
-  [NOTES.suspect]: peer => `no answer from ${peer}`,
-  [NOTES.trust]: peer => `hears again from ${peer}`,
-  [NOTES.gaveUp]: peer => `gave up waiting for ${peer}`,
-  [NOTES.lateAnswer]: peer => `late answer from ${peer}`,
-  [NOTES.asksAgain]: () => 'timeout, retrying',
-  [NOTES.queueFull]: () => 'queue full, dropped one',
-  [NOTES.duplicateRecognised]: () => 'duplicate payment',
+  [RESTART_LOG_TEXT]: () => 'started',
+  [NOTE_TEXTS.suspect]: peer => `no answer from ${peer}`,
+  [NOTE_TEXTS.trust]: peer => `hears again from ${peer}`,
+  [NOTE_TEXTS.gaveUp]: peer => `gave up waiting for ${peer}`,
+  [NOTE_TEXTS.lateAnswer]: peer => `late answer from ${peer}`,
+  [NOTE_TEXTS.asksAgain]: () => 'timeout, retrying',
+  [NOTE_TEXTS.queueFull]: () => 'queue full, dropped one',
+  [NOTE_TEXTS.duplicateRecognised]: () => 'duplicate payment',
 }
 
 const logLine = (entry: TelemetryEntry): string | undefined => {
@@ -44,7 +44,7 @@ const logLine = (entry: TelemetryEntry): string | undefined => {
     const { label } = entry.message.info
     const prefix = REPLY_PREFIXES.fail + NO_ANSWER_PREFIX
     if (entry.kind !== 'sent' || !label.startsWith(prefix)) return undefined
-    return LOG_MESSAGES[NOTES.gaveUp]?.(label.slice(prefix.length))
+    return LOG_MESSAGES[NOTE_TEXTS.gaveUp]?.(label.slice(prefix.length))
   }
   if (['shopper', 'buyer'].includes(entry.node)) return undefined
   // The notes of `pay` name no peer, and the bank is the only machine that it calls.
@@ -82,7 +82,7 @@ const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation)
     const nodeEntries = telemetry.filter(({ node }) => node === name)
     const requests = messageEntries(nodeEntries, 'received').filter(({ message }) => message.info.purpose === 'request')
     const replies = messageEntries(nodeEntries, 'sent').filter(({ message }) => message.info.purpose === 'reply')
-    const dropped = nodeEntries.filter(entry => entry.kind === 'note' && entry.text === NOTES.queueFull)
+    const dropped = nodeEntries.filter(entry => entry.kind === 'note' && entry.text === NOTE_TEXTS.queueFull)
     const unanswered = requests.filter(({ op, atMs }) => !dropped.some(drop => drop.op === op && drop.atMs === atMs))
     const times = replies.map(({ op, atMs }) => {
       const index = unanswered.findIndex(request => request.op === op)
@@ -129,8 +129,8 @@ const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulat
 
 const traceLine = (entry: TelemetryEntry): string | undefined => {
   if (entry.kind === 'note') {
-    if (entry.node === 'bank' && entry.text === NOTES.applied) return 'charges $30 and answers'
-    return entry.text === NOTES.asksAgain || entry.text === NOTES.lateAnswer ? undefined : logLine(entry)
+    if (entry.node === 'bank' && entry.text === NOTE_TEXTS.applied) return 'charges $30 and answers'
+    return entry.text === NOTE_TEXTS.asksAgain || entry.text === NOTE_TEXTS.lateAnswer ? undefined : logLine(entry)
   }
   const { from, to, info } = entry.message
   if ([from, to].some(node => node === 'shopper' || node === 'buyer')) return logLine(entry)
@@ -187,7 +187,7 @@ const changeEvidence = (simulation: IncidentSimulation): IncidentEvidence => ({
  * The kinds of evidence that the learner can open. `repeatCount` is 0 when the evidence is opened, and grows each time
  * the learner presses the same key again. Only the traces use the count, to show a different request each time.
  */
-export const EVIDENCE_SOURCES: readonly {
+export const EVIDENCE_KINDS: readonly {
   readonly label: string
   readonly build: (simulation: IncidentSimulation, repeatCount: number) => IncidentEvidence
 }[] = [

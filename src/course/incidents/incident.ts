@@ -109,5 +109,5 @@ export const incidentCommandLine = ({ id }: Incident): string =>
   `netsplit ${isIncidentDate(id) ? 'today' : 'incident'} ${id}`
 
 /** An incident's hints, each more revealing than the last. The final one names the cause and the remedy. */
-export const incidentHints = ({ cause, affectedDb }: Incident): readonly string[] =>
-  [...cause.hints, `${cause.label}. ${REMEDIES[cause.remedy].description}.`].map(hint => substituteDb(hint, affectedDb))
+export const incidentTips = ({ cause, affectedDb }: Incident): readonly string[] =>
+  [...cause.tips, `${cause.label}. ${REMEDIES[cause.remedy].description}.`].map(hint => substituteDb(hint, affectedDb))

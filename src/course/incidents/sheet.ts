@@ -1,6 +1,6 @@
 import { describeLastingDamage, explainWrongCause } from './debrief.ts'
 import { describeAlert } from './evidence.ts'
-import { type Incident, incidentCommandLine, incidentHints } from './incident.ts'
+import { type Incident, incidentCommandLine, incidentTips } from './incident.ts'
 import { applyOrUndoRemedy, areRecentRequestsHealthy, startIncidentSimulation } from './incident-simulation.ts'
 import { REMEDIES, REMEDY_NAMES, substituteDb } from './shop.ts'
 
@@ -34,7 +34,7 @@ export const renderInstructorSheet = (incident: Incident): string => {
       .map(suspect => `- ${explainWrongCause(suspect)}`)
       .join('\n'),
     '## Hints, in this order',
-    numberedList(incidentHints(incident)),
+    numberedList(incidentTips(incident)),
     '## What happens after each remedy',
     remedies.join('\n'),
     '## What is left to do',

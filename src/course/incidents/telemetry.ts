@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { type History, isOpen, isRead, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { wallClockUs } from '../../sim/clock.ts'
 import type { World } from '../../sim/world.ts'
 
@@ -10,7 +10,7 @@ import type { World } from '../../sim/world.ts'
 // lost, but none of that appears here.
 
 /** The text of the log entry that `TelemetryCollector` adds when a machine restarts. */
-export const RESTART_NOTE = 'started'
+export const RESTART_LOG_TEXT = 'started'
 
 /** A record in a machine's log: a message sent or received, or something that its protocol reported with `out.note`. */
 export type TelemetryEntry = {
@@ -47,7 +47,7 @@ export class TelemetryCollector {
       const peer = String(subject ?? missing ?? from ?? '')
       this.entries.push({ node, ...timesOf(world, node, atUs), op, kind: 'note', text, peer })
     }
-    if (cause.type === 'start' && cause.restarted) logNote(cause.node, RESTART_NOTE, null)
+    if (cause.type === 'start' && cause.restarted) logNote(cause.node, RESTART_LOG_TEXT, null)
     if (cause.type === 'deliver') {
       if (!this.#inboxIds.has(cause.message.id)) logMessage('received', cause.node, atUs, cause.message)
       this.#inboxIds.delete(cause.message.id)
@@ -114,7 +114,7 @@ export const completedRequestsOf = (
   history: History,
   telemetry: readonly TelemetryEntry[],
 ): readonly CustomerRequest[] => {
-  const applied = telemetry.filter(entry => entry.kind === 'note' && entry.text === NOTES.applied)
+  const applied = telemetry.filter(entry => entry.kind === 'note' && entry.text === NOTE_TEXTS.applied)
   return history
     .filter(operation => !isOpen(operation))
     .map(operation => {

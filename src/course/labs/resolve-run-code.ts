@@ -1,8 +1,13 @@
 import type { Lab } from '../../lab/definition/lab.ts'
-import { checkRunCodeFitsLab, labChangedNotice, type ParsedRunCode, parseRunCode } from '../../lab/session/run-code.ts'
+import {
+  labChangedNotice,
+  type ParsedRunCode,
+  parseRunCode,
+  validateRunCodeForLab,
+} from '../../lab/session/run-code.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
-import { checkLegacyRunCode, findShippedLegacyLab } from '../migrations/run-codes.ts'
+import { findShippedLegacyLab, validateLegacyRunCode } from '../migrations/run-codes.ts'
 import { labByNameOrPath } from './lab-by-name-or-path.ts'
 
 /**
@@ -18,7 +23,7 @@ const labForRunCode = async (course: Course, code: ParsedRunCode): Promise<Lab> 
   if (!(current instanceof ContentError) && current.hash() === code.labHash) return current
   const lab = findShippedLegacyLab(code, course.legacyLabs()) ?? current
   if (lab instanceof ContentError) throw lab
-  checkLegacyRunCode(code, lab.definition)
+  validateLegacyRunCode(code, lab.definition)
   return lab
 }
 
@@ -32,6 +37,6 @@ export const resolveRunCode = async (
 ): Promise<Omit<ParsedRunCode, 'lab'> & { readonly lab: Lab; readonly notice: string | null }> => {
   const code = parseRunCode(text)
   const lab = await labForRunCode(course, code)
-  checkRunCodeFitsLab(code, lab)
+  validateRunCodeForLab(code, lab)
   return { ...code, lab, notice: labChangedNotice(code, lab) }
 }

@@ -7,17 +7,17 @@ import { ContentError } from '../loading/content-error.ts'
 import type { LabValidator } from '../loading/lab-validator.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
-import { checkQuestionPage } from '../quiz/parse-quiz.ts'
-import type { QuizItem } from '../quiz/quiz-item.ts'
-import { checkCorePages } from './core-pages.ts'
+import { validateQuestionPage } from '../quiz/parse-quiz.ts'
+import type { QuizQuestion } from '../quiz/quiz-question.ts'
+import { validateCorePages } from './core-pages.ts'
 import type { FrontMatter } from './front-matter.ts'
-import { shownNames } from './lab-view.ts'
 import type { Lesson } from './lesson.ts'
 import type { LessonFiles } from './lesson-files.ts'
-import { checkOptionalPages, inReadingOrder, withOptionalQuestions } from './main-path.ts'
+import { inReadingOrder, validateOptionalPages, withOptionalQuestions } from './main-path.ts'
 import type { Page } from './page.ts'
 import { resolvePuzzlePage } from './puzzle-page.ts'
-import { resolveStageReferences } from './stage-links.ts'
+import { shownNames } from './show-list.ts'
+import { resolveStageLinks } from './stage-links.ts'
 import { unknownNameMessage } from './unknown-name.ts'
 
 /** The parts of a lesson, each parsed on its own and not yet checked against the others. */
@@ -27,7 +27,7 @@ export interface LessonParts {
   readonly lab: LabDefinition
   /** The puzzle's own lab, from `puzzle.yaml`, if the lesson has that file. */
   readonly puzzleLab: LabDefinition | undefined
-  readonly quiz: readonly QuizItem[]
+  readonly quiz: readonly QuizQuestion[]
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
   /**
@@ -42,13 +42,13 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValida
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
   const pages = resolvePuzzlePage(parts.pages, puzzleLab, files).map(page =>
-    resolveStageReferences(page, page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab, file),
+    resolveStageLinks(page, page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab, file),
   )
   for (const page of pages) if (page.task.kind !== 'puzzle') checkPage(page, lab, file)
-  for (const [at, { page }] of quiz.entries()) if (page !== undefined) checkQuestionPage(yaml.quiz, at, page, pages)
+  for (const [at, { page }] of quiz.entries()) if (page !== undefined) validateQuestionPage(yaml.quiz, at, page, pages)
   checkPredictionOrder(pages, file)
-  checkOptionalPages(pages, file)
-  checkCorePages(frontMatter, pages, yaml.frontMatter)
+  validateOptionalPages(pages, file)
+  validateCorePages(frontMatter, pages, yaml.frontMatter)
   labValidator.validate(lab, names => checkStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
   return {
     ...frontMatter,
@@ -81,11 +81,11 @@ const checkPage = (page: Page, lab: LabDefinition, file: string): void => {
     ['cards', 'card set'],
     ['chart', 'chart'],
   ] as const) {
-    const name = shownNames(page.views, kind).find(chosen => !choices[kind].includes(chosen))
+    const name = shownNames(page.showList, kind).find(chosen => !choices[kind].includes(chosen))
     if (name !== undefined)
       throw new ContentError({ file, line: page.line }, unknownNameMessage(what, name, choices[kind]))
   }
-  const letter = page.keys.find(key => !letters.includes(key))
+  const letter = page.offeredKeys.find(key => !letters.includes(key))
   if (letter !== undefined)
     throw new ContentError({ file, line: page.line }, unknownNameMessage('key', letter, letters))
 }

@@ -30,7 +30,11 @@ export const corePagesOf = ({ core, pages }: Lesson): readonly ExcerptPage[] => 
 }
 
 /** Throws ContentError unless the front matter's `core` list names distinct pages from `corePageCandidates`. */
-export const checkCorePages = ({ core = [] }: FrontMatter, pages: readonly Page[], frontMatterYaml: YamlFile): void => {
+export const validateCorePages = (
+  { core = [] }: FrontMatter,
+  pages: readonly Page[],
+  frontMatterYaml: YamlFile,
+): void => {
   const known = corePageCandidates(pages).map(({ id }) => id)
   const pageIds = core.map(toExcerptPage).map(({ pageId }) => pageId)
   for (const [at, id] of pageIds.entries()) {

@@ -155,7 +155,7 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
  *   ways are tried: setting every knob to its last value, and pressing every offered keyboard key once.
  */
 export const goalShortcutErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
-  pages.flatMap(({ task, keys: letters }, index) => {
+  pages.flatMap(({ task, offeredKeys: letters }, index) => {
     if (task.kind !== 'goal') return []
     const initialInputs = initialInputsOfLastPage(pages.slice(0, index + 1), lab)
     const labKeys = letters.filter(letter => lab.keys.some(key => key.letter === letter))

@@ -1,5 +1,5 @@
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
-import type { QuizItem } from '../quiz/quiz-item.ts'
+import type { QuizQuestion } from '../quiz/quiz-question.ts'
 import type { FrontMatter } from './front-matter.ts'
 import type { Page } from './page.ts'
 
@@ -11,7 +11,7 @@ export interface Lesson extends FrontMatter {
   readonly lab: LabDefinition
   /** The lab of the lesson's puzzle, from `puzzle.yaml`. */
   readonly puzzle?: LabDefinition
-  readonly quiz: readonly QuizItem[]
+  readonly quiz: readonly QuizQuestion[]
   /**
    * Whether `excerptOf` made this copy, for a route or a short workshop, and skipped pages of the main path. Reading an
    * excerpt does not finish the lesson, and the learner's place in it is saved separately.

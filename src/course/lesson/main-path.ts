@@ -1,5 +1,5 @@
 import { ContentError } from '../loading/content-error.ts'
-import type { QuizItem } from '../quiz/quiz-item.ts'
+import type { QuizQuestion } from '../quiz/quiz-question.ts'
 import type { Page } from './page.ts'
 
 /** The pages that everybody reads. The others are offered as "going deeper" at the end of the lesson. */
@@ -18,7 +18,7 @@ const OPTIONAL_QUESTIONS_NUMBER = 100
  * Appends an optional page, "More questions", if the quiz has optional questions. The new page copies its stage setup
  * from the page that asks the regular questions. If the lesson has no such page, nothing is added.
  */
-export const withOptionalQuestions = (pages: readonly Page[], quiz: readonly QuizItem[]): readonly Page[] => {
+export const withOptionalQuestions = (pages: readonly Page[], quiz: readonly QuizQuestion[]): readonly Page[] => {
   const questions = pages.find(({ task }) => task.kind === 'questions')
   if (questions === undefined || !quiz.some(({ optional }) => optional)) return pages
   return pages.concat({
@@ -34,13 +34,13 @@ export const withOptionalQuestions = (pages: readonly Page[], quiz: readonly Qui
 }
 
 const problemOf = (page: Page, previous: Page | undefined): string | null => {
-  const { optional, task, startScript, keys, views } = page
+  const { optional, task, startScript, offeredKeys, showList } = page
   if (optional && (task.kind === 'questions' || task.kind === 'puzzle'))
     return `the page with "${task.kind}:" belongs on the main path; remove "optional:"`
   if (optional === previous?.optional) return null
   if (task.kind === 'answer') return 'a prediction and its answer go together; write "optional:" below both titles'
   if (startScript !== null || task.kind === 'predict' || task.kind === 'puzzle') return null
-  const usesRun = task.kind === 'goal' || keys.length > 0 || (optional && views.length > 0)
+  const usesRun = task.kind === 'goal' || offeredKeys.length > 0 || (optional && showList.length > 0)
   return usesRun ? 'optional pages and the main path cannot share a run; write "start:" below this title' : null
 }
 
@@ -48,7 +48,7 @@ const problemOf = (page: Page, previous: Page | undefined): string | null => {
  * Throws ContentError unless the optional pages can be skipped or read later. For example, a page of the main path must
  * not depend on the run of an optional page. Also throws if every page is optional. `pages` must be in file order.
  */
-export const checkOptionalPages = (pages: readonly Page[], file: string): void => {
+export const validateOptionalPages = (pages: readonly Page[], file: string): void => {
   for (const [index, page] of pages.entries()) {
     const problem = problemOf(page, pages[index - 1])
     if (problem !== null) throw new ContentError({ file, line: page.line }, problem)
@@ -88,5 +88,5 @@ export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page)
  * The questions that a page asks. The "More questions" page asks the quiz's optional questions, and the regular quiz
  * page asks the rest. Other pages ask none.
  */
-export const questionsOn = ({ task }: Page, quiz: readonly QuizItem[]): readonly QuizItem[] =>
+export const questionsOn = ({ task }: Page, quiz: readonly QuizQuestion[]): readonly QuizQuestion[] =>
   task.kind === 'questions' ? quiz.filter(({ optional }) => Boolean(optional) === Boolean(task.optional)) : []

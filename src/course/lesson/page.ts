@@ -1,9 +1,9 @@
 import { idFromText, STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { DEFAULT_VIEWS, isLabViewName, type LabViewName, shownNames } from './lab-view.ts'
 import { parseMarkdown } from './markdown.ts'
 import type { Block } from './prose.ts'
+import { DEFAULT_SHOW_LIST, isLabShowEntry, type LabShowEntry, shownNames } from './show-list.ts'
 
 /** What a page asks of the learner. */
 export type PageTask =
@@ -29,9 +29,9 @@ export type PageTask =
  * - `ids`: together with `logs`, groups the lines by request instead.
  * - `causes`: the story, marking the lines that may have led to the current line.
  */
-export const STAGE_VIEWS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
+export const BUILT_IN_SHOW_ENTRIES = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
 /** An entry of a page's `show:`: a built-in view such as `map`, or one that the lab defines, such as `panel=queue`. */
-export type ViewName = (typeof STAGE_VIEWS)[number] | LabViewName
+export type ShowEntry = (typeof BUILT_IN_SHOW_ENTRIES)[number] | LabShowEntry
 
 export interface Page {
   /**
@@ -46,9 +46,9 @@ export interface Page {
   readonly number: number
   readonly title: string
   readonly task: PageTask
-  readonly views: readonly ViewName[]
+  readonly showList: readonly ShowEntry[]
   /** The keyboard keys that this page offers. Each runs a script from the lab's `keys`, or turns a knob. */
-  readonly keys: readonly string[]
+  readonly offeredKeys: readonly string[]
   /**
    * The knob settings and script with which the page starts a new run. For example, `policy=AP p@500` sets a knob and
    * presses `p` at 500 ms. If null, the page continues the previous page's run.
@@ -232,9 +232,9 @@ const taskOf = (settings: PageSettings, file: string): PageTask => {
 
 /**
  * What a page shows on the stage, according to its `show:` setting. Without that setting, a page with only prose or
- * questions keeps the views of `previous`, and any other page gets `DEFAULT_VIEWS`.
+ * questions keeps the views of `previous`, and any other page gets `DEFAULT_SHOW_LIST`.
  */
-const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ViewName[] => {
+const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ShowEntry[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }
   const isProseOnly = [...settings.keys()].every(name =>
     ['show', 'questions', 'id', 'number', 'optional'].includes(name),
@@ -243,27 +243,27 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
   if (splitWords(value).includes('nothing'))
     throw new ContentError({ file, line }, '"nothing" leaves the stage empty; remove it, or the other words')
   const explicitViews = splitWords(value)
-    .filter(word => word !== 'chatter' && !isLabViewName(word))
+    .filter(word => word !== 'chatter' && !isLabShowEntry(word))
     .map(word => {
-      const view = STAGE_VIEWS.find(name => name === word)
+      const view = BUILT_IN_SHOW_ENTRIES.find(name => name === word)
       if (view === undefined)
         throw new ContentError(
           { file, line },
-          `"${word}" cannot be shown; ${formatSuggestion(word, [...STAGE_VIEWS, 'chatter', 'nothing'])}`,
+          `"${word}" cannot be shown; ${formatSuggestion(word, [...BUILT_IN_SHOW_ENTRIES, 'chatter', 'nothing'])}`,
         )
       return view
     })
   const hasPanel = shownNames(splitWords(value), 'panel').length > 0
-  const views: readonly ViewName[] =
+  const views: readonly ShowEntry[] =
     explicitViews.length > 0 || hasPanel
       ? explicitViews
       : isProseOnly && previous !== undefined
-        ? previous.views
-        : DEFAULT_VIEWS
-  const labViews = splitWords(value).filter(isLabViewName)
+        ? previous.showList
+        : DEFAULT_SHOW_LIST
+  const labViews = splitWords(value).filter(isLabShowEntry)
   return labViews.length === 0
     ? views
-    : [...views.filter(view => !isLabViewName(view) || view.startsWith('panel=')), ...labViews]
+    : [...views.filter(view => !isLabShowEntry(view) || view.startsWith('panel=')), ...labViews]
 }
 
 const parsePage = (lines: readonly string[], file: string, line: number, earlier: readonly PageDraft[]): PageDraft => {
@@ -285,8 +285,8 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
     ...(optional && { optional: true }),
     title,
     task: taskOf(settings, file),
-    views: viewsOf(settings, file, previous),
-    keys: splitWords(settings.get('keys')?.value ?? ''),
+    showList: viewsOf(settings, file, previous),
+    offeredKeys: splitWords(settings.get('keys')?.value ?? ''),
     startScript: settings.get('start')?.value ?? null,
     jumpToCondition: settings.get('at')?.value ?? null,
     showsBackgroundTraffic: splitWords(settings.get('show')?.value ?? '').includes('chatter'),

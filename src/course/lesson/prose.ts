@@ -32,7 +32,7 @@ export const blockTexts = (block: Block): readonly (readonly Inline[])[] => {
  * The distinct targets of one kind of link in these blocks, in order of appearance: glossary entries (`term`), systems
  * in the atlas (`system`) or things on the stage (`highlight`).
  */
-export const linkTargetsOf = (
+export const proseLinkTargetsOf = (
   blocks: readonly Block[],
   to: 'term' | 'system' | 'highlight' = 'term',
 ): readonly string[] => {

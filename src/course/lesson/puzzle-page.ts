@@ -34,8 +34,11 @@ export const resolvePuzzlePage = (
   const knobKeys = Object.values(puzzleLab.knobs ?? {}).flatMap(({ key }) => key ?? [])
   // A puzzle with fixed scenarios (`days`) is solved by knob settings alone, so it offers only the knobs' keys.
   const letters = puzzleLab.puzzle.days === undefined ? [...Object.keys(puzzleLab.keys ?? {}), ...knobKeys] : knobKeys
-  const unknownKey = page.keys.find(key => !letters.includes(key))
+  const unknownKey = page.offeredKeys.find(key => !letters.includes(key))
   if (unknownKey !== undefined)
     throw errorHere(`the puzzle cannot offer the key ${unknownKey}; choose from ${letters.join(', ')}`)
-  return pages.with(pages.indexOf(page), { ...page, keys: page.keys.length > 0 ? page.keys : letters })
+  return pages.with(pages.indexOf(page), {
+    ...page,
+    offeredKeys: page.offeredKeys.length > 0 ? page.offeredKeys : letters,
+  })
 }

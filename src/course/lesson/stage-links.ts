@@ -2,17 +2,17 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { panelDefinitionsOf } from '../../lab/panels/resolve-panels.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { shownNames } from './lab-view.ts'
 import type { Page } from './page.ts'
 import { blockTexts, type Inline, mapInlines } from './prose.ts'
+import { shownNames } from './show-list.ts'
 
 /**
  * Gives each link to the stage, such as `[the leader](stage:n1)`, the colour that its target has in the lab. Throws
  * ContentError if such a link is malformed, or if the page shows a panel that the lab does not have.
  */
-export const resolveStageReferences = (page: Page, lab: LabDefinition, file: string): Page => {
+export const resolveStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
   const panels = Object.keys(panelDefinitionsOf(lab))
-  const unknown = shownNames(page.views, 'panel').find(name => !panels.includes(name))
+  const unknown = shownNames(page.showList, 'panel').find(name => !panels.includes(name))
   if (unknown !== undefined) {
     const owner = page.task.kind === 'puzzle' ? 'puzzle' : 'lab'
     const remedy = panels.length === 0 ? `declare it under "panels:" in ${owner}.yaml` : `it has ${panels.join(', ')}`

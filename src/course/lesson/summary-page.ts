@@ -3,8 +3,8 @@ import type { Page } from './page.ts'
 export const isSummaryPage = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
 
 /** Whether the page says `show: nothing` itself, rather than inheriting an empty stage. */
-const showsNothing = ({ views, lineOfShowSetting }: Page): boolean =>
-  views.length === 0 && lineOfShowSetting !== undefined
+const showsNothing = ({ showList, lineOfShowSetting }: Page): boolean =>
+  showList.length === 0 && lineOfShowSetting !== undefined
 
 /**
  * Whether the page's prose fills the whole width of the screen, leaving no stage. The page must have no task, keys,
@@ -12,7 +12,7 @@ const showsNothing = ({ views, lineOfShowSetting }: Page): boolean =>
  */
 export const takesWholeWidth = (page: Page): boolean =>
   page.task.kind === 'read' &&
-  page.keys.length === 0 &&
+  page.offeredKeys.length === 0 &&
   page.startScript === null &&
   page.jumpToCondition === null &&
   (showsNothing(page) || (isSummaryPage(page) && page.blocks.some(({ kind }) => kind === 'code' || kind === 'table')))

@@ -2,12 +2,12 @@ import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { findFile } from '../../files/list-files.ts'
 import { allLessons } from '../catalogue/course.ts'
-import { checkPrecedingLessonExists, readExercises } from '../exercises/read-exercise.ts'
+import { readExercises, validatePrecedingLesson } from '../exercises/read-exercise.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
-import { checkTrackQuizLinks } from '../quiz/track-quiz.ts'
+import { validateTrackQuizPages } from '../quiz/track-quiz.ts'
 import { checkRoute } from '../route/check-route.ts'
-import { type RouteContext, routeFiles, routeIdOfFile } from '../route/read-route.ts'
+import { listRouteFiles, type RouteContext, routeIdOfFile } from '../route/read-route.ts'
 import { labWarnings, lessonWarnings } from '../warnings/content-warnings.ts'
 import { checkLesson, type LessonCheckResult, type UiConstraints } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
@@ -15,7 +15,6 @@ import { listedLessonIds } from './course-file.ts'
 import { createLabValidator } from './lab-validator.ts'
 import type { Course } from './load.ts'
 import {
-  checkSharedContentReferences,
   parseSandboxLabs,
   readCourseFile,
   readLessonFiles,
@@ -23,6 +22,7 @@ import {
   readTrackQuizzes,
   type SharedContent,
   sandboxLabFiles,
+  validateSharedContent,
 } from './load-course-folder.ts'
 import { readContentFile } from './read-content-file.ts'
 
@@ -69,7 +69,7 @@ export const partsToCheck = (folder: string, checkContext: CourseCheckContext): 
   const context = { folder, tracks: course.tracks, quizzes, lesson, exercises: () => readExercises(folder) }
   return [
     ...lessons,
-    ...routeFiles(folder).map(name => routePart(name, context, checkContext)),
+    ...listRouteFiles(folder).map(name => routePart(name, context, checkContext)),
     ...(existsSync(labs) ? [labsPart(labs)] : []),
   ]
 }
@@ -82,7 +82,7 @@ export const precedingLessonErrors = (exerciseFolder: string, bundled: Course): 
   errorsOf(() => {
     const course = join(exerciseFolder, '..', '..')
     const localIds = findFile(course, 'course.yaml') ? listedLessonIds(readCourseFile(course)) : []
-    checkPrecedingLessonExists(exerciseFolder, [...localIds, ...allLessons(bundled.index).map(({ id }) => id)])
+    validatePrecedingLesson(exerciseFolder, [...localIds, ...allLessons(bundled.index).map(({ id }) => id)])
   })
 
 const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
@@ -122,8 +122,8 @@ const lessonPart = (id: string, folder: string, shared: SharedContent, uiConstra
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
     const { lesson, errors } = checkLesson(files, createLabValidator(), uiConstraints)
-    const references = lesson === null ? [] : errorsOf(() => checkSharedContentReferences(lesson, files, shared))
-    const links = lesson === null ? [] : errorsOf(() => checkTrackQuizLinks(lesson, join(folder, '..')))
+    const references = lesson === null ? [] : errorsOf(() => validateSharedContent(lesson, files, shared))
+    const links = lesson === null ? [] : errorsOf(() => validateTrackQuizPages(lesson, join(folder, '..')))
     const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)
     return { lesson, errors: [...references, ...links, ...errors], warnings }
   },

@@ -103,7 +103,7 @@ const checkPuzzle = (
   const { yaml } = parseAndMigrateLabYaml(files.puzzle)
   return [
     ...reservedKeyErrors(lab, reservedKeys),
-    ...puzzleErrors(lab, mainPath(pages).at(-1)?.keys ?? []),
+    ...puzzleErrors(lab, mainPath(pages).at(-1)?.offeredKeys ?? []),
     ...lab.claims.flatMap((claim, index) => claimErrors(verifyClaim(lab, claim), claim, index)),
   ].map(({ path, message }) => new ContentError(yaml.locate(path), message))
 }

@@ -14,10 +14,10 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
 import { readShippedLegacyLabs } from '../migrations/shipped-labs.ts'
-import { checkMisconceptions, type Misconceptions, misconceptionsSchema } from '../quiz/misconceptions.ts'
-import { teachingPagesOf, trackQuizSummaryOf } from '../quiz/teaching-pages.ts'
+import { type Misconceptions, misconceptionsSchema, validateMisconceptions } from '../quiz/misconceptions.ts'
+import { summariseTrackQuiz, teachingPagesOf } from '../quiz/teaching-pages.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
-import { checkTrackQuizLinks, parseTrackQuiz } from '../quiz/track-quiz.ts'
+import { parseTrackQuiz, validateTrackQuizPages } from '../quiz/track-quiz.ts'
 import { readRoutes } from '../route/read-route.ts'
 import { ContentError } from './content-error.ts'
 import { type CourseFile, courseSchema } from './course-file.ts'
@@ -46,7 +46,7 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   }),
   goalIds: (lesson.lab.goals ?? []).map(goal => goal.id),
   hasPuzzle: lesson.pages.some(({ task, skipped }) => task.kind === 'puzzle' && !skipped),
-  quizItems: lesson.quiz.map(item => item.id),
+  questionIds: lesson.quiz.map(item => item.id),
   predictionIds: (lesson.lab.predictions ?? []).map(prediction => prediction.id),
   claimIds: (lesson.lab.claims ?? []).map(claim => claim.id),
   teachingPageByQuestion: teachingPagesOf(lesson),
@@ -146,12 +146,12 @@ export const loadCourseFolder = (
       const files = readLessonFiles(id, join(folder, id))
       const texts = [files.lesson.text, files.lab.text, files.quiz.text, files.puzzle?.text ?? '']
       const lesson = memoize(`Reading the lesson ${id}`, texts, () => loadLesson(files, labValidator))
-      checkSharedContentReferences(lesson, files, shared)
-      checkTrackQuizLinks(lesson, join(folder, track.id))
+      validateSharedContent(lesson, files, shared)
+      validateTrackQuizPages(lesson, join(folder, track.id))
       lessons.set(id, withSystemLinks(lesson, atlas))
       return lessonSummaryOf(lesson)
     }),
-    ...trackQuizSummaryOf(track.id, quizzes[track.id] ?? [], [...lessons.values()]),
+    ...summariseTrackQuiz(track.id, quizzes[track.id] ?? [], [...lessons.values()]),
   }))
   const { gallery } = course
   const danglingEntry = gallery.find(
@@ -290,14 +290,14 @@ const parseGlossary = ({ file, text }: TextFile, inheritedIds: readonly string[]
 }
 
 /** Throws ContentError if the lesson refers to a glossary entry or a misconception that is not defined. */
-export const checkSharedContentReferences = (
+export const validateSharedContent = (
   lesson: Lesson,
   files: LessonFiles,
   { glossary, misconceptions }: SharedContent,
 ): void => {
   checkGlossaryLinks(lesson, glossary, files.lesson.file)
-  checkMisconceptions(files.lab, 'predictions', lesson.lab.predictions ?? [], misconceptions)
-  checkMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
+  validateMisconceptions(files.lab, 'predictions', lesson.lab.predictions ?? [], misconceptions)
+  validateMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
 }
 
 /**

@@ -1,5 +1,5 @@
 import { assembleLesson } from '../lesson/assemble-lesson.ts'
-import { checkLessonId, frontMatterSchema, splitFrontMatter } from '../lesson/front-matter.ts'
+import { frontMatterSchema, splitFrontMatter, validateLessonId } from '../lesson/front-matter.ts'
 import { interpolateClaims } from '../lesson/interpolate-claims.ts'
 import { type Lesson, puzzleLabId } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
@@ -9,7 +9,7 @@ import { migrateLesson } from '../migrations/lesson/migrate-lesson.ts'
 import { parseQuiz } from '../quiz/parse-quiz.ts'
 import { ContentError } from './content-error.ts'
 import type { LabValidator } from './lab-validator.ts'
-import type { LessonSource } from './lesson-source.ts'
+import type { LessonAdapter } from './lesson-adapter.ts'
 import { loadLab, parseAndMigrateLabYaml, validateLabYaml } from './load-lab.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from './yaml-file.ts'
 
@@ -17,7 +17,7 @@ const lessonSourceOf = (
   head: YamlFile,
   { lesson, lab, quiz }: LessonFiles,
   labValidator: LabValidator,
-): LessonSource => {
+): LessonAdapter => {
   if (isLegacyLesson(head, lesson.text))
     return migrateLesson(head, parseYamlFile(lab.file, lab.text), parseYamlFile(quiz.file, quiz.text), labValidator)
   return {
@@ -40,7 +40,7 @@ export const loadLesson = (files: LessonFiles, labValidator: LabValidator): Less
   const { head, body, bodyLine } = splitFrontMatter(files.lesson)
   const source = lessonSourceOf(head, files, labValidator)
   const { frontMatter, settingPrefix } = source
-  checkLessonId(frontMatter, files.id, head)
+  validateLessonId(frontMatter, files.id, head)
   const lab = validateLabYaml(source.lab, frontMatter, labValidator)
   const quiz = parseQuiz(source.quiz, lab)
   const prose = interpolateClaims(body, file, bodyLine, (claim, statistic) =>

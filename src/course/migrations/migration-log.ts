@@ -5,7 +5,7 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 export type YamlPath = readonly PropertyKey[]
 
 /** A note that tells the author what the migration did to one part of a legacy file, such as a goal. */
-export interface MigrationNote {
+export interface MigrationNotice {
   /** A part is dropped if it needs a removed feature. The rest of the file still loads. */
   readonly kind: 'dropped' | 'behaviour-changed' | 'display-changed'
   readonly line: number
@@ -14,7 +14,7 @@ export interface MigrationNote {
 
 /** Records what the migration does to a YAML file, so that notes and errors point at the author's lines. */
 export class MigrationLog {
-  readonly notes: MigrationNote[] = []
+  readonly notes: MigrationNotice[] = []
   readonly #origins = new Map<string, YamlPath>()
   readonly #source: YamlFile
 
@@ -23,7 +23,7 @@ export class MigrationLog {
   }
 
   /** Records that the migration dropped or changed the value at `path` in the original file. */
-  note(kind: MigrationNote['kind'], path: YamlPath, message: string): void {
+  note(kind: MigrationNotice['kind'], path: YamlPath, message: string): void {
     this.notes.push({ kind, line: this.#source.locate(path).line, message })
   }
 

@@ -10,7 +10,7 @@ export type LoadedLab = LabDefinition & { readonly migration?: MigrationReport }
  * One message for each part of a migrated lab that cannot run any more, or runs differently than written. There are
  * none for a lab in the current format.
  */
-export const migrationNotices = ({ id, definition }: Lab): readonly string[] => {
+export const formatMigrationNotices = ({ id, definition }: Lab): readonly string[] => {
   const { migration }: LoadedLab = definition
   return (migration?.notes ?? []).flatMap(({ kind, line, message }) =>
     kind === 'display-changed' ? [] : `${id}, line ${line}: ${message}.`,

@@ -20,7 +20,7 @@ export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly S
 }
 
 /** Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab. */
-export const checkLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLab): void => {
+export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLab): void => {
   const wasMadeAfterMigration = code.labHash.includes('.')
   if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)

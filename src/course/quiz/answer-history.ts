@@ -10,13 +10,13 @@ export type AnswerEvent = AnswerState['history'][number]
  * or of one track's own `quiz.yaml`.
  */
 export const answersTo = (
-  sets: readonly Pick<QuestionSet, 'id' | 'quizItems'>[],
+  sets: readonly Pick<QuestionSet, 'id' | 'questionIds'>[],
   progress: Progress,
 ): readonly AnswerEvent[] =>
   sets
-    .flatMap(({ id, quizItems }) => {
+    .flatMap(({ id, questionIds }) => {
       const { answers } = lessonProgress(progress, id)
-      return quizItems.flatMap(item => answers.get(item)?.history ?? [])
+      return questionIds.flatMap(item => answers.get(item)?.history ?? [])
     })
     .sort(compareEventsByTime)
 
@@ -28,7 +28,7 @@ export const answersTo = (
  * within a lesson.
  */
 export const answersOfLatestSitting = (
-  sets: readonly Pick<QuestionSet, 'id' | 'quizItems'>[],
+  sets: readonly Pick<QuestionSet, 'id' | 'questionIds'>[],
   quiz: string | undefined,
   progress: Progress,
 ): readonly AnswerEvent[] => {

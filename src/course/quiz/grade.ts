@@ -1,5 +1,5 @@
 import { assertNever } from '../../kernel/assert-never.ts'
-import type { QuizItem } from './quiz-item.ts'
+import type { QuizQuestion } from './quiz-question.ts'
 
 /** How sure the learner was of an answer: 1 a guess, 2 fairly sure, 3 sure. */
 export type Certainty = 1 | 2 | 3
@@ -41,7 +41,7 @@ export interface AnswerGrade {
   readonly options: readonly OptionFeedback[]
 }
 
-type ChoiceItem = Extract<QuizItem, { kind: 'single' | 'multiple' | 'line' }>
+type ChoiceItem = Extract<QuizQuestion, { kind: 'single' | 'multiple' | 'line' }>
 
 /**
  * The texts of a question's options, in file order. The options of an `order` question are its steps, and those of a
@@ -50,7 +50,7 @@ type ChoiceItem = Extract<QuizItem, { kind: 'single' | 'multiple' | 'line' }>
  * The list is empty for an `estimate`. It is also empty for a question of kind `run` ("what happens in this run?"),
  * whose options are stored with a prediction in the lab file.
  */
-export const optionTexts = (item: QuizItem): readonly string[] => {
+export const optionTexts = (item: QuizQuestion): readonly string[] => {
   switch (item.kind) {
     case 'single':
     case 'multiple':
@@ -73,9 +73,9 @@ export const optionTexts = (item: QuizItem): readonly string[] => {
 
 /**
  * Grades an answer. A question of kind `run` only refers to a prediction in the lab file, so convert it with
- * `resolveQuizItem` first.
+ * `resolveQuizQuestion` first.
  */
-export const gradeAnswer = (item: Exclude<QuizItem, { kind: 'run' }>, answer: Answer): AnswerGrade => {
+export const gradeAnswer = (item: Exclude<QuizQuestion, { kind: 'run' }>, answer: Answer): AnswerGrade => {
   switch (item.kind) {
     case 'single':
     case 'multiple':
@@ -107,7 +107,7 @@ const gradeChoices = (item: ChoiceItem, choices: readonly number[]): AnswerGrade
   return { right, explanation: optionToExplain?.why ?? '', options }
 }
 
-const gradeOrder = (item: Extract<QuizItem, { kind: 'order' }>, order: readonly number[]): AnswerGrade => {
+const gradeOrder = (item: Extract<QuizQuestion, { kind: 'order' }>, order: readonly number[]): AnswerGrade => {
   const right = item.steps.every((_, index) => order[index] === index)
   const firstWrong = order.findIndex((step, index) => step !== index)
   const stepToExplain = item.steps[right ? item.steps.length - 1 : Math.max(firstWrong, 0)]
@@ -123,7 +123,7 @@ const gradeOrder = (item: Extract<QuizItem, { kind: 'order' }>, order: readonly 
   }
 }
 
-const gradeEstimate = (item: Extract<QuizItem, { kind: 'estimate' }>, value: number): AnswerGrade => {
+const gradeEstimate = (item: Extract<QuizQuestion, { kind: 'estimate' }>, value: number): AnswerGrade => {
   const right = value >= item.answer / item.within && value <= item.answer * item.within
   const explanation = right ? item.why : value < item.answer ? item.low : item.high
   const withUnit = (amount: number): string => `${amount} ${item.unit}`.trim()

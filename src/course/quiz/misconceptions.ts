@@ -43,7 +43,7 @@ export const misconceptionReferences = (
  * Throws ContentError if a question refers to an undefined misconception. `key` is the YAML key of the list of
  * questions.
  */
-export const checkMisconceptions = (
+export const validateMisconceptions = (
   { file, text }: TextFile,
   key: 'items' | 'predictions',
   questions: readonly QuestionOrOption[],

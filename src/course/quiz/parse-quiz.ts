@@ -3,10 +3,10 @@ import type { Page } from '../lesson/page.ts'
 import { unknownNameMessage } from '../lesson/unknown-name.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
-import { type QuizItem, quizSchema } from './quiz-item.ts'
+import { type QuizQuestion, quizSchema } from './quiz-question.ts'
 
 /** Validates a lesson's questions against the schema and the lesson's lab. Throws ContentError. */
-export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizItem[] => {
+export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQuestion[] => {
   const { items } = validateYaml(yaml, quizSchema)
   const predictions = (lab.predictions ?? []).map(prediction => prediction.id)
   for (const [index, item] of items.entries()) {
@@ -31,7 +31,7 @@ export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizItem
  * Throws ContentError if a question's `page:` field names a page that is not in `pages`. `pageId` is the value of that
  * field, and `at` is the question's index in `quiz`.
  */
-export const checkQuestionPage = (quiz: YamlFile, at: number, pageId: string, pages: readonly Page[]): void => {
+export const validateQuestionPage = (quiz: YamlFile, at: number, pageId: string, pages: readonly Page[]): void => {
   if (pages.some(({ id }) => id === pageId)) return
   throw new ContentError(
     quiz.locate(['items', at, 'page']),

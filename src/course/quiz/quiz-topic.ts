@@ -8,12 +8,12 @@ import { CERTAINTY_GUESS, CERTAINTY_SURE } from './grade.ts'
 import { shuffle } from './shuffle.ts'
 
 /** Identifies a question that `netsplit quiz` or the review can ask. */
-export type QuestionSource =
+export type QuestionRef =
   /** `item` is the question's id, and `lesson` is the id of the lesson or track whose `quiz.yaml` holds it. */
   | { readonly kind: 'hand-written'; readonly lesson: string; readonly item: string }
   | { readonly kind: 'generated'; readonly generatedKind: GeneratedQuestionKind; readonly seed: number }
 
-export type HandWrittenQuestionSource = Extract<QuestionSource, { kind: 'hand-written' }>
+export type HandWrittenQuestionRef = Extract<QuestionRef, { kind: 'hand-written' }>
 
 /**
  * What a quiz can be about: a track, a lesson, a route, the whole course, or an endless supply of generated questions.
@@ -41,7 +41,8 @@ export interface QuizTopic {
  */
 export const QUESTIONS_PER_ROUND = 10
 
-const questionCount = (sets: readonly QuestionSet[]): number => sets.reduce((sum, set) => sum + set.quizItems.length, 0)
+const questionCount = (sets: readonly QuestionSet[]): number =>
+  sets.reduce((sum, set) => sum + set.questionIds.length, 0)
 
 const tracksTopic = (id: string, title: string, tracks: readonly Track[]): QuizTopic => {
   const handWrittenSets = questionSets(tracks)
@@ -76,13 +77,13 @@ export const quizTopics = (course: CourseIndex): readonly QuizTopic[] => [
 ]
 
 /** The topic of the quiz that ends a route. It has only the questions that the route lists. */
-export const routeTopic = ({ id, title, about, questions }: Route, course: CourseIndex): QuizTopic => ({
+export const topicOfRoute = ({ id, title, about, questions }: Route, course: CourseIndex): QuizTopic => ({
   id,
   title,
   about,
   handWrittenSets: questionSets(course.tracks).flatMap(set => {
-    const quizItems = questions.flatMap(({ ownerId, questionId }) => (ownerId === set.id ? questionId : []))
-    return quizItems.length === 0 ? [] : { ...set, quizItems }
+    const questionIds = questions.flatMap(({ ownerId, questionId }) => (ownerId === set.id ? questionId : []))
+    return questionIds.length === 0 ? [] : { ...set, questionIds }
   }),
   generatedKinds: [],
 })
@@ -90,7 +91,7 @@ export const routeTopic = ({ id, title, about, questions }: Route, course: Cours
 /** Finds a quiz topic by its id. The id of a route or a lesson also counts as a topic. */
 export const findTopic = (course: CourseIndex, id: string): QuizTopic | undefined =>
   quizTopics(course).find(topic => topic.id === id) ??
-  course.routes.filter(route => route.id === id).map(route => routeTopic(route, course))[0] ??
+  course.routes.filter(route => route.id === id).map(route => topicOfRoute(route, course))[0] ??
   allLessons(course)
     .filter(lesson => lesson.id === id)
     .map(lesson => ({ id, title: lesson.title, about: lesson.about, handWrittenSets: [lesson], generatedKinds: [] }))[0]
@@ -113,8 +114,8 @@ const answerStatusOf = (progress: Progress, lesson: string, item: string): (type
 }
 
 /** Ties are shuffled, with the lesson's id as the seed. */
-const questionsInAskingOrder = (lesson: QuestionSet, progress: Progress): readonly QuestionSource[] =>
-  shuffle(lesson.quizItems, lesson.id)
+const questionsInAskingOrder = (lesson: QuestionSet, progress: Progress): readonly QuestionRef[] =>
+  shuffle(lesson.questionIds, lesson.id)
     .map(item => ({ item, rank: ASKING_ORDER.indexOf(answerStatusOf(progress, lesson.id, item)) }))
     .sort((a, b) => a.rank - b.rank)
     .map(({ item }) => ({ kind: 'hand-written', lesson: lesson.id, item }))
@@ -127,8 +128,8 @@ const questionsInAskingOrder = (lesson: QuestionSet, progress: Progress): readon
 export const remainingTopicQuestions = (
   topic: QuizTopic,
   progress: Progress,
-  done: readonly QuestionSource[] = [],
-): readonly QuestionSource[] =>
+  done: readonly QuestionRef[] = [],
+): readonly QuestionRef[] =>
   topic.handWrittenSets
     .flatMap(lesson => {
       const all = questionsInAskingOrder(lesson, progress)
@@ -149,7 +150,7 @@ export const pseudoLessonIdFor = (kind: GeneratedQuestionKind): string => `runs/
  * undefined if that list is empty. The seed is one more than the number of questions of that kind that the learner has
  * answered, so each question is new to them.
  */
-export const generatedQuestionAt = (topic: QuizTopic, at: number, progress: Progress): QuestionSource | undefined => {
+export const generatedQuestionAt = (topic: QuizTopic, at: number, progress: Progress): QuestionRef | undefined => {
   const generatedKind = topic.generatedKinds[at % Math.max(1, topic.generatedKinds.length)]
   if (generatedKind === undefined) return undefined
   const { answers } = lessonProgress(progress, pseudoLessonIdFor(generatedKind))

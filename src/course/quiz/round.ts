@@ -2,7 +2,7 @@ import type { CourseIndex } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { type AnswerEvent, answersTo } from './answer-history.ts'
 import { CERTAINTY_GUESS } from './grade.ts'
-import { type HandWrittenQuestionSource, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
+import { type HandWrittenQuestionRef, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
 import { RETRY_QUIZ_ID, teachingLessonOf } from './scores.ts'
 import { shuffle } from './shuffle.ts'
 
@@ -10,7 +10,7 @@ import { shuffle } from './shuffle.ts'
  * A question that could be picked for a round, which is a batch of `QUESTIONS_PER_ROUND` questions from a long quiz.
  */
 interface Candidate {
-  readonly source: HandWrittenQuestionSource
+  readonly source: HandWrittenQuestionRef
   /** The id of the lesson that teaches the question. */
   readonly lesson: string
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
@@ -26,8 +26,8 @@ const HALF_ROUND = QUESTIONS_PER_ROUND / 2
 
 const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly AnswerEvent[]): readonly Candidate[] => {
   const whichLessonIds = course.tracks.find(({ id }) => id === topic.id)?.whichLessonQuestions ?? []
-  return topic.handWrittenSets.flatMap(({ id, quizItems }) =>
-    quizItems.map((item): Candidate => {
+  return topic.handWrittenSets.flatMap(({ id, questionIds }) =>
+    questionIds.map((item): Candidate => {
       const source = { kind: 'hand-written', lesson: id, item } as const
       const history = answers.filter(
         answer => answer.lesson === id && answer.item === item && answer.quiz !== RETRY_QUIZ_ID,
@@ -117,7 +117,7 @@ export const pickQuizRound = (
   topic: QuizTopic,
   answers: readonly AnswerEvent[],
   seed: string,
-): readonly HandWrittenQuestionSource[] => {
+): readonly HandWrittenQuestionRef[] => {
   const all = shuffle(candidatesOf(course, topic, answers), seed)
   const whichLessonQuestions = all.filter(({ isWhichLessonQuestion }) => isWhichLessonQuestion)
   const picked: Candidate[] = []
@@ -141,7 +141,7 @@ export interface QuizRound {
    */
   readonly id: string
   readonly givenAnswers: readonly AnswerEvent[]
-  readonly remainingQuestions: readonly HandWrittenQuestionSource[]
+  readonly remainingQuestions: readonly HandWrittenQuestionRef[]
 }
 
 /** The number of the topic's round in which the answer was given, such as 2 for `fallacies#2`, or 0 if in none. */

@@ -4,13 +4,13 @@ import { GENERATED_QUESTION_KINDS } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { type AnswerEvent, answersTo } from './answer-history.ts'
 import { CERTAINTY_GUESS, type Certainty } from './grade.ts'
-import type { HandWrittenQuestionSource, QuestionSource } from './quiz-topic.ts'
+import type { HandWrittenQuestionRef, QuestionRef } from './quiz-topic.ts'
 
 /** Saved as an answer's `quiz` id when the learner retries their mistakes straight after a quiz. */
 export const RETRY_QUIZ_ID = 'retry'
 
 export interface ScoredAnswer {
-  readonly source: QuestionSource
+  readonly source: QuestionRef
   readonly right: boolean
   readonly certainty: Certainty
 }
@@ -32,7 +32,7 @@ export const toScoredAnswer = ({
   item,
   right,
   certainty,
-}: AnswerEvent): ScoredAnswer & { readonly source: HandWrittenQuestionSource } => ({
+}: AnswerEvent): ScoredAnswer & { readonly source: HandWrittenQuestionRef } => ({
   source: { kind: 'hand-written', lesson, item },
   right,
   certainty,
@@ -56,7 +56,7 @@ const latestScoredAnswers = (answers: readonly AnswerEvent[]): readonly ReturnTy
  */
 export const teachingLessonOf = (
   course: CourseIndex,
-  source: QuestionSource,
+  source: QuestionRef,
 ): Pick<LessonScore, 'id' | 'title' | 'page'> => {
   const { lesson, item } =
     source.kind === 'hand-written'

@@ -1,13 +1,13 @@
 import type { TeachingPage, TeachingPages, TrackQuizSummary } from '../catalogue/course.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { predictionQuestionId } from '../review/question-history.ts'
-import type { QuizItem } from './quiz-item.ts'
+import type { QuizQuestion } from './quiz-question.ts'
 
 /**
  * The id of the page in `lesson` that explains a question from a track's `quiz.yaml`. Such a question names its page as
  * `LESSON/PAGE`. Returns undefined if it names no page, or a page of another lesson.
  */
-export const teachingPageIdIn = ({ page }: QuizItem, lesson: Lesson): string | undefined => {
+export const teachingPageIdIn = ({ page }: QuizQuestion, lesson: Lesson): string | undefined => {
   const prefix = `${lesson.id.split('/').at(-1)}/`
   return page?.startsWith(prefix) ? page.slice(prefix.length) : undefined
 }
@@ -39,9 +39,9 @@ export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
   ])
 }
 
-export const trackQuizSummaryOf = (
+export const summariseTrackQuiz = (
   track: string,
-  items: readonly QuizItem[],
+  items: readonly QuizQuestion[],
   courseLessons: readonly Lesson[],
 ): TrackQuizSummary => {
   const lessons = courseLessons.filter(lesson => lesson.track === track)
@@ -54,7 +54,7 @@ export const trackQuizSummaryOf = (
       item.kind === 'single' && item.options.some(({ say, right }) => right && say === lesson.title),
   )
   return {
-    quizItems: items.map(({ id }) => id),
+    questionIds: items.map(({ id }) => id),
     whichLessonQuestions: whichLessonQuestions.map(({ item }) => item.id),
     teachingPageByQuestion: Object.fromEntries(
       linked.map(({ item, lesson }) => [item.id, teachingPage(lesson, teachingPageIdIn(item, lesson))]),

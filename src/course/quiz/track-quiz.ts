@@ -5,10 +5,10 @@ import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import type { Misconceptions } from './misconceptions.ts'
-import { checkMisconceptions } from './misconceptions.ts'
-import { checkQuestionPage } from './parse-quiz.ts'
-import type { SelfContainedQuestion } from './quiz-item.ts'
-import { quizSchema } from './quiz-item.ts'
+import { validateMisconceptions } from './misconceptions.ts'
+import { validateQuestionPage } from './parse-quiz.ts'
+import type { SelfContainedQuestion } from './quiz-question.ts'
+import { quizSchema } from './quiz-question.ts'
 import { teachingPageIdIn } from './teaching-pages.ts'
 
 /** Maps a track's id to the questions in the track's own `quiz.yaml`. These questions belong to no lesson. */
@@ -22,7 +22,7 @@ export const parseTrackQuiz = (
 ): readonly SelfContainedQuestion[] => {
   const yaml = parseYamlFile(file.file, file.text)
   const { items } = validateYaml(yaml, quizSchema)
-  checkMisconceptions(file, 'items', items, misconceptions)
+  validateMisconceptions(file, 'items', items, misconceptions)
   return items.map((item, at) => {
     if (items.findIndex(({ id }) => id === item.id) < at)
       throw new ContentError(yaml.locate(['items', at, 'id']), `two questions have the id "${item.id}"; rename one`)
@@ -41,12 +41,12 @@ export const parseTrackQuiz = (
 }
 
 /** Throws ContentError if a question in the track's `quiz.yaml` links to a page that this lesson does not have. */
-export const checkTrackQuizLinks = (lesson: Lesson, trackFolder: string): void => {
+export const validateTrackQuizPages = (lesson: Lesson, trackFolder: string): void => {
   if (!findFile(trackFolder, 'quiz.yaml')) return
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')
   const yaml = parseYamlFile(file, text)
   for (const [at, item] of validateYaml(yaml, quizSchema).items.entries()) {
     const page = teachingPageIdIn(item, lesson)
-    if (page !== undefined) checkQuestionPage(yaml, at, page, lesson.pages)
+    if (page !== undefined) validateQuestionPage(yaml, at, page, lesson.pages)
   }
 }

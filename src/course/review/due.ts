@@ -1,6 +1,6 @@
 import { formatCount } from '../../kernel/plural.ts'
 import { DAY_MS } from '../../kernel/time.ts'
-import type { QuestionSource } from '../quiz/quiz-topic.ts'
+import type { QuestionRef } from '../quiz/quiz-topic.ts'
 
 /** A question that is scheduled for spaced repetition. `item` is the question's id. */
 export interface ScheduledQuestion {
@@ -52,10 +52,7 @@ const interleaveBy = (
  * Picks up to `QUESTIONS_PER_REVIEW` due questions for one review, alternating between tracks and between lessons.
  * Within a lesson, confident mistakes come first, and then the longest overdue questions.
  */
-export const pickReviewQuestions = (
-  schedule: readonly ScheduledQuestion[],
-  nowMs: number,
-): readonly QuestionSource[] => {
+export const pickReviewQuestions = (schedule: readonly ScheduledQuestion[], nowMs: number): readonly QuestionRef[] => {
   const due = dueQuestions(schedule, nowMs).toSorted(
     (a, b) => Number(b.wasConfidentlyWrong) - Number(a.wasConfidentlyWrong) || a.dueDay - b.dueDay,
   )

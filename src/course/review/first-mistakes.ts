@@ -4,7 +4,7 @@ import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { labOf } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
 import { type Answer, gradeAnswer } from '../quiz/grade.ts'
-import type { SelfContainedQuestion } from '../quiz/quiz-item.ts'
+import type { SelfContainedQuestion } from '../quiz/quiz-question.ts'
 
 /** A question or prediction that the learner got wrong at the first attempt, with the correction to show them. */
 export interface FirstAttemptMistake {
@@ -54,7 +54,7 @@ const withExplanation = ({ say, why }: { readonly say: string; readonly why: str
  */
 export const firstAttemptMistakesIn = (
   course: Course,
-  { id, title, quizItems }: LessonSummary,
+  { id, title, questionIds }: LessonSummary,
   progress: Progress,
   questionOf: (item: string) => SelfContainedQuestion,
 ): readonly FirstAttemptMistake[] => {
@@ -69,7 +69,7 @@ export const firstAttemptMistakesIn = (
       ? { question: prediction.question, wrongAnswer: chosen.say, correction: withExplanation(right) }
       : []
   })
-  const answered = quizItems.flatMap(name => {
+  const answered = questionIds.flatMap(name => {
     const first = answers.get(name)?.history[0]
     if (first === undefined || first.right) return []
     const item = questionOf(name)

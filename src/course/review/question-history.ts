@@ -27,7 +27,7 @@ export const predictionQuestionId = (prediction: string): string => `prediction:
  * known yet, and questions that were removed from the course.
  */
 export const questionHistories = (lessons: readonly QuestionSet[], progress: Progress): readonly QuestionHistory[] =>
-  lessons.flatMap(({ id: lesson, predictionIds, quizItems }) => {
+  lessons.flatMap(({ id: lesson, predictionIds, questionIds }) => {
     const saved = lessonProgress(progress, lesson)
     const answersTo = (item: string): readonly AnswerAttempt[] => saved.answers.get(item)?.history ?? []
     const predicted = predictionIds.flatMap(id => {
@@ -36,7 +36,7 @@ export const questionHistories = (lessons: readonly QuestionSet[], progress: Pro
       const item = predictionQuestionId(id)
       return { lesson, item, attempts: [{ ...first, right: first.firstChoice === first.truth }, ...answersTo(item)] }
     })
-    const questions = quizItems.map(item => ({ lesson, item, attempts: answersTo(item) }))
+    const questions = questionIds.map(item => ({ lesson, item, attempts: answersTo(item) }))
     return [...predicted, ...questions.filter(({ attempts }) => attempts.length > 0)]
   })
 

@@ -27,7 +27,8 @@ export interface RouteContext {
 /** Creates a ContentError that points at the value at `path` in a route's YAML file. */
 export type RouteErrorFactory = (path: readonly (string | number)[], sentence: string) => ContentError
 
-export const routeFiles = (folder: string): readonly string[] => fileNamesIn(join(folder, 'routes'), ['.yaml', '.yml'])
+export const listRouteFiles = (folder: string): readonly string[] =>
+  fileNamesIn(join(folder, 'routes'), ['.yaml', '.yml'])
 
 export const routeIdOfFile = (fileName: string): string => parse(fileName).name
 
@@ -95,7 +96,7 @@ const recommendationOf = (
   context: RouteContext,
   errorAt: RouteErrorFactory,
 ): RouteRecommendation => {
-  const route = routeFiles(context.folder).find(name => routeIdOfFile(name) === id)
+  const route = listRouteFiles(context.folder).find(name => routeIdOfFile(name) === id)
   if (route !== undefined) {
     // An error in the recommended route's file is reported for that route, and must not break this one.
     const file = catchContentError(() => readRouteFile(context.folder, route))
@@ -110,7 +111,7 @@ const recommendationOf = (
 }
 
 /**
- * Reads the route in the file `name`, one of `routeFiles`. Throws ContentError at the first error. The returned
+ * Reads the route in the file `name`, one of `listRouteFiles`. Throws ContentError at the first error. The returned
  * `errorAt` lets the caller locate further errors in that file.
  */
 export const readRoute = (
@@ -161,7 +162,7 @@ export const readRoute = (
 export const readRoutes = (context: RouteContext): Pick<CourseIndex, 'routes' | 'brokenRoutes'> => {
   const valid: Route[] = []
   const brokenRoutes: BrokenRoute[] = []
-  for (const name of routeFiles(context.folder)) {
+  for (const name of listRouteFiles(context.folder)) {
     const result = catchContentError(() => readRoute(name, context))
     if (result instanceof ContentError) brokenRoutes.push({ id: routeIdOfFile(name), error: result })
     else valid.push(result.route)

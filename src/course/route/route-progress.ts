@@ -1,6 +1,6 @@
 import type { CourseIndex } from '../catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../learner/progress.ts'
-import { findRoute, type Route, type RoutePage, routePageIndex, routePages } from './route.ts'
+import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePage } from './route.ts'
 
 /** Whether the learner has answered every question of the route's closing quiz, within that quiz. */
 const isQuizDone = ({ id, questions }: Route, progress: Progress): boolean =>
@@ -11,7 +11,7 @@ const isQuizDone = ({ id, questions }: Route, progress: Progress): boolean =>
   )
 
 /** A route is started once the learner opens one of its pages, and finished once they complete its closing quiz. */
-export const routeStatus = (route: Route, progress: Progress): LessonStatus =>
+export const statusOfRoute = (route: Route, progress: Progress): LessonStatus =>
   isQuizDone(route, progress) ? 'finished' : progress.routes.has(route.id) ? 'started' : 'new'
 
 /**
@@ -19,9 +19,9 @@ export const routeStatus = (route: Route, progress: Progress): LessonStatus =>
  * page and have read it.
  */
 export const pageToResume = (route: Route, progress: Progress): RoutePage | null => {
-  const pages = routePages(route)
+  const pages = pagesOfRoute(route)
   const saved = progress.routes.get(route.id)
-  const at = routePageIndex(route, saved)
+  const at = pageIndexInRoute(route, saved)
   // If the saved page is no longer on the route, resume at the route's first page from the same lesson.
   if (saved === undefined || at < 0) return pages.find(({ lesson }) => lesson === saved?.lesson) ?? pages[0] ?? null
   const isOver = at === pages.length - 1 && lessonProgress(progress, saved.lesson).pagesRead.includes(saved.page)

@@ -53,18 +53,18 @@ export const findRoute = (
   id: string | null | undefined,
 ): Route | undefined => routes.find(route => route.id === id)
 
-export const routePages = ({ stops }: Route): readonly RoutePage[] =>
+export const pagesOfRoute = ({ stops }: Route): readonly RoutePage[] =>
   stops.flatMap(({ lesson, shownPages }) => shownPages.map(({ pageId }) => ({ lesson, page: pageId })))
 
 /** The 0-based index of a page in the route, or -1 if the route does not have it. */
-export const routePageIndex = (route: Route, wanted: RoutePage | undefined): number =>
-  routePages(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
+export const pageIndexInRoute = (route: Route, wanted: RoutePage | undefined): number =>
+  pagesOfRoute(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
 /**
  * A copy of `lesson` as a route shows it. The copy has the title that the route gives it, and the pages that the route
  * omits are marked as skipped.
  */
-export const routeExcerptOf = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
+export const excerptForStop = ({ title, shownPages }: RouteStop, lesson: Lesson): Lesson => ({
   ...excerptOf(lesson, shownPages),
   title,
 })
@@ -72,5 +72,5 @@ export const routeExcerptOf = ({ title, shownPages }: RouteStop, lesson: Lesson)
 /** The lesson as it is shown on this route. A lesson that the route does not visit is returned unchanged. */
 export const lessonOnRoute = (route: Route | undefined, lesson: Lesson): Lesson => {
   const stop = route?.stops.find(candidate => candidate.lesson === lesson.id)
-  return route && stop ? { ...routeExcerptOf(stop, lesson), route: route.id } : lesson
+  return route && stop ? { ...excerptForStop(stop, lesson), route: route.id } : lesson
 }

@@ -5,7 +5,7 @@ import type { Lab, ProtocolConfig } from '../../lab/definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../lab/definition/lab-error.ts'
 import type { KnobValueDefinition } from '../../lab/definition/lab-schema.ts'
 import { parseFixedNodeSet } from '../../lab/definition/resolve-nodes.ts'
-import { protocolsOfRole, resolveProtocolOption } from '../../lab/definition/resolve-roles.ts'
+import { protocolsOfLabRole, resolveProtocolOption } from '../../lab/definition/resolve-roles.ts'
 import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { runsDeclaredIn } from './observed-names.ts'
@@ -78,7 +78,7 @@ const destinationsOf = (lab: Lab): readonly string[] => [
 export const unknownNodeWarnings = (lab: Lab): readonly LabError[] => {
   const known = destinationsOf(lab)
   return optionSettingsOf(lab).flatMap(setting => {
-    const entries = setting.roles.flatMap(role => protocolsOfRole(role, lab.definition, protocolsByName))
+    const entries = setting.roles.flatMap(role => protocolsOfLabRole(role, lab.definition, protocolsByName))
     return [...new Set(nodesNamedBy(setting, entries))]
       .filter(name => !known.includes(name))
       .map(

@@ -12,18 +12,18 @@ import { ContentError } from '../loading/content-error.ts'
 import { createLabValidator } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
 import {
-  checkSharedContentReferences,
   lessonSummaryOf,
   loadCourseFolder,
   readLessonFiles,
   readSharedContent,
+  validateSharedContent,
 } from '../loading/load-course-folder.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import { shuffledOrder } from '../quiz/shuffle.ts'
 import { rejectRouteFile } from '../route/reject-route-file.ts'
-import { findRoute, type Route, routeExcerptOf } from '../route/route.ts'
+import { excerptForStop, findRoute, type Route } from '../route/route.ts'
 import { parseSelection } from './selection.ts'
 import { splitSelection } from './split-selection.ts'
 
@@ -213,7 +213,7 @@ const readSingleLesson = (folder: string, course: Course): Course => {
   const lesson = loadLesson({ ...files, id }, createLabValidator())
   const courseFolder = join(folder, '..', '..')
   const shared = readSharedContent(findFile(courseFolder, 'course.yaml') ? courseFolder : folder, course)
-  checkSharedContentReferences(lesson, files, shared)
+  validateSharedContent(lesson, files, shared)
   const index = { ...course.index, misconceptions: shared.misconceptions }
   return courseWithOnlyLessons({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
 }
@@ -240,7 +240,7 @@ export const contentPathOf = (name: string): string => {
  * route's introduction to a page assumes that the route's earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
-  const lessons = stops.map(stop => routeExcerptOf(stop, course.lesson(stop.lesson)))
+  const lessons = stops.map(stop => excerptForStop(stop, course.lesson(stop.lesson)))
   return {
     ...courseWithOnlyLessons({ ...course, index: { ...course.index, exercises: [] } }, title, lessons),
     title,

@@ -18,13 +18,13 @@ import { ACTIVITY_MINUTES } from './times.ts'
  * A scheduled activity. `at` is its start, in minutes from the start of the workshop. `isOptional` is true if the
  * activity was added to fill spare time.
  */
-export type WorkshopSlot = Activity & { readonly at: number; readonly isOptional: boolean }
+export type ScheduledActivity = Activity & { readonly at: number; readonly isOptional: boolean }
 
 /** The timetable of a workshop that lasts `minutes`. */
 export interface WorkshopPlan {
   readonly minutes: number
   /** Everything between the welcome and the closing. Empty if nothing fits. */
-  readonly slots: readonly WorkshopSlot[]
+  readonly schedule: readonly ScheduledActivity[]
   /**
    * The activities for which there is no time, including the second half of a split lesson (`isPartialLesson`). The
    * pages that `selectBreadthFirst` drops from a lesson are not listed here; `selection` says which pages remain.
@@ -149,7 +149,7 @@ const schedule = (
   { taken, leftOut }: AgendaSplit,
   fillers: readonly Activity[] = [],
 ): WorkshopPlan => {
-  const slots = withBreaks([...taken, ...fillers], breaksFor(minutes), usableMinutes(minutes)).map(
+  const schedule = withBreaks([...taken, ...fillers], breaksFor(minutes), usableMinutes(minutes)).map(
     (activity, index, all) => ({
       ...activity,
       at: ACTIVITY_MINUTES.welcome + totalMinutes(all.slice(0, index)),
@@ -158,9 +158,9 @@ const schedule = (
   )
   return {
     minutes,
-    slots,
+    schedule,
     leftOut,
-    spareMinutes: minutes - ACTIVITY_MINUTES.welcome - ACTIVITY_MINUTES.closing - totalMinutes(slots),
+    spareMinutes: minutes - ACTIVITY_MINUTES.welcome - ACTIVITY_MINUTES.closing - totalMinutes(schedule),
   }
 }
 

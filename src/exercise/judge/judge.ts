@@ -1,7 +1,7 @@
 import { CODE_ERROR_RULE } from '../../course/exercises/exercise.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 import { scenarioSizeOf, shrinkFailure } from './shrink-failure.ts'
-import { FAULT_FREE_RUN_COUNT, type RunOutcome, type SolutionRunner } from './solution-runner.ts'
+import { FAULT_FREE_RUN_COUNT, type ScenarioResult, type SolutionRunner } from './solution-runner.ts'
 import type { ExerciseVerdict, Replay } from './verdict.ts'
 
 export interface JudgeOptions {
@@ -28,10 +28,10 @@ export interface SearchWorkers {
   costOfPassingRun(index: number): Promise<number | null>
 }
 
-interface Failure extends RunOutcome {
+interface Failure extends ScenarioResult {
   /**
-   * The scenario as generated, with its random faults. In `RunOutcome.scenario`, each is replaced by the faults that
-   * actually struck.
+   * The scenario as generated, with its random faults. In `ScenarioResult.scenario`, each is replaced by the faults
+   * that actually struck.
    */
   readonly originalScenario: ExerciseScenario
 }
@@ -124,7 +124,7 @@ export async function* judge(
   const brokenRules = (): string[] =>
     [CODE_ERROR_RULE, ...Object.keys(runner.exercise.rules)].filter(id => Object.hasOwn(broken, id))
   let runCount = 0
-  const countRun = (originalScenario: ExerciseScenario, outcome: RunOutcome): void => {
+  const countRun = (originalScenario: ExerciseScenario, outcome: ScenarioResult): void => {
     runCount++
     for (const id of outcome.breaches.keys()) broken[id] = (broken[id] ?? 0) + 1
     if ([...outcome.breaches.keys()].some(id => broken[id]! <= MAX_FAILURES_PER_RULE))

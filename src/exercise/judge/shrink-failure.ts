@@ -1,5 +1,5 @@
 import type { ExerciseScenario } from '../run/scenario.ts'
-import type { RunOutcome, SolutionRunner } from './solution-runner.ts'
+import type { ScenarioResult, SolutionRunner } from './solution-runner.ts'
 
 const BUDGET_IN_RERUNS = 25
 const MIN_BUDGET_EVENTS = 40_000
@@ -10,7 +10,7 @@ const MAX_BUDGET_EVENTS = 600_000
  * If that run had many events, it was probably flooding the network or another resource, and repeating the flood would
  * only use up memory.
  */
-const budgetFor = ({ codeError, costInEvents }: RunOutcome): number =>
+const budgetFor = ({ codeError, costInEvents }: ScenarioResult): number =>
   codeError === null
     ? Math.min(Math.max(MIN_BUDGET_EVENTS, BUDGET_IN_RERUNS * costInEvents), MAX_BUDGET_EVENTS)
     : MIN_BUDGET_EVENTS
@@ -29,7 +29,7 @@ export const scenarioSizeOf = ({ requests, faults, limitMs = 0 }: ExerciseScenar
  */
 export const shrinkFailure = async (
   runner: SolutionRunner,
-  failing: RunOutcome,
+  failing: ScenarioResult,
   rule: string,
 ): Promise<ExerciseScenario> => {
   const maxTotalCost = runner.totalCostInEvents + budgetFor(failing)

@@ -29,7 +29,7 @@ interface JudgeModule {
 }
 
 /** The result of running a solution through one scenario of requests and faults. */
-export interface RunOutcome {
+export interface ScenarioResult {
   /**
    * The scenario with its random choices fixed. Each request has its actual start time. A random fault that struck
    * three times, say, is replaced by three deterministic faults.
@@ -115,7 +115,7 @@ export class SolutionRunner {
   }
 
   /** Runs the scenario and checks the exercise's correctness rules, without making a recording. */
-  run(scenario: ExerciseScenario): Promise<RunOutcome> {
+  run(scenario: ExerciseScenario): Promise<ScenarioResult> {
     return this.#outcomeOf(new Cluster(this.#compiled, scenario, false))
   }
 
@@ -182,7 +182,7 @@ export class SolutionRunner {
     throw new UnusableCodeError({ file: this.#compiled.solution.file, line: null, text })
   }
 
-  async #outcomeOf(cluster: Cluster): Promise<RunOutcome> {
+  async #outcomeOf(cluster: Cluster): Promise<ScenarioResult> {
     const { realm, solution } = this.#compiled
     const rejections = await collectRejections(() => cluster.run())
     realm.restoreBuiltIns()
@@ -213,7 +213,7 @@ export class SolutionRunner {
     }
   }
 
-  #breachesOf(cluster: Cluster): RunOutcome['breaches'] {
+  #breachesOf(cluster: Cluster): ScenarioResult['breaches'] {
     const { breach: invariantBreach } = cluster.invariantMonitor ?? {}
     // If an invariant was broken, the run ended early, so the other rules cannot be judged.
     if (invariantBreach) return new Map([[invariantBreach.rule, invariantBreach]])

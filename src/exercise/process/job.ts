@@ -1,8 +1,8 @@
 import type { Exercise, SampleSolution } from '../../course/exercises/exercise.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import type { CodeError } from '../code/code-error.ts'
+import type { JudgeCheckOptions } from '../judge/check-judge.ts'
 import type { JudgeOptions } from '../judge/judge.ts'
-import type { JudgeValidationOptions } from '../judge/validate-judge.ts'
 import type { ExerciseVerdict } from '../judge/verdict.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 
@@ -11,7 +11,7 @@ import type { ExerciseScenario } from '../run/scenario.ts'
  * - `judge`: judges a solution
  * - `worker`: executes runs on behalf of another judge process; see `SearchWorkerPool`
  * - `replay`: records the run of one given scenario
- * - `validate`: tests the exercise itself, with `validateJudge`
+ * - `validate`: tests the exercise itself, with `checkJudge`
  */
 export type JudgeJob = {
   readonly exercise: Exercise
@@ -26,7 +26,7 @@ export type JudgeJob = {
   | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)
   | { readonly kind: 'worker'; readonly source: TextFile; readonly seed: number }
   | { readonly kind: 'replay'; readonly source: TextFile; readonly scenario: ExerciseScenario }
-  | ({ readonly kind: 'validate'; readonly samples: readonly SampleSolution[] } & JudgeValidationOptions)
+  | ({ readonly kind: 'validate'; readonly samples: readonly SampleSolution[] } & JudgeCheckOptions)
 )
 
 /** What the judge's process has reported so far about its `JudgeJob`. */

@@ -5,9 +5,9 @@ import { json } from 'node:stream/consumers'
 import { serialize, setFlagsFromString } from 'node:v8'
 import { UnusableCodeError } from '../code/code-error.ts'
 import { Realm } from '../code/realm.ts'
+import { checkJudge } from '../judge/check-judge.ts'
 import { judge } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
-import { validateJudge } from '../judge/validate-judge.ts'
 import type { Replay } from '../judge/verdict.ts'
 import { INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
 import { type JobReport, type JudgeJob, sourceNameToBlame } from './job.ts'
@@ -56,7 +56,7 @@ const serveAsWorker = async (runner: SolutionRunner, seed: number): Promise<void
 
 const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
   if (job.kind === 'validate') {
-    const problems = await validateJudge(realm, job.exercise, job.samples, job)
+    const problems = await checkJudge(realm, job.exercise, job.samples, job)
     return report({ status: problems.length === 0 ? 'passed' : 'failed', problems })
   }
   const runner = new SolutionRunner(realm, job.exercise, job.source)

@@ -2,7 +2,7 @@ import { formatWithCommas } from '../../kernel/format-number.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
-import type { ClusterState, ExerciseRecording, MessageBody, RecordedEnvelope, ReplayStep } from '../run/recording.ts'
+import type { ClusterState, ExerciseRecording, MessageBody, RecordedMessage, ReplayStep } from '../run/recording.ts'
 import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
 import { entryTextOf, type RunLogEntry } from './run-log-entry.ts'
 import { type Summary, summariseEntries } from './summarise-entries.ts'
@@ -32,10 +32,10 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: Summary): Reado
   // 4. the remaining message faults, and the sends of the messages that they affect
   // 5. the rest
   const rankOf = (entry: RunLogEntry, index: number): number => {
-    if (entry.role === 'scenario' || index >= entries.length - FINAL_ENTRIES_ALWAYS_KEPT) return 0
+    if (entry.importance === 'scenario' || index >= entries.length - FINAL_ENTRIES_ALWAYS_KEPT) return 0
     if (summary.has(entry)) return 1
     if (entry.kind === 'change') return 2
-    if (entry.role === 'main' && entry.faultGroup === undefined) return 3
+    if (entry.importance === 'main' && entry.faultGroup === undefined) return 3
     const next = entries[index + 1]
     return entry.kind === 'fault' || (next?.kind === 'fault' && next.packet === entry.packet) ? 4 : 5
   }
@@ -64,7 +64,7 @@ const bodiesOf = (
   return bodies
 }
 
-const envelopeOf = (packet: ExercisePacket, latencyMs: number | null, isHiddenInSummary: boolean): RecordedEnvelope => {
+const envelopeOf = (packet: ExercisePacket, latencyMs: number | null, isHiddenInSummary: boolean): RecordedMessage => {
   const { from, to, atMs } = packet
   const arrivesUs = latencyMs === null ? null : msToUs(atMs) + msToUs(latencyMs)
   return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isHiddenInSummary }
@@ -84,26 +84,26 @@ export const REPLAY_STEP_DEFAULTS = {
  * background traffic are dropped first (see `selectEntries`).
  *
  * Each kept entry that has text becomes a `ReplayStep`, and a step of kind `gap` stands for dropped entries. The
- * `envelopes` are the messages that the map draws in flight.
+ * `messages` are the messages that the map draws in flight.
  */
 export const buildAbridgedRecording = (
   entries: readonly RunLogEntry[],
   narrator: ExerciseNarrator,
-): Pick<ExerciseRecording, 'steps' | 'envelopes' | 'clusterStates'> => {
+): Pick<ExerciseRecording, 'steps' | 'messages' | 'clusterStates'> => {
   const summary = summariseEntries(entries)
   const kept = selectEntries(entries, summary)
   const keptLatestFirst = entries.filter(entry => kept.has(entry)).reverse()
   const summaryEntries = keptLatestFirst.filter(entry => summary.has(entry))
   const bodies = bodiesOf([...summaryEntries, ...keptLatestFirst.filter(entry => !summary.has(entry))], narrator)
   const summaryPackets = new Set(summaryEntries.map(({ packet }) => packet))
-  const [steps, envelopes, clusterStates]: [ReplayStep[], RecordedEnvelope[], ClusterState[]] = [[], [], []]
+  const [steps, messages, clusterStates]: [ReplayStep[], RecordedMessage[], ClusterState[]] = [[], [], []]
   let skipped = 0
   let latestState: RunLogEntry['clusterState'] | null = null
   for (const entry of entries) {
     const { atUs, kind, line, machine, packet, latenciesMs = [], arrow, clusterState } = entry
     if (packet !== null && (kept.has(entry) || summaryPackets.has(packet))) {
       const isHiddenInSummary = !summaryPackets.has(packet) && !summaryPackets.has(packet.call ?? packet)
-      envelopes.push(...latenciesMs.map(ms => envelopeOf(packet, ms, isHiddenInSummary)))
+      messages.push(...latenciesMs.map(ms => envelopeOf(packet, ms, isHiddenInSummary)))
     }
     // `latestState` is null only at the first entry, which is kept to give the recording an initial state.
     if (!kept.has(entry) && latestState !== null) {
@@ -124,5 +124,5 @@ export const buildAbridgedRecording = (
     if (clusterState !== latestState) clusterStates.push({ ...clusterState, atUs, stepCount: steps.length })
     latestState = clusterState
   }
-  return { steps, envelopes, clusterStates }
+  return { steps, messages, clusterStates }
 }

@@ -16,5 +16,5 @@ export const hideEntriesOutsideOutline = (
         ? kind === 'fault' && !faultGroup?.isUnreachable
         : (types?.includes(requestOrNoteType) ?? true)
     // The summary counts the entries of a `faultGroup` whatever their role, so a hidden entry must leave its group.
-    return isIncluded ? entry : { ...entry, role: 'background', faultGroup: undefined }
+    return isIncluded ? entry : { ...entry, importance: 'background', faultGroup: undefined }
   })

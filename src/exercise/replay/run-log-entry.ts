@@ -26,7 +26,7 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
    *   messages, so it appears only if the whole run has no change to show.
    * - `background`: left out.
    */
-  readonly role: 'scenario' | 'main' | 'peer-message' | 'background'
+  readonly importance: 'scenario' | 'main' | 'peer-message' | 'background'
   /**
    * The entry's sentence in the story, if any. A sentence about a message is a function, because most such sentences
    * are never needed.

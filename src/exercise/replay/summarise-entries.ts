@@ -71,15 +71,15 @@ export const summariseEntries = (entries: readonly RunLogEntry[]): Summary => {
   }
   let segment: RunLogEntry[] = []
   for (const entry of entries) {
-    const { role, text, faultGroup } = entry
-    if (role === 'scenario') {
+    const { importance, text, faultGroup } = entry
+    if (importance === 'scenario') {
       addSegment(segment, summary)
       segment = []
       if (text !== null) summary.set(entry, {})
     } else if (
       text !== null &&
       !summarisedGroups.has(faultGroup) &&
-      (role === 'main' || (role === 'peer-message' && showsPeerMessages))
+      (importance === 'main' || (importance === 'peer-message' && showsPeerMessages))
     )
       segment.push(entry)
   }

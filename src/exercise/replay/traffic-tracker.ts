@@ -42,11 +42,11 @@ export class TrafficTracker {
   }
 
   /**
-   * Records a send, and returns the `role` that decides whether the run's summary shows it. A message is background
+   * Records a send, and returns the `importance` that decides whether the run's summary shows it. A message is background
    * traffic if it stems from a machine's own activity, such as a gossip timer, and repeats the body last sent with that
    * type to that receiver.
    */
-  recordSend(packet: ExercisePacket): RunLogEntry['role'] {
+  recordSend(packet: ExercisePacket): RunLogEntry['importance'] {
     const repeatKey = repeatKeyOf(packet)
     const isRepeat = this.#latestBodies.get(repeatKey) === packet.json
     this.#latestBodies.set(repeatKey, packet.json)
@@ -58,7 +58,7 @@ export class TrafficTracker {
    * Records a timeout, and returns `background` to hide it from the run's summary or `main` to show it. A timeout is
    * hidden if the call is between the solution's machines and stems from their own activity, such as a gossip timer.
    */
-  recordTimeout(call: ExercisePacket): RunLogEntry['role'] {
+  recordTimeout(call: ExercisePacket): RunLogEntry['importance'] {
     if (this.isBetweenSolutionMachines(call) && this.#isSelfInitiated(call)) return 'background'
     // Forget the call's body, so that `recordSend` does not take a retry for repetitive background traffic.
     this.#latestBodies.delete(repeatKeyOf(call))

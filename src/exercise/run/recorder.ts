@@ -52,7 +52,7 @@ export class Recorder {
     this.#world = world
     this.#narrator = new ExerciseNarrator(exercise)
     this.#traffic = new TrafficTracker(exercise)
-    this.#log(null, { role: 'background' })
+    this.#log(null, { importance: 'background' })
   }
 
   /**
@@ -111,7 +111,7 @@ export class Recorder {
     if (hasChanged) this.#setState(machine, disk.state)
     const verbPhrase = json === undefined ? `deletes "${key}" from its disk` : `sets "${key}" on its disk`
     const text = `${this.#narrator.nameOf(machine)} ${verbPhrase}`
-    this.#log(text, { machine, line, exactRepeatKey: json ?? '', role: hasChanged ? 'main' : 'background' })
+    this.#log(text, { machine, line, exactRepeatKey: json ?? '', importance: hasChanged ? 'main' : 'background' })
   }
 
   recordSync(machine: string, line: number | null): void {
@@ -122,7 +122,7 @@ export class Recorder {
     this.#log(`${this.#narrator.nameOf(machine)} has synced its disk`, {
       machine,
       line,
-      role: hadUnsyncedKeys ? 'main' : 'background',
+      importance: hadUnsyncedKeys ? 'main' : 'background',
     })
   }
 
@@ -162,7 +162,7 @@ export class Recorder {
   ): void {
     const { kind, from, to, type, json, line } = packet
     this.#log(this.#narrator.isHidden(packet) ? null : () => this.#narrator.describeSend(packet), {
-      role: this.#traffic.recordSend(packet),
+      importance: this.#traffic.recordSend(packet),
       repeatKey: `${kind} ${from} ${to} ${type}`,
       exactRepeatKey: json,
       packet,
@@ -201,8 +201,8 @@ export class Recorder {
         faultGroup,
       })
     } else if (this.#traffic.isDelayed(packet)) {
-      const role = this.#traffic.isBetweenSolutionMachines(packet) ? 'peer-message' : 'main'
-      this.#log(`${this.#narrator.describePacket(packet)} arrives at last`, { ...about, role })
+      const importance = this.#traffic.isBetweenSolutionMachines(packet) ? 'peer-message' : 'main'
+      this.#log(`${this.#narrator.describePacket(packet)} arrives at last`, { ...about, importance })
     }
   }
 
@@ -214,8 +214,8 @@ export class Recorder {
   recordTimeout(call: ExercisePacket): void {
     const { from, to, line } = call
     this.#cause = { packet: call, line, needsMention: false }
-    const role = this.#traffic.recordTimeout(call)
-    this.#log(`${this.#narrator.nameOf(from)} times out on ${this.#narrator.nameOf(to)}`, { line, role })
+    const importance = this.#traffic.recordTimeout(call)
+    this.#log(`${this.#narrator.nameOf(from)} times out on ${this.#narrator.nameOf(to)}`, { line, importance })
   }
 
   /** Logs the text that `machine.show` puts in the machine's box (its card) on the map. */
@@ -223,7 +223,7 @@ export class Recorder {
     const lines = text.split('\n', 3).map(line => sanitizeAndTruncate(line, 40))
     if (`${lines}` === `${this.#clusterState.cards[machine]}`) return
     this.#clusterState = { ...this.#clusterState, cards: { ...this.#clusterState.cards, [machine]: lines } }
-    this.#log(null, { role: 'background', exactRepeatKey: `${lines}` })
+    this.#log(null, { importance: 'background', exactRepeatKey: `${lines}` })
   }
 
   /** Logs a crash, a pause, or the end of either. A crash blanks the machine's card and loses its unsynced writes. */
@@ -353,7 +353,7 @@ export class Recorder {
 
   #logScenarioEntry(text: string | null, rest: Partial<RunLogEntry>): void {
     this.#traffic.startNewRandomFaultGroups()
-    this.#log(text, { ...rest, role: 'scenario', packet: null })
+    this.#log(text, { ...rest, importance: 'scenario', packet: null })
   }
 
   #log(text: RunLogEntry['text'], rest: Partial<RunLogEntry>): void {
@@ -361,7 +361,7 @@ export class Recorder {
     const plainText = typeof text === 'string' ? text : ''
     this.#entries.push({
       kind: 'machine',
-      role: 'main',
+      importance: 'main',
       repeatKey: plainText,
       exactRepeatKey: plainText,
       line: null,

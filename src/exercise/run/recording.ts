@@ -2,7 +2,7 @@ import type { NodeStatus } from '../../kernel/trace.ts'
 import type { InspectedVariables } from '../replay/snapshot.ts'
 
 /** A message in flight, which the map draws as an envelope. `arrivesUs` is null if it is lost. */
-export interface RecordedEnvelope {
+export interface RecordedMessage {
   readonly from: string
   readonly to: string
   readonly label: string
@@ -47,7 +47,7 @@ export interface ReplayStep {
    */
   readonly machine: string | null
   /** The arrow that the space-time diagram draws for this step, if any. */
-  readonly envelope: RecordedEnvelope | null
+  readonly envelope: RecordedMessage | null
   /** The body of the message that the step is about, or that caused it. A step without an arrow may have one too. */
   readonly messageBody: MessageBody | null
 }
@@ -97,7 +97,7 @@ export interface ClusterState {
 /** A run as plain data. The screen plays it forwards and backwards without running any of the learner's code. */
 export interface ExerciseRecording {
   readonly steps: readonly ReplayStep[]
-  readonly envelopes: readonly RecordedEnvelope[]
+  readonly messages: readonly RecordedMessage[]
   readonly clusterStates: readonly ClusterState[]
   /**
    * A hash of everything that the machines did, used to check that a rerun went the same way. It leaves out changes of

@@ -5,7 +5,7 @@ import type { Lab, LabKey } from './lab.ts'
  * The entry of the lab's `keys` that a `key` command presses. Undefined if the command is of another kind, or if its
  * letter is bound to a knob.
  */
-export const pressedKeyOf = ({ keys }: Lab, command: Command): LabKey | undefined =>
+export const labKeyOf = ({ keys }: Lab, command: Command): LabKey | undefined =>
   command.verb === 'key' ? keys.find(({ letter }) => letter === command.key) : undefined
 
 /**
@@ -13,4 +13,4 @@ export const pressedKeyOf = ({ keys }: Lab, command: Command): LabKey | undefine
  * run as soon as possible.
  */
 export const expandKeyPress = (lab: Lab, command: Command): readonly ScheduledCommand[] =>
-  pressedKeyOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]
+  labKeyOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]

@@ -1,12 +1,12 @@
 import * as z from 'zod'
-import type { ModelName } from '../../check/model.ts'
+import type { ObjectModelName } from '../../check/model.ts'
 import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModel } from '../../check/verdict.ts'
 import type { Json } from '../../kernel/json.ts'
 import { CATEGORICAL_COLOURS } from '../panels/label.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
 import { labDefaults, nodeDefaults } from './defaults.ts'
 import { durationSchema, linkSchema, linksSchema, networkSchema } from './network-schema.ts'
-import { chartSchema, pricesSchema, stalenessExperimentSchema } from './numbers-schema.ts'
+import { chartSchema, pricesSchema, tradeoffChartSchema } from './numbers-schema.ts'
 import { panelSchema } from './panels/panel-schema.ts'
 import { claimSchema, goalSchema, predictionSchema, puzzleSchema } from './task-schema.ts'
 
@@ -181,7 +181,7 @@ export const labSchema = z.strictObject({
     .exactOptional()
     .describe(`The values used by writes that specify none: 1, 2, 3 or A, B, C (default \`${labDefaults.values}\`).`),
   model: z
-    .enum(['register', 'kv', 'counter', 'set'] satisfies ModelName[])
+    .enum(['register', 'kv', 'counter', 'set'] satisfies ObjectModelName[])
     .exactOptional()
     .describe("The data type that the checkers assume for each key (default: inferred from the lab's operations)."),
   initial: json.exactOptional().describe('The value of every key at the start, for the checkers (default null).'),
@@ -262,7 +262,7 @@ export const labSchema = z.strictObject({
       'The colour of a value or a name in the text, on the map and in panels: `{Sunday: cyan}`. Use `cyan`, `magenta` or `blue`.',
     ),
   charts: z.array(chartSchema).exactOptional().describe('What `show: bars` shows.'),
-  tradeoff: stalenessExperimentSchema.exactOptional(),
+  tradeoff: tradeoffChartSchema.exactOptional(),
   prices: pricesSchema.exactOptional(),
   verdicts: z
     .array(z.enum(Object.keys(CONSISTENCY_MODEL_DESCRIPTIONS) as readonly ConsistencyModel[]))

@@ -1,5 +1,5 @@
 import type { FindingName } from '../../check/finding.ts'
-import type { ModelName } from '../../check/model.ts'
+import type { ObjectModelName } from '../../check/model.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
@@ -328,7 +328,7 @@ export interface LabChart {
  * The experiment behind the chart of request latency against stale reads. `writer` writes `key` to a quorum store, and
  * `readers` read it `afterMs` after the write is acknowledged. Each value of `knob` gives one point in the chart.
  */
-export interface StalenessExperiment {
+export interface TradeoffChart {
   readonly knob: Knob
   readonly writer: NodeId
   readonly readers: readonly NodeId[]
@@ -376,7 +376,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** How long a client waits for a reply before the outcome counts as unknown. */
   readonly deadlineUs: number
   /** The data type, such as a register or a counter, that the checkers assume for each key. */
-  readonly model: ModelName
+  readonly model: ObjectModelName
   readonly knobs: readonly Knob[]
   /** The keyboard keys that the lab binds to commands. */
   readonly keys: readonly LabKey[]
@@ -389,7 +389,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
   /** The experiment behind the chart of request latency against stale reads. Null if the lab has no such chart. */
-  readonly tradeoff: StalenessExperiment | null
+  readonly tradeoff: TradeoffChart | null
   readonly prices: readonly Price[]
   readonly predictions: readonly Prediction[]
   readonly goals: readonly Goal[]

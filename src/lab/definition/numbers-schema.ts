@@ -78,7 +78,7 @@ export const chartSchema = z
   )
 
 /** The schema of a lab's `tradeoff`: the experiment behind the chart of latency against stale reads. */
-export const stalenessExperimentSchema = z
+export const tradeoffChartSchema = z
   .strictObject({
     knob: z.string().describe('The knob that is turned: each of its values is a point in the picture.'),
     writer: z.string().describe('The client who writes.'),
@@ -120,7 +120,7 @@ export const pricesSchema = z
 /** An entry of a lab file's `charts`, as written. */
 export type ChartDefinition = DeepReadonly<z.infer<typeof chartSchema>>
 /** A lab file's `tradeoff`, as written: the experiment behind the chart of latency against stale reads. */
-export type StalenessExperimentDefinition = DeepReadonly<z.infer<typeof stalenessExperimentSchema>>
+export type TradeoffChartDefinition = DeepReadonly<z.infer<typeof tradeoffChartSchema>>
 /** The unit in which a chart writes its numbers, such as `count` or `usd`. */
 export type ChartUnit = z.infer<typeof unit>
 /** An entry of a lab file's `prices`, as written: US dollars per gigabyte, CPU hour or million calls. */

@@ -2,9 +2,9 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { type MeasureSelector, parseMeasure } from '../language/measure-selector.ts'
 import { COUNTED_NODES_BY_MEASURE } from '../story/rate-counts.ts'
-import type { Lab, LabChart, StalenessExperiment } from './lab.ts'
+import type { Lab, LabChart, TradeoffChart } from './lab.ts'
 import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
-import type { ChartDefinition, StalenessExperimentDefinition } from './numbers-schema.ts'
+import type { ChartDefinition, TradeoffChartDefinition } from './numbers-schema.ts'
 import { requireNode } from './resolve-nodes.ts'
 
 const resolveTable = (
@@ -59,10 +59,10 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
  * Resolves a lab file's `tradeoff`, the experiment that plots latency against stale reads, by looking up its knob and
  * its clients. Each client needs a home server (`at`). Throws LabError.
  */
-export const resolveStalenessExperiment = (
-  { knob: name, writer, readers, afterMs = 0, key = 'x' }: StalenessExperimentDefinition,
+export const resolveTradeoffChart = (
+  { knob: name, writer, readers, afterMs = 0, key = 'x' }: TradeoffChartDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,
-): StalenessExperiment => {
+): TradeoffChart => {
   const knob = knobs.find(candidate => candidate.name === name)
   if (knob === undefined) {
     const names = knobs.map(candidate => candidate.name)

@@ -7,7 +7,12 @@ import type { KnobDefinition, KnobValueDefinition, LabDefinition } from './lab-s
 import { resolveZones } from './resolve-map.ts'
 import { resolveLinks } from './resolve-network.ts'
 import { parseFixedNodeSet, parseFixedNodeSets } from './resolve-nodes.ts'
-import { protocolsOfRole, requireProtocolEntry, resolveProtocolConfig, resolveProtocolOption } from './resolve-roles.ts'
+import {
+  protocolsOfLabRole,
+  requireProtocolByName,
+  resolveProtocolConfig,
+  resolveProtocolOption,
+} from './resolve-roles.ts'
 
 interface Context {
   readonly definition: LabDefinition
@@ -35,7 +40,7 @@ const protocolOverridesOf = (
     const rolePath = [...path, 'roles', role]
     if (!roleNames.includes(role))
       throw new LabError(rolePath, `there is no role "${role}"; ${formatSuggestion(role, roleNames)}`)
-    const entry = requireProtocolEntry(protocol, context.registry, [...rolePath, 'protocol'])
+    const entry = requireProtocolByName(protocol, context.registry, [...rolePath, 'protocol'])
     protocolByRole[role] = entry
     optionsByRole[role] = resolveProtocolConfig(config, [entry], [...rolePath, 'config'])
   }
@@ -50,7 +55,7 @@ const protocolOverridesOf = (
       const checked = resolveProtocolOption(
         option,
         value,
-        protocolsOfRole(target, context.definition, context.registry),
+        protocolsOfLabRole(target, context.definition, context.registry),
         optionPath,
       )
       optionsByRole[target] = { ...optionsByRole[target], [option]: checked }
@@ -63,7 +68,7 @@ const protocolOverridesOf = (
         [option]: resolveProtocolOption(
           option,
           value,
-          protocolsOfRole(role, context.definition, context.registry),
+          protocolsOfLabRole(role, context.definition, context.registry),
           optionPath,
         ),
       }

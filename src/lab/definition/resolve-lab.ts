@@ -1,18 +1,17 @@
-import { type ModelName, objectModels } from '../../check/model.ts'
+import { type ObjectModelName, objectModels } from '../../check/model.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { parseScript } from '../language/script-text.ts'
-import { panelDefinitionsOf, panelSourcesOf } from '../panels/resolve-panels.ts'
-import { checkReservedNames } from './check-reserved-names.ts'
+import { panelDataSourcesOf, panelDefinitionsOf } from '../panels/resolve-panels.ts'
 import { labDefaults } from './defaults.ts'
 import type { Knob, Lab, LabKey, ProtocolRegistry } from './lab.ts'
 import { LabError, parseAt } from './lab-error.ts'
 import { labHash } from './lab-hash.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { resolvePrices } from './price.ts'
-import { resolveCharts, resolveStalenessExperiment } from './resolve-charts.ts'
+import { resolveCharts, resolveTradeoffChart } from './resolve-charts.ts'
 import { resolveKnobs } from './resolve-knobs.ts'
 import { resolveMap, resolveZones } from './resolve-map.ts'
 import { resolveNetwork } from './resolve-network.ts'
@@ -21,6 +20,7 @@ import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
 import { resolveWorkloads } from './resolve-workloads.ts'
+import { validateLabNames } from './validate-lab-names.ts'
 
 const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKey[] =>
   Object.entries(definition.keys ?? {}).map(([letter, key]) => {
@@ -68,7 +68,7 @@ const checkDisplaySettings = (
  */
 const defaultModel = (
   lab: Pick<Lab, 'keys' | 'script' | 'workloads' | 'goals' | 'claims' | 'predictions' | 'puzzle'>,
-): ModelName => {
+): ObjectModelName => {
   const runs = [
     ...lab.goals.map(goal => goal.solution),
     ...(lab.puzzle?.scenarios ?? []).map(scenario => scenario.run),
@@ -83,7 +83,7 @@ const defaultModel = (
     ...commands.flatMap(command => (command.do.verb === 'request' ? [command.do.kind] : [])),
     ...lab.workloads.flatMap(load => load.mix.map(({ kind }) => kind)),
   ]
-  const candidates: readonly ModelName[] = ['register', 'kv', 'counter', 'set']
+  const candidates: readonly ObjectModelName[] = ['register', 'kv', 'counter', 'set']
   return candidates.find(name => kinds.every(kind => objectModels[name].kinds.includes(kind))) ?? 'register'
 }
 
@@ -98,7 +98,7 @@ const resolveAddresses = ({ addresses = {} }: LabDefinition, nodes: Lab['nodes']
  * that it finds.
  */
 export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry): Lab => {
-  checkReservedNames(definition)
+  validateLabNames(definition)
   const withDefaults = { ...labDefaults, ...definition }
   const roles = resolveRoles(definition, registry)
   const nodes = resolveNodes(definition, roles, registry)
@@ -152,12 +152,12 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     knobs,
     charts: resolveCharts(withDefaults.charts ?? [], names),
     tradeoff:
-      withDefaults.tradeoff === undefined ? null : resolveStalenessExperiment(withDefaults.tradeoff, { nodes, knobs }),
+      withDefaults.tradeoff === undefined ? null : resolveTradeoffChart(withDefaults.tradeoff, { nodes, knobs }),
     prices,
     panels: new Map(Object.entries(panelDefinitionsOf(definition))),
     hash: () => labHash(definition, registry),
   }
   // Build the panels once, only to report mistakes in them now rather than during a run.
-  panelSourcesOf(lab)
+  panelDataSourcesOf(lab)
   return lab
 }

@@ -7,7 +7,7 @@ import { nodeDefaults } from './defaults.ts'
 import type { LabNode, LabRole, ProtocolConfig, ProtocolRegistry } from './lab.ts'
 import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
 import type { LabDefinition, NodeDefinition } from './lab-schema.ts'
-import { protocolsOfRole, resolveProtocolConfig } from './resolve-roles.ts'
+import { protocolsOfLabRole, resolveProtocolConfig } from './resolve-roles.ts'
 
 /** Keywords of commands and conditions, which cannot name a node or a group. */
 const RESERVED_WORDS =
@@ -83,7 +83,7 @@ export const resolveNodes = (
       )
     const config = resolveProtocolConfig(
       nodeDefinition.config,
-      protocolsOfRole(nodeDefinition.role, definition, registry),
+      protocolsOfLabRole(nodeDefinition.role, definition, registry),
       [...path, 'config'],
     )
     return parseAt(path, () => scanNodeSet(new Scanner(pattern), 'a node')).map(name => {

@@ -7,7 +7,7 @@ import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 
 /** Looks up a protocol by name. Throws a LabError with a suggestion if there is none. */
-export const requireProtocolEntry = (
+export const requireProtocolByName = (
   name: string,
   registry: ProtocolRegistry,
   path: DefinitionPath,
@@ -18,7 +18,7 @@ export const requireProtocolEntry = (
 }
 
 /** Every protocol that a role can run: its own, and any that a knob substitutes. */
-export const protocolsOfRole = (
+export const protocolsOfLabRole = (
   role: string,
   { roles, knobs }: LabDefinition,
   registry: ProtocolRegistry,
@@ -82,7 +82,7 @@ export const resolveRoles = (
 ): { readonly [role: string]: LabRole } =>
   Object.fromEntries(
     Object.entries(definition.roles).map(([name, role]): [string, LabRole] => {
-      const entry = requireProtocolEntry(role.protocol, registry, ['roles', name, 'protocol'])
+      const entry = requireProtocolByName(role.protocol, registry, ['roles', name, 'protocol'])
       const config = resolveProtocolConfig(role.config, [entry], ['roles', name, 'config'])
       const kind = role.kind ?? (name === 'client' ? 'client' : 'server')
       return [name, { kind, protocol: entry.protocol, options: entry.options, config }]

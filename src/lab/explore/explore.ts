@@ -49,7 +49,7 @@ import {
   findRunByTryingSeeds,
   findRunWithoutHeldMessages,
   MAX_SEED_ATTEMPTS,
-  shortenIfReproduced,
+  shrinkIfReproduced,
   withLateRead,
 } from './seed-search.ts'
 import { StateSpace } from './state-space.ts'
@@ -156,7 +156,7 @@ function* reproduce(
       // try the run with an extra read at its end, by the client of the first request, which makes it longer.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
-        const found = yield* shortenIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
+        const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
         if (found !== null) return yield* findRunWithoutHeldMessages(options, found)
       }
     }
@@ -250,7 +250,7 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
  * that callers can report it like the result of `explore`. It is `complete` unless the caller stops the work, and
  * `found` is null if the run does not show the finding at all.
  */
-export function* shortenCounterexample(
+export function* shrinkCounterexample(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,

@@ -3,7 +3,7 @@ import { allDetectors } from '../../check/findings/detectors.ts'
 import type { RunContext } from '../../check/run-context.ts'
 import { type History, isOpen, type Operation } from '../../kernel/operation.ts'
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { Interner } from './interner.ts'
 import type { LocalTransition } from './local-transition-cache.ts'
 import type { SearchOrigin } from './search-origin.ts'
@@ -88,7 +88,13 @@ export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: Finding
 /**
  * The texts of the notes (`out.note`) that make a transition relevant to a detector. kernel/protocol.ts documents them.
  */
-const DETECTOR_NOTES: readonly string[] = [NOTES.applied, NOTES.rolledBack, NOTES.suspect, NOTES.trust, NOTES.decided]
+const DETECTOR_NOTES: readonly string[] = [
+  NOTE_TEXTS.applied,
+  NOTE_TEXTS.rolledBack,
+  NOTE_TEXTS.suspect,
+  NOTE_TEXTS.trust,
+  NOTE_TEXTS.decided,
+]
 
 /**
  * An automaton that runs the detector for one kind of finding, such as `stale-read`, along every path of the model

@@ -41,7 +41,7 @@ export const withLateRead = (
  * at all. The resulting run ends at `lab.untilUs`, or later if the finding needs the cluster to settle first. The
  * generator yields now and then, so that the caller can pause.
  */
-export function* shortenIfReproduced(
+export function* shrinkIfReproduced(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
@@ -70,7 +70,7 @@ function* searchSeeds(
     yield
     // Stop this run once the cluster has recovered. Little happens afterwards, and full runs of some labs are slow.
     if (!showsFinding(lab, { ...run, untilUs: settledUs(lab, commands) }, finding)) continue
-    const found = yield* shortenIfReproduced(lab, run, finding)
+    const found = yield* shrinkIfReproduced(lab, run, finding)
     if (found !== null) return found
   }
   return null

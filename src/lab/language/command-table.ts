@@ -3,7 +3,7 @@ import type { Command } from './command.ts'
 import { scanKnobSetting } from './knob-text.ts'
 import { scanLinkChange, scanLinkSides } from './link-text.ts'
 import { scanMessageSelector } from './message-selector.ts'
-import { checkNodeSetEntries, scanClients, scanNodeSet } from './node-set.ts'
+import { scanClients, scanNodeSet, validateNodeSet } from './node-set.ts'
 import { type Scanner, type SyntaxExamples, withoutUndefined } from './scanner.ts'
 
 interface CommandSyntax {
@@ -228,7 +228,7 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
       if (scanner.eatWord('none')) return { verb: 'address', address, node: null }
       const start = scanner.at
       const node = scanner.word('the node, or none')
-      checkNodeSetEntries(scanner, [node], start)
+      validateNodeSet(scanner, [node], start)
       return { verb: 'address', address, node }
     },
   },

@@ -2,12 +2,12 @@ import type { MessageId } from '../../kernel/ids.ts'
 import type { MessagePurpose } from '../../kernel/protocol.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import {
-  checkNodeSetEntries,
   formatNodeSet,
   isInNodeSet,
   type NodeSet,
   type NodeSetContext,
   scanNodeSet,
+  validateNodeSet,
 } from './node-set.ts'
 import {
   formatOperationSelector,
@@ -49,7 +49,7 @@ const scanId = (scanner: Scanner): MessageId | null => {
   const [id, from, to] =
     /^([A-Za-z0-9-]+)>([A-Za-z0-9-]+)#[0-9]+(?:\+[0-9]+)?/.exec(scanner.text.slice(scanner.at)) ?? []
   if (id === undefined || from === undefined || to === undefined) return null
-  checkNodeSetEntries(scanner, [from, to], scanner.at)
+  validateNodeSet(scanner, [from, to], scanner.at)
   scanner.at += id.length
   return id as MessageId
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
-import { type NodeView, ROLES_AND_STATES } from '../../kernel/view.ts'
+import { type NodeView, SELECTABLE_ROLES_AND_STATES } from '../../kernel/view.ts'
 import type { NodeNames } from './lab-names.ts'
 import type { Scanner } from './scanner.ts'
 
@@ -19,7 +19,10 @@ import type { Scanner } from './scanner.ts'
 export type NodeSet = readonly string[]
 
 const SET_KEYWORDS: readonly string[] = ['servers', 'clients', 'all', 'others']
-const ROLE_ENTRIES: readonly string[] = [...ROLES_AND_STATES, ...ROLES_AND_STATES.map(role => `${role}s`)]
+const ROLE_ENTRIES: readonly string[] = [
+  ...SELECTABLE_ROLES_AND_STATES,
+  ...SELECTABLE_ROLES_AND_STATES.map(role => `${role}s`),
+]
 
 /** Expands `n1..n3` into node names. Null unless the text is an ascending range of at most 1000 names. */
 export const expandNodeRange = (text: string): readonly string[] | null => {
@@ -34,7 +37,7 @@ export const expandNodeRange = (text: string): readonly string[] | null => {
  * Checks that each entry is a known node, group, role or keyword. Otherwise throws ScriptError at the text offset
  * `start`. Checks nothing if `scanner.names` is null.
  */
-export const checkNodeSetEntries = (scanner: Scanner, entries: readonly string[], start: number): void => {
+export const validateNodeSet = (scanner: Scanner, entries: readonly string[], start: number): void => {
   if (scanner.names === null) return
   const { servers, clients, groups } = scanner.names
   const declared = [...servers, ...clients, ...Object.keys(groups)]
@@ -54,7 +57,7 @@ export const scanNodeSet = (scanner: Scanner, what: string): NodeSet => {
     const range = scanner.eat('..') ? `${first}..${scanner.word('the end of the range')}` : null
     const entries = range === null ? [first] : expandNodeRange(range)
     if (entries === null) return scanner.fail(`"${range}" is not a range; write it like n1..n5.`, start)
-    checkNodeSetEntries(scanner, entries, start)
+    validateNodeSet(scanner, entries, start)
     set.push(...entries)
   } while (scanner.eat(','))
   return set
@@ -151,7 +154,7 @@ export const matchingNodes = (set: NodeSet, context: NodeSetContext): readonly N
   set.flatMap(entry => resolveEntry(entry, context, []))
 
 /** Whether the set names a role that no node has now, such as `leader` during an election. */
-export const namesVacantRole = (set: NodeSet, context: NodeSetContext): boolean =>
+export const hasVacantProtocolRole = (set: NodeSet, context: NodeSetContext): boolean =>
   set.some(entry => ROLE_ENTRIES.includes(entry) && resolveEntry(entry, context, []).length === 0)
 
 /** Whether the set selects this node now. */

@@ -2,7 +2,7 @@ import type { Lab } from '../definition/lab.ts'
 import type { PanelDefinition, PanelDefinitionOf } from '../definition/panels/panel-schema.ts'
 import type { PanelDataSource, PanelDataSourceFactory } from './data-source.ts'
 import { createBreakerDataSource } from './sources/breaker.ts'
-import { createBlockchainDataSource } from './sources/chain.ts'
+import { createChainDataSource } from './sources/chain.ts'
 import { createGaugesDataSource } from './sources/gauges.ts'
 import { createGossipDataSource } from './sources/gossip.ts'
 import { createLogsDataSource } from './sources/logs.ts'
@@ -29,7 +29,7 @@ const DATA_SOURCE_FACTORIES: {
   requests: createRequestsDataSource,
   tree: createTreeDataSource,
   states: createStatesDataSource,
-  chain: createBlockchainDataSource,
+  chain: createChainDataSource,
   breaker: createBreakerDataSource,
   workers: createWorkersDataSource,
   waterfall: createWaterfallDataSource,
@@ -66,7 +66,7 @@ const dataSourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDat
 /**
  * The data source of each of a lab's panels, by name. Throws LabError if a panel's definition is invalid for this lab.
  */
-export const panelSourcesOf = (lab: Lab): ReadonlyMap<string, PanelDataSource> => {
+export const panelDataSourcesOf = (lab: Lab): ReadonlyMap<string, PanelDataSource> => {
   const cached = dataSourcesCache.get(lab.panels)
   if (cached !== undefined) return cached
   const sources = new Map<string, PanelDataSource>()

@@ -13,12 +13,12 @@ export interface StateChange {
  * Returns the transition from the current state (`latest.to`) to `state`, or `latest` itself if the state has not
  * changed.
  */
-export const trackStateChange = (
+export const latestStateChange = (
   latest: StateChange | undefined,
   state: string | undefined,
 ): StateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })
 
-export const markLatestTransition = (
+export const markLatestArrow = (
   transitions: readonly Omit<StateArrow, 'isLatest'>[],
   latest: StateChange | undefined,
 ): readonly StateArrow[] =>

@@ -13,11 +13,11 @@ import type { Condition, ConditionOf, OperationStatus } from '../language/condit
 import type { MeasureSelector } from '../language/measure-selector.ts'
 import { matchesMessage } from '../language/message-selector.ts'
 import {
+  hasVacantProtocolRole,
   isInNodeSet,
   matchingNodes,
   type NodeSet,
   type NodeSetContext,
-  namesVacantRole,
   resolveNodeSet,
 } from '../language/node-set.ts'
 import type { OperationKindLookup } from '../language/operation-selector.ts'
@@ -139,7 +139,7 @@ const hasValue = (view: NodeView, key: string, value: Json): boolean => {
 }
 
 const reaches = (c: ConditionOf<'reaches'>, context: ConditionContext): boolean =>
-  !namesVacantRole([...c.nodes, ...c.to], context) &&
+  !hasVacantProtocolRole([...c.nodes, ...c.to], context) &&
   matchingNodes(c.nodes, context).every(from => matchingNodes(c.to, context).every(to => !context.isCut(from, to)))
 
 const messagesOf = (

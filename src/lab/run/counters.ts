@@ -1,5 +1,5 @@
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 
 export type CountsByNode = { [node: string]: number }
 
@@ -63,7 +63,7 @@ export const updateRunCounters = (counters: RunCounters, { cause, effects }: Tra
   for (const effect of effects) {
     if (effect.type === 'sent') countMessage(counters, effect.message)
     else if (effect.type === 'lost') add(counters.lostMessages, effect.message.from)
-    else if (effect.type === 'note' && effect.text === NOTES.applied) add(counters.appliedWrites, effect.node)
+    else if (effect.type === 'note' && effect.text === NOTE_TEXTS.applied) add(counters.appliedWrites, effect.node)
     else if (effect.type === 'completed' && effect.op in counters.attemptsByPendingOp) {
       add(counters.attemptHistogram, `${effect.node} ${counters.attemptsByPendingOp[effect.op]}`)
       delete counters.attemptsByPendingOp[effect.op]

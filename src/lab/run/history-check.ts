@@ -9,7 +9,7 @@ import { checkLinearizable } from '../../check/linearizable.ts'
 import { type ObjectModel, objectModels } from '../../check/model.ts'
 import { checkSequential } from '../../check/sequential.ts'
 import { checkSessionGuarantee } from '../../check/sessions.ts'
-import { inferModel } from '../../check/subhistory.ts'
+import { inferObjectModel } from '../../check/subhistory.ts'
 import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { History } from '../../kernel/operation.ts'
@@ -17,7 +17,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 
 /** The sequential specification of the lab's object, such as a register, starting from the lab's initial value. */
-export const modelOfLab = ({ model: name, initial }: Lab): ObjectModel => {
+export const objectModelOfLab = ({ model: name, initial }: Lab): ObjectModel => {
   const model = objectModels[name]
   return initial === null ? model : { ...model, init: () => model.init(initial) }
 }
@@ -41,7 +41,7 @@ export const checkRunHistory = (
   evidence = true,
 ): Verdict => {
   const labModel = objectModels[lab.model]
-  const model = supportsHistory(labModel, history) ? labModel : (inferModel(history) ?? labModel)
+  const model = supportsHistory(labModel, history) ? labModel : (inferObjectModel(history) ?? labModel)
   const initialState = lab.initial === null ? {} : { initial: lab.initial }
   switch (consistency) {
     case 'linearizable':
@@ -79,7 +79,7 @@ export const updateLinearizabilityCheck = (
 ): LinearizabilityCheckState => {
   if (check === null) return null
   if (event.cause.type === 'invoke' && !objectModels[lab.model].kinds.includes(event.cause.request.kind)) return null
-  return updateIncrementalCheck(check, event, { history }, modelOfLab(lab))
+  return updateIncrementalCheck(check, event, { history }, objectModelOfLab(lab))
 }
 
 /** Null if the checker is off, has given up or is undecided. The caller must then use `checkRunHistory`. */
@@ -89,6 +89,6 @@ export const incrementalLinearizabilityVerdict = (
   lab: Lab,
 ): Verdict | null => {
   if (check === null) return null
-  const verdict = verdictWithCounterexample(check, history, modelOfLab(lab))
+  const verdict = verdictWithCounterexample(check, history, objectModelOfLab(lab))
   return verdict.answer === 'unknown' ? null : verdict
 }

@@ -50,7 +50,7 @@ export const recordEndOfRun = (run: RunState): void => {
     // `view.ended`, not from this timer's node or name.
     const cause = { type: 'timer', node: nodesTouchedBy(run.event, run)[0] as NodeId, timer: 'end' } as const
     const event = { index: run.event.index, atUs: view.nowUs, cause, effects: [] }
-    // Do not mutate the array: `seekRecording` skips `copyRun` if no event is due, so an older `Session` may hold it.
+    // Do not mutate the array: `seekRun` skips `copyRun` if no event is due, so an older `Session` may hold it.
     run.detectorStates = run.constants.detectors.map((detector, i) =>
       detector.observe(run.detectorStates[i], event, view),
     )

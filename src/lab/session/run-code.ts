@@ -16,7 +16,7 @@ export class RunCodeError extends Error {
 
 /**
  * The contents of a run code, the line of text with which a run is shared and reproduced (see `formatRunCode`). The
- * names in its settings and commands are unchecked until `checkRunCodeFitsLab` is called.
+ * names in its settings and commands are unchecked until `validateRunCodeForLab` is called.
  */
 export interface ParsedRunCode {
   /** The lab's id, or the path of its file. */
@@ -174,7 +174,7 @@ export const labChangedNotice = (code: ParsedRunCode, lab: Lab): string | null =
   code.labHash === lab.hash() ? null : 'The lab has changed since this code was made, so the run may differ.'
 
 /** Throws RunCodeError if the run code mentions a node, keyboard key, knob or knob value that the lab lacks. */
-export const checkRunCodeFitsLab = (code: ParsedRunCode, lab: Lab): void => {
+export const validateRunCodeForLab = (code: ParsedRunCode, lab: Lab): void => {
   const settings = Object.entries(code.settings).map(([knob, value]) => `${knob}=${value}`)
   try {
     parseScript(formatScript(code.commands), lab.names)

@@ -4,13 +4,13 @@ import type { Lab } from '../definition/lab.ts'
 import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/command.ts'
 import type { PanelPageContext } from '../panels/data-source.ts'
 import type { Picture } from '../panels/picture.ts'
-import { panelSourcesOf } from '../panels/resolve-panels.ts'
+import { panelDataSourcesOf } from '../panels/resolve-panels.ts'
 import { canStopAdvancingFor } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { currentRunPosition, isAnythingDue } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
-import { type RunRecording, type SeekTarget, seekRecording, startRunRecording } from './recording.ts'
+import { createRewindableRun, type RewindableRun, type SeekTarget, seekRun } from './rewindable-run.ts'
 import { formatRunCode } from './run-code.ts'
 import {
   commandsUpTo,
@@ -26,14 +26,14 @@ import {
 // - `World` (sim/world.ts): the nodes, the messages in flight and the time.
 // - `RunState` (run/run-state.ts): a world, its commands, and everything derived from them so far. Mutable.
 // - `RunView` (run/run-view.ts): read-only access to a `RunState`, valid until that state advances.
-// - `RunRecording` (session/recording.ts): a `RunState`, plus earlier snapshots to rewind to.
+// - `RewindableRun` (session/rewindable-run.ts): a `RunState`, plus earlier snapshots to rewind to.
 // - `Session` (this file): a recording, plus the commands that the learner issued. A `RunView` that stays valid.
-// - `RunningLab` (tui/stage/running-lab.ts): a session on the screen, with its playback state and the story so far.
+// - `StageRun` (tui/stage/stage-run.ts): a session on the screen, with its playback state and the story so far.
 //
 // When the learner presses `p`, which in this example stands for `cut(left|right)`:
 //
 // 1. `session.press('p')` creates a command at the playback position, and advances the run until it is executed.
-// 2. `seekRecording` (recording.ts) copies the run, so that the old session is unchanged, and adds the command.
+// 2. `seekRun` (rewindable-run.ts) copies the run, so that the old session is unchanged, and adds the command.
 // 3. `stepRun` (run/scheduler.ts) repeatedly performs whatever is due next, in this case the command.
 // 4. `handleDueCommand` (run/run-commands.ts) expands the key press into its commands.
 // 5. `resolveCommand` (run/resolve-command.ts) determines which nodes `left` and `right` currently mean.
@@ -47,10 +47,10 @@ import {
  * the knob settings and the commands determine the run, and the playback position says how far it has been played.
  */
 export class Session extends RunView {
-  readonly #recording: RunRecording
+  readonly #recording: RewindableRun
   readonly #undoStack: UndoStack
 
-  private constructor(recording: RunRecording, undoStack: UndoStack) {
+  private constructor(recording: RewindableRun, undoStack: UndoStack) {
     super(recording.run, recording.events)
     this.#recording = recording
     this.#undoStack = undoStack
@@ -58,11 +58,11 @@ export class Session extends RunView {
 
   /** Creates a session positioned before the first event. The run is open-ended unless `untilUs` is given. */
   static create(lab: Lab, inputs: RunInputs = {}): Session {
-    return new Session(startRunRecording(startRun(lab, inputs, { collectsDisplayData: true })), EMPTY_UNDO_STACK)
+    return new Session(createRewindableRun(startRun(lab, inputs, { collectsDisplayData: true })), EMPTY_UNDO_STACK)
   }
 
   #goTo(target: SeekTarget, undoStack: UndoStack = this.#undoStack): Session {
-    return new Session(seekRecording(this.#recording, commandsUpTo(undoStack.last), target), undoStack)
+    return new Session(seekRun(this.#recording, commandsUpTo(undoStack.last), target), undoStack)
   }
 
   /**
@@ -79,7 +79,7 @@ export class Session extends RunView {
    * lab has no such panel.
    */
   picture(panel: string, pageContext: PanelPageContext): Picture | undefined {
-    return panelSourcesOf(this.lab).get(panel)?.picture(this, pageContext, this.run.panelStates.get(panel))
+    return panelDataSourcesOf(this.lab).get(panel)?.picture(this, pageContext, this.run.panelStates.get(panel))
   }
 
   stepForward(): Session {

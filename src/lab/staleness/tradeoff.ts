@@ -6,7 +6,7 @@ import { quorumStore } from '../../protocols/quorum/quorum.ts'
 import { preferenceList } from '../../protocols/quorum/state.ts'
 import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { SimSpec } from '../../sim/spec.ts'
-import type { KnobSettings, Lab, StalenessExperiment } from '../definition/lab.ts'
+import type { KnobSettings, Lab, TradeoffChart } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import { fractionAtMost, histogramPercentileMs } from './histogram.ts'
 import { warsModelOfLab } from './store-in-lab.ts'
@@ -36,7 +36,7 @@ const medianMs = (spec: SimSpec, from: NodeId, to: NodeId): number =>
  */
 const estimateWriteThenRead = (
   { lab, spec }: { readonly lab: Lab; readonly spec: SimSpec },
-  { writer, afterMs, key }: StalenessExperiment,
+  { writer, afterMs, key }: TradeoffChart,
   reader: NodeId,
 ): Pick<TradeoffPoint, 'writePlusReadMs' | 'staleFraction'> | null => {
   const nodeOf = (id: NodeId | null | undefined) => spec.nodes.find(node => node.id === id)
@@ -76,7 +76,7 @@ const estimateWriteThenRead = (
   }
 }
 
-const pointsOf = (lab: Lab, tradeoff: StalenessExperiment, settings: KnobSettings): readonly TradeoffPoint[] =>
+const pointsOf = (lab: Lab, tradeoff: TradeoffChart, settings: KnobSettings): readonly TradeoffPoint[] =>
   tradeoff.knob.values.flatMap(({ name, label }) => {
     const spec = buildSimSpec(lab, { ...settings, [tradeoff.knob.name]: name }, SEED)
     const results = tradeoff.readers.flatMap(reader => estimateWriteThenRead({ lab, spec }, tradeoff, reader) ?? [])

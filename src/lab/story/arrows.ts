@@ -53,7 +53,7 @@ const MAX_RELAYED_REPLIES = 24
  * Appends to `relayed` the replies that a server passes on in this event, so that `withPreviousHops` can later draw
  * their way into that server too. Returns the same array if the event relays no reply.
  */
-export const trackRelayedReplies = (
+export const relayedRepliesAfterEvent = (
   relayed: readonly RelayedReply[],
   { cause, effects }: TraceEvent,
 ): readonly RelayedReply[] => {

@@ -1,6 +1,6 @@
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 
 /**
  * Whether a message is background traffic: a heartbeat, or any other message between servers that serves no client
@@ -24,7 +24,7 @@ export const isVisibleEvent = ({ cause, effects }: TraceEvent, showBackgroundTra
     return (
       effect.type === 'completed' ||
       effect.type === 'status' ||
-      (effect.type === 'note' && effect.text === NOTES.applied)
+      (effect.type === 'note' && effect.text === NOTE_TEXTS.applied)
     )
   })
 }

@@ -55,7 +55,7 @@ export const FINDING_SENTENCES: { readonly [name in FindingName]: string } = {
 }
 
 /** For each kind of finding, a phrase that names no node. The sandbox's sweep and its search for a finding use them. */
-export const FINDING_SUMMARIES: { readonly [name in FindingName]: string } = {
+export const FINDING_PHRASES: { readonly [name in FindingName]: string } = {
   'stale-read': 'somebody reads an old value',
   'new-then-old': 'reads go from new to old',
   'acked-write-lost': 'a confirmed write is gone',
@@ -80,5 +80,5 @@ const OUTCOME_KEYS = { ok: 'answered', fail: 'refused', unknown: 'unanswered' } 
  * The template key for an operation's outcome: `answered`, `refused` or `unanswered`. A compare-and-set that found a
  * different value counts as refused.
  */
-export const outcomeKeyOf = ({ kind, outcome, output }: Operation): string =>
+export const outcomeNameOf = ({ kind, outcome, output }: Operation): string =>
   kind === 'cas' && output === false ? 'refused' : OUTCOME_KEYS[outcome]

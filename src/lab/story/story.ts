@@ -9,11 +9,11 @@ import {
   createStoryArrow,
   isAmongArrows,
   type RelayedReply,
+  relayedRepliesAfterEvent,
   type StoryArrow,
-  trackRelayedReplies,
   withPreviousHops,
 } from './arrows.ts'
-import { FINDING_SENTENCES, outcomeKeyOf } from './default-sentences.ts'
+import { FINDING_SENTENCES, outcomeNameOf } from './default-sentences.ts'
 import type { RateCounts } from './rate-counts.ts'
 import { formatRepeatedSentence, placeholdersIn, type TemplateValues } from './sentence.ts'
 
@@ -158,7 +158,7 @@ const completionEntries = (
 ): readonly NewEntry[] => {
   const op = operationOf(context, effect.op)
   if (op === undefined) return []
-  const verb = outcomeKeyOf({ ...op, outcome: effect.outcome })
+  const verb = outcomeNameOf({ ...op, outcome: effect.outcome })
   const template = requestTemplate(verb, op, context)
   if (!template) return []
   const reason = effect.reason === undefined ? [] : [effect.reason]
@@ -322,7 +322,7 @@ export const narrateEvent = (story: Story, event: TraceEvent, context: StoryCont
         .slice(1 - MAX_STORY_ENTRIES)
         .concat({ atUs: event.atUs, index: event.index, times: 1, ...entry })
   }
-  const relayed = trackRelayedReplies(story.relayedReplies, event)
+  const relayed = relayedRepliesAfterEvent(story.relayedReplies, event)
   return entries === story.entries && relayed === story.relayedReplies
     ? story
     : { ...story, entries, relayedReplies: relayed }

@@ -4,15 +4,15 @@ import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { Session } from '../session/session.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastValues } from './knob-settings.ts'
 import {
+  declaredRunOfScenario,
   firstFailingScenario,
   keyPressesIn,
   puzzleTimeLimitUs,
-  runOfScenario,
   type TimedLabKeyPress,
   toStaggeredCommands,
 } from './puzzle.ts'
 import { replayUntilCondition } from './replay-until-condition.ts'
-import { attemptGoal, type GoalAttempt, whyGoalIsUnreachable } from './unreachable-goal.ts'
+import { attemptGoal, type GoalAttemptResult, whyGoalIsUnreachable } from './unreachable-goal.ts'
 
 interface PuzzleAttempt {
   readonly settings: KnobSettings
@@ -33,7 +33,7 @@ const formatAttempt = ({ settings, presses }: PuzzleAttempt): string =>
     ...presses.map(({ key, atUs }) => `${key}@${atUs / 1000}`),
   ].join(' ')
 
-const failureReason = (goal: Goal, { run }: GoalAttempt): string =>
+const failureReason = (goal: Goal, { run }: GoalAttemptResult): string =>
   run.ended
     ? explainUnmetCondition(goal.when, run)
     : `it is lost at ${run.nowUs / 1000} ms: ${whyGoalIsUnreachable(goal, run)?.replace(/\.$/, '')}`
@@ -120,7 +120,7 @@ const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): r
   if (!why?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
   const scenario = scenarios[why.scenarioIndex]
-  const run = scenario ? runOfScenario(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
+  const run = scenario ? declaredRunOfScenario(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
   if (replayUntilCondition(Session.create(lab, run), why.decisiveMoment, run.untilUs) !== null) return []
   return [
     new LabError(

@@ -1,6 +1,6 @@
 import type { DeclaredRun, KnobSettings, Lab, Puzzle, PuzzleScenario } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import { attemptGoal, type GoalAttempt } from './unreachable-goal.ts'
+import { attemptGoal, type GoalAttemptResult } from './unreachable-goal.ts'
 
 /** A press of one of the lab's keys at a simulated time. */
 export interface TimedLabKeyPress {
@@ -41,7 +41,7 @@ export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null =>
  * The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings override the
  * learner's.
  */
-export const runOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): DeclaredRun => ({
+export const declaredRunOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): DeclaredRun => ({
   ...run,
   settings: { ...settings, ...run.settings },
 })
@@ -51,9 +51,9 @@ export const firstFailingScenario = (
   lab: Lab,
   { scenarios }: Puzzle,
   settings: KnobSettings,
-): (GoalAttempt & { readonly scenario: PuzzleScenario }) | null => {
+): (GoalAttemptResult & { readonly scenario: PuzzleScenario }) | null => {
   for (const scenario of scenarios) {
-    const attempt = attemptGoal(lab, scenario.goal, runOfScenario(scenario, settings))
+    const attempt = attemptGoal(lab, scenario.goal, declaredRunOfScenario(scenario, settings))
     if (!attempt.isReached) return { ...attempt, scenario }
   }
   return null

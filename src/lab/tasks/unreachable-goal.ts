@@ -102,13 +102,13 @@ export const whyGoalIsUnreachable = (goal: Goal, context: ConditionContext): str
 /**
  * The outcome of running a lab towards a goal. The run was stopped early if the goal was reached or became unreachable.
  */
-export interface GoalAttempt {
+export interface GoalAttemptResult {
   readonly isReached: boolean
   readonly run: RunView
 }
 
 /** Runs a lab until the goal is reached or becomes unreachable, or the run ends. */
-export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttempt => {
+export const attemptGoal = (lab: Lab, goal: Goal, inputs: RunInputs): GoalAttemptResult => {
   const untilUs = inputs.untilUs ?? lab.untilUs
   const findings = [goal, ...goal.deadEnds].flatMap(({ when }) => findingsMentionedIn(when))
   const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings })

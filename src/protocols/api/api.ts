@@ -20,7 +20,7 @@ import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { FACT_LABELS, NOTES } from '../../kernel/trace-texts.ts'
+import { FACT_LABELS, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOption } from '../options.ts'
 import { afterUs, timerSuffix } from '../shared/timer.ts'
@@ -191,7 +191,7 @@ const applyWrite = ({ disk, memory }: ApiState, request: ApiRequest, out: Out): 
   disk.resources[key] = { value: input, version, op }
   evictEncoded(memory, key)
   out.sync()
-  out.note(NOTES.applied, { key, op, over: before.op, index: version })
+  out.note(NOTE_TEXTS.applied, { key, op, over: before.op, index: version })
   const bytes = memory.config.headBytes
   return { t: 'reply', id, op, status: 204, key, value: null, version, count: 0, bytes, readNs: 0 }
 }

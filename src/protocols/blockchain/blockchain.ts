@@ -25,7 +25,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
@@ -123,7 +123,7 @@ const deliverGoods = ({ disk, memory }: BlockchainNodeState, out: Out): void => 
     const { payer, op } = payment
     if (payer === null || delivered.includes(op) || confirmationsOf(disk.chain, coin) < config.confirmations) continue
     delivered.push(op)
-    out.note(NOTES.delivers, { coin })
+    out.note(NOTE_TEXTS.delivers, { coin })
     out.send(payer.client, { t: 'answer', op, attempt: payer.attempt, result: { outcome: 'ok', output: null } })
   }
 }
@@ -205,12 +205,12 @@ const switchToTip = (state: BlockchainNodeState, tip: string, out: Out): void =>
   const { disk, memory } = state
   const { disconnected, connected } = moveTip(disk.chain, tip)
   for (const payment of disconnected.flatMap(({ payments }) => payments)) {
-    out.note(NOTES.rolledBack, { key: payment.key, op: payment.op })
+    out.note(NOTE_TEXTS.rolledBack, { key: payment.key, op: payment.op })
     addToMempool(memory, payment)
   }
   for (const { payments, height } of connected)
     for (const { key, op } of payments) {
-      out.note(NOTES.applied, { key, op, over: null, index: height })
+      out.note(NOTE_TEXTS.applied, { key, op, over: null, index: height })
       memory.mempool = memory.mempool.filter(pending => pending.op !== op)
     }
   if (disconnected.length > 0) out.note('re-org', { depth: disconnected.length })

@@ -27,7 +27,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { msToUs } from '../../kernel/time.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import { jsonBytes, messageInfo } from '../shared/call-message.ts'
@@ -128,7 +128,7 @@ const scheduleNextBattle = ({ config, instance }: Memory, now: number, out: Out)
 
 const decide = ({ instance }: Memory, order: Order, out: Out): void => {
   instance.decision = order
-  out.note(NOTES.decided, { about: `battle ${instance.number}`, value: order })
+  out.note(NOTE_TEXTS.decided, { about: `battle ${instance.number}`, value: order })
 }
 
 /**
@@ -403,5 +403,5 @@ export const byzantineGenerals: Protocol<null, Memory, GeneralsMessage, Timer, P
   on,
   view,
   describe,
-  noteSentences: { [NOTES.decided]: '{node} {decides|decide} to {value}' },
+  noteSentences: { [NOTE_TEXTS.decided]: '{node} {decides|decide} to {value}' },
 }

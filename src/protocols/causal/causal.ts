@@ -26,7 +26,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { copyJson, type Json } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
@@ -133,7 +133,8 @@ const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
   const before = winningWrite(disk.applied, key)
   disk.applied.push(write)
   const after = winningWrite(disk.applied, key)
-  if (after?.op === op) out.note(NOTES.applied, { key, op, over: before?.op ?? null, index: `${write.by}:${write.n}` })
+  if (after?.op === op)
+    out.note(NOTE_TEXTS.applied, { key, op, over: before?.op ?? null, index: `${write.by}:${write.n}` })
 }
 
 /**

@@ -19,7 +19,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { type ClientRequest, type Completion, isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import type { Call, CallReply } from '../shared/call.ts'
@@ -125,7 +125,7 @@ const completeOperation = (memory: ClientMemory, { request }: OpenOperation, res
 const sendAttempt = (memory: ClientMemory, operation: OpenOperation, to: NodeId, now: number, out: Out): void => {
   const { self } = memory
   const { id: op, kind, key, input } = operation.request
-  if (operation.retries > 0 && operation.redirects === 0) out.note(NOTES.asksAgain, { op })
+  if (operation.retries > 0 && operation.redirects === 0) out.note(NOTE_TEXTS.asksAgain, { op })
   operation.attempts += 1
   operation.unresolvedAttempts = [...operation.unresolvedAttempts, operation.attempts]
   const context = Object.hasOwn(memory.contexts, key) ? memory.contexts[key] : undefined
@@ -232,7 +232,7 @@ const receiveReply = (
 ): void => {
   const operation = memory.open[op]
   if (operation === undefined) {
-    out.note(NOTES.lateAnswer, { op, attempt })
+    out.note(NOTE_TEXTS.lateAnswer, { op, attempt })
     return
   }
   const { currentAttempt } = operation

@@ -16,7 +16,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
@@ -140,7 +140,7 @@ const applyIfNewer = ({ disk, memory }: Store, write: Write, out: Out): void => 
   if (current === undefined || winsOver(write, current)) {
     disk.writes = [...disk.writes.filter(stored => stored !== current), { ...write }]
     out.sync()
-    out.note(NOTES.applied, { key, op, over: current?.op ?? null })
+    out.note(NOTE_TEXTS.applied, { key, op, over: current?.op ?? null })
   } else if (current.op !== op) {
     memory.lastDroppedText = scalarTextOrEmpty(value)
     out.note('drops', { value, stamp: formatUsAsSeconds(write.stampUs), held: formatUsAsSeconds(current.stampUs) })

@@ -18,7 +18,7 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
 import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
@@ -224,5 +224,5 @@ export const commitCoordinator: Protocol<
   view,
   describe: describeTwoPhaseCommitMessage,
   ignoresClock: () => true,
-  noteSentences: { [NOTES.decided]: '{node} {decides|decide}: {value}' },
+  noteSentences: { [NOTE_TEXTS.decided]: '{node} {decides|decide}: {value}' },
 }

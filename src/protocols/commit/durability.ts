@@ -2,7 +2,7 @@
 
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { booleanOption } from '../options.ts'
 import { type DiskSyncState, handleSyncCompleted, sendWhenDurable } from '../shared/disk-sync.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -27,7 +27,7 @@ type Out = Outbox<TwoPhaseCommitMessage, never>
 
 const announcerOf = ({ self }: Memory, out: Out) => ({
   send: (to: NodeId, m: Announcement): void => {
-    if (m.t === 'decided') out.note(NOTES.decided, { about: m.op, value: m.commits ? 'commit' : 'abort' })
+    if (m.t === 'decided') out.note(NOTE_TEXTS.decided, { about: m.op, value: m.commits ? 'commit' : 'abort' })
     else if (m.t === 'answer') replyToCall(self, out, to, m, m.result)
     else out.send(to, m)
   },

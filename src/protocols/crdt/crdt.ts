@@ -36,7 +36,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
@@ -147,7 +147,7 @@ const mergeIntoReplica = ({ disk, memory }: CrdtState, key: string, incoming: Ve
     if (op === null || knownIds.has(id)) continue
     knownIds.add(id)
     const over = Object.hasOwn(disk.lastAppliedOps, key) ? (disk.lastAppliedOps[key] ?? null) : null
-    out.note(NOTES.applied, { key, op, over, index: formatDot(dot), keeps: !isRegister })
+    out.note(NOTE_TEXTS.applied, { key, op, over, index: formatDot(dot), keeps: !isRegister })
     disk.lastAppliedOps[key] = op
   }
 }

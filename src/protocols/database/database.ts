@@ -29,7 +29,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { freezeJson } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
 import {
@@ -142,9 +142,9 @@ const applyTransaction = (
     const before = latestVersion(state, key)
     const version = freezeJson({ value: before.value + delta, op, at: disk.lastCommitNumber })
     disk.versions[key] = [...versionsOf(state, key), version].slice(-MAX_VERSIONS_PER_KEY)
-    if (compensatedId !== undefined) out.note(NOTES.rolledBack, { key, op })
+    if (compensatedId !== undefined) out.note(NOTE_TEXTS.rolledBack, { key, op })
     else
-      out.note(NOTES.applied, {
+      out.note(NOTE_TEXTS.applied, {
         key,
         op,
         over: before.op,

@@ -21,7 +21,7 @@
 import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds, msToUs } from '../../kernel/time.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
@@ -114,7 +114,7 @@ const checkSilence = (memory: Memory, now: number, out: Out): void => {
   const remainingUs = timeoutUs(memory) - memory.silenceUs
   memory.suspects = remainingUs <= 0
   if (memory.suspects)
-    out.note(NOTES.suspect, { node: watches, silence: `${formatUsAsSeconds(memory.silenceUs, 1)} s` })
+    out.note(NOTE_TEXTS.suspect, { node: watches, silence: `${formatUsAsSeconds(memory.silenceUs, 1)} s` })
   else out.setTimer('look', afterUs(Math.min(remainingUs, CHECK_INTERVAL_US)))
 }
 
@@ -131,7 +131,7 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
   if (memory.suspects) {
     const hasRestarted = beat.starts !== (latest?.starts ?? FIRST_INCARNATION)
     if (!hasRestarted) memory.mistakes += 1
-    out.note(NOTES.trust, { node: memory.config.watches })
+    out.note(NOTE_TEXTS.trust, { node: memory.config.watches })
   }
   memory.latest = beat
   memory.heartbeatsReceived += 1
@@ -211,7 +211,7 @@ export const failureDetector: Protocol<Disk, Memory, Heartbeat, Timer, Partial<C
       : { role: 'monitor', values: {}, facts: monitorFacts(memory) },
   describe: beat => messageInfo(`heartbeat ${beat.number}`, 'heartbeat'),
   noteSentences: {
-    [NOTES.suspect]: '{node} {raises|raise} the alarm: silent for {silence}',
-    [NOTES.trust]: '{node} {takes|take} the alarm back',
+    [NOTE_TEXTS.suspect]: '{node} {raises|raise} the alarm: silent for {silence}',
+    [NOTE_TEXTS.trust]: '{node} {takes|take} the alarm back',
   },
 }

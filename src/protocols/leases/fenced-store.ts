@@ -17,7 +17,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption } from '../options.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
@@ -98,7 +98,7 @@ const put = (state: FencedStoreState, from: NodeId, m: Put, out: Out): void => {
     // value the client read, which may not be the write that is being replaced. This lets the checkers detect a lost
     // update.
     const predecessor = m.base === undefined ? (before?.op ?? null) : m.base
-    out.note(NOTES.applied, { key, op, over: predecessor, index: version, by: from })
+    out.note(NOTE_TEXTS.applied, { key, op, over: predecessor, index: version, by: from })
   }
   out.send(from, { t: 'stored', op, n })
 }

@@ -22,7 +22,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
@@ -123,7 +123,7 @@ const expireLease = (state: LockServiceState, key: string, out: Out): void => {
   const { holder, token } = getOrCreateLock(state.disk, key)
   if (holder === null) return
   out.note('lease ran out', { key, node: holder, token })
-  out.note(NOTES.suspect, { node: holder })
+  out.note(NOTE_TEXTS.suspect, { node: holder })
   freeLock(state, key, out)
 }
 

@@ -4,7 +4,7 @@
 
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import type { Call } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
@@ -84,10 +84,10 @@ export const receiveRecord = (
   const log = Object.hasOwn(disk.logs, key) ? (disk.logs[key] ?? []) : []
   if (deduplicate && hasReceived(received, seq)) {
     disk.duplicateCount += 1
-    out.note(NOTES.duplicateRecognised, { op })
+    out.note(NOTE_TEXTS.duplicateRecognised, { op })
   } else {
     disk.logs[key] = [...log, { op, body }]
-    out.note(NOTES.applied, { key, op, over: log.at(-1)?.op ?? null, index: log.length + 1, keeps: true })
+    out.note(NOTE_TEXTS.applied, { key, op, over: log.at(-1)?.op ?? null, index: log.length + 1, keeps: true })
   }
   const isGap = updateAndDetectNewGap(received, () => markReceived(received, seq))
   if (isGap && memory.config.sequence !== 'ignore') out.note('misses')

@@ -23,7 +23,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import {
@@ -60,7 +60,7 @@ import {
 const HEARTBEAT_TIMEOUT_MS = 500
 
 const receiveHeartbeat = ({ memory }: LogShippingState, from: NodeId, kept: number, out: LogShippingOutbox): void => {
-  if (memory.liveness[from] === 'silent') out.note(NOTES.trust, { node: from })
+  if (memory.liveness[from] === 'silent') out.note(NOTE_TEXTS.trust, { node: from })
   memory.liveness[from] = 'up'
   memory.reportedCounts.kept = kept
   out.setTimer(`silent:${from}`, afterMs(HEARTBEAT_TIMEOUT_MS))
@@ -106,7 +106,7 @@ const onTimer = (state: LogShippingState, timer: LogShippingTimer, out: LogShipp
   else if (timer.startsWith('ask:')) requestMissingRecords(state, subject as NodeId, out)
   else if (timer.startsWith('silent:')) {
     memory.liveness[subject] = 'silent'
-    out.note(NOTES.suspect, { node: subject })
+    out.note(NOTE_TEXTS.suspect, { node: subject })
   } else {
     const record = disk.unacknowledged[subject]
     if (record === undefined || memory.config.retransmitMs === 0) return

@@ -18,7 +18,7 @@ export type LogRecord = {
 const BODY_PREFIX = 'line '
 
 /** The body that a sender gives its record number `seq`, such as `line 7`. */
-export const recordBody = (seq: number): string => `${BODY_PREFIX}${seq}`
+export const bodyOfRecord = (seq: number): string => `${BODY_PREFIX}${seq}`
 
 /** The line number in a record's body. It is text, because the body may be damaged. */
 export const lineNumberOf = ({ body }: Pick<LogRecord, 'body'>): string => body.replace(BODY_PREFIX, '')

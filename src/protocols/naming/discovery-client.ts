@@ -19,7 +19,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { valuesForName } from '../shared/name-value.ts'
 import { identityError } from '../shared/service-identity.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
@@ -169,7 +169,7 @@ const receiveResult = (
     candidate => candidate.call.id === op && candidate.conn === conn,
   )
   if (pending === undefined) {
-    out.note(NOTES.lateAnswer, { op })
+    out.note(NOTE_TEXTS.lateAnswer, { op })
     return
   }
   finish(memory, pending, result, out)

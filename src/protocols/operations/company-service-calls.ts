@@ -4,7 +4,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Signed } from '../../kernel/signature.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { CallReply } from '../shared/call.ts'
 import { executeCommand } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -53,7 +53,7 @@ const executeCall = (
   if (!isRead(pendingCall.call)) disk.applied += 1
   const position = { term: 0, index: disk.applied }
   const output = executeCommand(disk, pendingCall.call, position, (key, op, over) =>
-    out.note(NOTES.applied, { key, op, over }),
+    out.note(NOTE_TEXTS.applied, { key, op, over }),
   )
   out.sync()
   replyAndRecordOutcome(state, pendingCall, { outcome: 'ok', output }, now, out)

@@ -115,7 +115,7 @@ export type PbftMessage =
     }
 
 /** The digest of a signed request, or `'null'` for the null request, a no-op that fills a gap in the sequence. */
-export const requestDigest = (request: Signed<PbftRequest> | null): string =>
+export const digestOfRequest = (request: Signed<PbftRequest> | null): string =>
   request === null ? 'null' : digestOf(request as Json)
 
 /** The size of a signature, including the signer's name. */

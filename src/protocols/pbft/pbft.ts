@@ -25,7 +25,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { msToUs } from '../../kernel/time.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { executeAtMostOnce, findCachedResult } from '../shared/kv-machine.ts'
@@ -39,6 +39,7 @@ import {
 import { type PbftConfig, pbftOptions } from './config.ts'
 import {
   describePbftMessage,
+  digestOfRequest,
   formatPbftRequest,
   type PbftCommit,
   type PbftMessage,
@@ -46,7 +47,6 @@ import {
   type PbftReply,
   type PbftRequest,
   type PrePrepare,
-  requestDigest,
 } from './messages.ts'
 import {
   bootPbft,
@@ -116,7 +116,7 @@ const propose = (state: PbftState, out: PbftOutbox): void => {
     if (proposedOps.includes(request.payload.op)) continue
     disk.lastAssigned += 1
     const n = disk.lastAssigned
-    const signed = out.sign<PrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: requestDigest(request) })
+    const signed = out.sign<PrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: digestOfRequest(request) })
     const slot = getOrCreateSlot(disk, n)
     slot.prePrepare = signed
     slot.request = request
@@ -145,7 +145,7 @@ const receivePrePrepare = (
     signed.signer === primaryOf(memory, disk.view) &&
     signed.signer !== memory.self &&
     out.verify(signed) &&
-    requestDigest(request) === payload.value &&
+    digestOfRequest(request) === payload.value &&
     (request === null || isAuthenticRequest(request, out))
   if (!isValid) return
   const slot = getOrCreateSlot(disk, payload.n)
@@ -227,7 +227,7 @@ const executeCommitted = (state: PbftState, out: PbftOutbox): void => {
     const slot = disk.slots[n]
     if (slot === undefined || !slot.committed) return
     disk.executed = n
-    out.note(NOTES.decided, {
+    out.note(NOTE_TEXTS.decided, {
       about: `request ${n}`,
       value: slot.request === null ? 'null' : formatPbftRequest(slot.request.payload),
     })
@@ -245,7 +245,7 @@ const executeRequest = (state: PbftState, request: PbftRequest, n: number, out: 
   // the term instead of the view. Another replica may execute the same request in a later view, and its state must
   // still have the same digest.
   const result = executeAtMostOnce(disk.machine, command, { term: 0, index: n }, (changedKey, writeOp, overwrittenOp) =>
-    out.note(NOTES.applied, { key: changedKey, op: writeOp, over: overwrittenOp, index: n }),
+    out.note(NOTE_TEXTS.applied, { key: changedKey, op: writeOp, over: overwrittenOp, index: n }),
   )
   disk.pending = disk.pending.filter(({ payload }) => payload.client !== client || payload.seq > seq)
   if (result.is !== 'expired') reply(state, request, result.output, out)

@@ -1,11 +1,11 @@
 import type { Signed } from '../../kernel/signature.ts'
 import { afterMs } from '../shared/timer.ts'
 import {
+  digestOfRequest,
   type NewView,
   type PbftRequest,
   type PrePrepare,
   type PreparedCertificate,
-  requestDigest,
   type ViewChange,
 } from './messages.ts'
 import {
@@ -65,7 +65,7 @@ const isValidPreparedProof = (
     view < newView &&
     prePrepare.signer === primaryOf(memory, view) &&
     isSignedByReplica(memory, prePrepare, verifier) &&
-    requestDigest(request) === value &&
+    digestOfRequest(request) === value &&
     (request === null || verifier.verify(request)) &&
     countDistinctSigners(prepares) >= quorumSize(memory) - 1 &&
     prepares.every(
@@ -130,7 +130,7 @@ const advanceViewChange = (state: PbftState, out: PbftOutbox): void => {
   if (!disk.changing || changes.length < quorumSize(memory)) return
   if (primaryOf(memory, disk.view) === memory.self) {
     const proposals = proposalsOf(changes).map(({ n, request }) =>
-      out.sign<PrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: requestDigest(request) }),
+      out.sign<PrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: digestOfRequest(request) }),
     )
     const signed = out.sign<NewView>({ is: 'new-view', view: disk.view, changes, proposals })
     multicastToOtherReplicas(memory, { t: 'new-view', signed }, out)
@@ -194,7 +194,7 @@ const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, verifier: S
         proposal.payload.is === 'pre-prepare' &&
         proposal.payload.view === payload.view &&
         proposal.payload.n === expected[i]?.n &&
-        proposal.payload.value === requestDigest(expected[i].request),
+        proposal.payload.value === digestOfRequest(expected[i].request),
     )
   )
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { sendWhenDurable } from '../shared/disk-sync.ts'
 import { forwardCalls } from '../shared/forwarding.ts'
 import { adoptEpoch, armFailoverTimer } from './failover.ts'
@@ -118,7 +118,8 @@ const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: PrimarySnapshot, out: 
     index <= m.index && compareEpochs(epochAt(m.epochs, index), epochAt(disk.epochStarts, index)) === 0
   const firstLogIndex = disk.log[0]?.index ?? disk.lastLogIndex + 1
   for (const [key, { op, index }] of Object.entries(disk.machine.values))
-    if (index < firstLogIndex && !isShared(index)) out.note(NOTES.rolledBack, { key, op })
+    if (index < firstLogIndex && !isShared(index)) out.note(NOTE_TEXTS.rolledBack, { key, op })
   for (const { index, command, before } of disk.log)
-    if (!isShared(index)) for (const key of Object.keys(before)) out.note(NOTES.rolledBack, { key, op: command.op })
+    if (!isShared(index))
+      for (const key of Object.keys(before)) out.note(NOTE_TEXTS.rolledBack, { key, op: command.op })
 }

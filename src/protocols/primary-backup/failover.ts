@@ -1,4 +1,4 @@
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { afterMs } from '../shared/timer.ts'
 import { compareEpochs, type Epoch } from './messages.ts'
 import { cancelAsyncFallbackTimer, startLeading } from './primary.ts'
@@ -40,7 +40,7 @@ export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out
   // The epoch is this node's own if a manual failover has deposed it, and it has not heard from its successor.
   if (silentPrimary !== memory.self && memory.suspected !== silentPrimary) {
     memory.suspected = silentPrimary
-    out.note(NOTES.suspect, { node: silentPrimary })
+    out.note(NOTE_TEXTS.suspect, { node: silentPrimary })
   }
   promote(state, now, out)
 }

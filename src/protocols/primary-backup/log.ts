@@ -1,5 +1,5 @@
 import { copyJson, type Json } from '../../kernel/json.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { executeAtMostOnce, type KvCommand, type StoredValue } from '../shared/kv-machine.ts'
 import { compareEpochs, type Epoch, type EpochStart, type PrimaryBackupLogEntry } from './messages.ts'
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
@@ -73,7 +73,7 @@ export const appendAndApply = (
   for (const key of writtenKeys(command)) before[key] = copyJson(storedValueOf(disk, key))
   disk.log.push({ index: lastLogIndex, epoch: { ...epoch }, command: copyJson(command), before })
   const result = executeAtMostOnce(disk.machine, command, { term: epoch.n, index: lastLogIndex }, (key, op, over) =>
-    out.note(NOTES.applied, { key, op, over, index: lastLogIndex }),
+    out.note(NOTE_TEXTS.applied, { key, op, over, index: lastLogIndex }),
   )
   memory.diskSync.dirty = true
   return result.is === 'expired' ? null : copyJson(result.output)

@@ -39,7 +39,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { callForLocalRequest } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
@@ -76,7 +76,7 @@ const receive = (state: PrimaryBackupState, from: NodeId, m: PrimaryBackupMessag
   const { memory } = state
   if (memory.suspected === from) {
     memory.suspected = null
-    out.note(NOTES.trust, { node: from })
+    out.note(NOTE_TEXTS.trust, { node: from })
   }
   // Ignore replication messages unless this node accepts their sender as primary.
   if ((m.t === 'replicate' || m.t === 'snapshot') && !tryFollowPrimary(state, from, m.epoch, now, out)) return

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import {
   type AdmissionRecord,
   wasAttemptAccepted,
@@ -359,7 +359,7 @@ export const handleRequestTimeout = (state: QuorumState, id: string, out: Quorum
   if (pending === undefined) return
   const { phase, kind, from, call } = pending
   if (phase !== 'answered') {
-    out.note(NOTES.gaveUp, { op: call.op })
+    out.note(NOTE_TEXTS.gaveUp, { op: call.op })
     if (kind === 'read' && memory.config.minorityAnswer === 'error')
       replyToCall(memory.self, out, from, call, { outcome: 'fail', reason: 'too few replicas answered' })
   }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import {
   type AntiEntropyExchange,
   armAntiEntropyTimer,
@@ -37,8 +37,8 @@ export const storeLocally = (
   for (const { op, dot } of after.versions) {
     if (op === null || oldVersions.some(old => isSameDot(old.dot, dot))) continue
     const index = formatDot(dot)
-    if (replaced.length === 0) out.note(NOTES.applied, { key, op, over: null, index })
-    for (const old of replaced) out.note(NOTES.applied, { key, op, over: old.op, index })
+    if (replaced.length === 0) out.note(NOTE_TEXTS.applied, { key, op, over: null, index })
+    for (const old of replaced) out.note(NOTE_TEXTS.applied, { key, op, over: old.op, index })
   }
 }
 

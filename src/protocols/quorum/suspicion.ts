@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { afterMs } from '../shared/timer.ts'
 import { handOffHints } from './replica.ts'
 import { isSuspectedDown, PING_TIMER, type QuorumOutbox, type QuorumState } from './state.ts'
@@ -14,7 +14,7 @@ export const markSuspect = (state: QuorumState, node: NodeId, out: QuorumOutbox)
   const { memory } = state
   if (node === memory.self || isSuspectedDown(memory, node)) return
   memory.suspects = [...memory.suspects, node].sort()
-  out.note(NOTES.suspect, { node })
+  out.note(NOTE_TEXTS.suspect, { node })
   armPingTimer(state, out)
 }
 
@@ -28,7 +28,7 @@ export const markAlive = (state: QuorumState, node: NodeId, now: number, out: Qu
   memory.heardUs[node] = now
   if (!isSuspectedDown(memory, node)) return
   memory.suspects = memory.suspects.filter(suspected => suspected !== node)
-  out.note(NOTES.trust, { node })
+  out.note(NOTE_TEXTS.trust, { node })
   if (state.disk.hints.some(({ replica }) => replica === node)) handOffHints(state, out)
 }
 

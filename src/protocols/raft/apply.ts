@@ -1,5 +1,5 @@
 import { copyJson } from '../../kernel/json.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { executeAtMostOnce } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { discardThrough, entryAt, termAt } from './log.ts'
@@ -27,7 +27,7 @@ const applyEntry = ({ memory }: RaftState, out: RaftOutbox, index: number, { ter
     command === null
       ? undefined
       : executeAtMostOnce(memory.machine, command, { term, index }, (key, op, over) =>
-          out.note(NOTES.applied, { key, op, over, index }),
+          out.note(NOTE_TEXTS.applied, { key, op, over, index }),
         )
   // Pending writes with lower indices were skipped by an installed snapshot, so their outcome is unknown here.
   while ((memory.pendingWrites[0]?.index ?? index) < index) memory.pendingWrites.shift()

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call } from '../shared/call.ts'
 import { redirectOrForward, takeUnsentCalls } from '../shared/forwarding.ts'
 import { commandOf, executeAtMostOnce, findCachedResult, type KvMachineState, readValue } from '../shared/kv-machine.ts'
@@ -80,7 +80,7 @@ const handleWrite = (state: RaftState, from: NodeId, call: Call, now: number, ou
   if (memory.config.writes === 'committed') memory.pendingWrites.push({ op, attempt, to: from, ...position })
   else {
     const result = executeAtMostOnce(speculativeState(state), commandOf(call), position, (key, _, over) =>
-      out.note(NOTES.applied, { key, op, over, index: position.index }),
+      out.note(NOTE_TEXTS.applied, { key, op, over, index: position.index }),
     )
     if (result.is !== 'expired') replyToCall(memory.self, out, from, call, { outcome: 'ok', output: result.output })
   }

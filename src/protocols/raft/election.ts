@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { msToUs } from '../../kernel/time.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { executeQueuedCalls, redirectPendingReads } from './clients.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { propose, sendHeartbeats } from './leader.ts'
@@ -59,7 +59,7 @@ const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   for (const peer of memory.peers) memory.progress[peer] = newFollowerProgress(nextIndex, now)
   memory.noOpIndex = nextIndex
   memory.heartbeatRound += 1
-  out.note(NOTES.becomesLeader, { term: disk.currentTerm })
+  out.note(NOTE_TEXTS.becomesLeader, { term: disk.currentTerm })
   out.cancelTimer('election')
   propose(state, null, now, out)
   sendHeartbeats(state, now, out)
@@ -159,7 +159,7 @@ export const receiveRequestVote = (
   // this server has a live leader (`hasLeaderStickiness`), and the vote is then refused because the terms differ.
   const mayVote = disk.votedFor === null || disk.votedFor === m.candidateId || breakRule === 'vote-twice'
   const voteGranted = m.term === disk.currentTerm && mayVote && (upToDate || breakRule === 'skip-log-check')
-  if (m.term === disk.currentTerm && mayVote && !voteGranted) out.note(NOTES.refusesVote, { candidate: from })
+  if (m.term === disk.currentTerm && mayVote && !voteGranted) out.note(NOTE_TEXTS.refusesVote, { candidate: from })
   if (voteGranted && disk.votedFor !== m.candidateId) {
     disk.votedFor = m.candidateId
     memory.diskSync.dirty = true
@@ -183,7 +183,7 @@ export const receiveVote = (
   const electionTerm = m.pre ? disk.currentTerm + 1 : disk.currentTerm
   const isExpected = memory.role === (m.pre ? 'pre-candidate' : 'candidate') && m.forTerm === electionTerm
   if (!isExpected || memory.votes.includes(from)) return
-  if (!m.pre) out.note(m.voteGranted ? NOTES.getsVote : 'is denied a vote', { by: from })
+  if (!m.pre) out.note(m.voteGranted ? NOTE_TEXTS.getsVote : 'is denied a vote', { by: from })
   if (!m.voteGranted) return
   memory.votes.push(from)
   if (memory.votes.length < majoritySize(memory)) return

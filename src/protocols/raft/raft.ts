@@ -39,7 +39,7 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { callForLocalRequest } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
@@ -250,7 +250,7 @@ export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partia
     !config.preVote && !config.checkQuorum && config.reads !== 'lease' && !mayTakeSnapshotInSearch(config),
   noteSentences: {
     'starts an election': '{node} {asks|ask} for votes',
-    [NOTES.becomesLeader]: '{node} {leads|lead}',
+    [NOTE_TEXTS.becomesLeader]: '{node} {leads|lead}',
     'steps down': '{node} no longer {leads|lead}',
     agrees: '{by} agrees. {node} needs {#missing} more.',
     'completes the majority': '{by} agrees. That is a majority.',

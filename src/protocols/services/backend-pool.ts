@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
 
@@ -134,7 +134,7 @@ const recordHealthCheck = (status: BackendStatus, backend: string, passed: boole
   if (status.disagreeingChecks < HEALTH_CHECK_THRESHOLD) return
   status.healthy = passed
   status.disagreeingChecks = 0
-  out.note(passed ? NOTES.trust : NOTES.suspect, { node: backend })
+  out.note(passed ? NOTE_TEXTS.trust : NOTE_TEXTS.suspect, { node: backend })
 }
 
 /**
@@ -177,7 +177,7 @@ export const recordRequestOutcome = (
   status.failures = succeeded ? 0 : status.failures + 1
   if (ejectAfter === 0 || status.ejected || status.failures < ejectAfter) return
   status.ejected = true
-  out.note(NOTES.suspect, { node: backend })
+  out.note(NOTE_TEXTS.suspect, { node: backend })
   out.setTimer(`back:${backend}`, afterMs(ejectMs))
 }
 
@@ -192,5 +192,5 @@ export const readmitBackend = (
   if (status?.ejected !== true) return
   status.ejected = false
   status.failures = Math.max(0, ejectAfter - 1)
-  out.note(NOTES.trust, { node: backend })
+  out.note(NOTE_TEXTS.trust, { node: backend })
 }

@@ -23,7 +23,7 @@ import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NO_ANSWER_PREFIX, NOTES } from '../../kernel/trace-texts.ts'
+import { NO_ANSWER_PREFIX, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
@@ -169,7 +169,7 @@ const finishCall = (state: BalancerState, id: string, pending: PendingCall, out:
   if (hadNoEffect) refuse(state, pending.from, pending.call, NO_ANSWER_PREFIX + missing.join(', '), out)
   else {
     memory.unsuccessfulCalls += 1
-    out.note(NOTES.gaveUp, { op: pending.call.op, missing })
+    out.note(NOTE_TEXTS.gaveUp, { op: pending.call.op, missing })
   }
 }
 
@@ -243,7 +243,7 @@ const receiveReply = (state: BalancerState, from: NodeId, { op, attempt, result 
     retryOrFinishCall(state, id, pending, out)
     return
   }
-  out.note(NOTES.lateAnswer, { op, from })
+  out.note(NOTE_TEXTS.lateAnswer, { op, from })
 }
 
 const handleTimeout = (state: BalancerState, id: string, out: Out): void => {

@@ -20,7 +20,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
@@ -143,7 +143,7 @@ const handleDuplicate = (state: ServerState, job: Job, out: Out): boolean => {
   const { session, op } = job.call
   const cached = state.memory.config.deduplicate ? findCachedResult(state.disk, session) : undefined
   if (cached === undefined) return false
-  out.note(NOTES.duplicateRecognised, { op })
+  out.note(NOTE_TEXTS.duplicateRecognised, { op })
   if (cached.is !== 'expired') reply(state, job, { outcome: 'ok', output: cached.output }, out)
   return true
 }
@@ -222,7 +222,7 @@ const receive = (state: ServerState, job: Job, out: Out): void => {
     out.sync()
   }
   if (outcome === 'queued') startWork(state, job.arrivedUs, out)
-  else if (outcome === 'lost') out.note(NOTES.queueFull, { op: job.call.op })
+  else if (outcome === 'lost') out.note(NOTE_TEXTS.queueFull, { op: job.call.op })
   else reply(state, job, { outcome: 'fail', reason: 'overloaded' }, out)
 }
 

@@ -29,7 +29,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
-import { NO_ANSWER_PREFIX, NOTES } from '../../kernel/trace-texts.ts'
+import { NO_ANSWER_PREFIX, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { emptyAdmissionRecord, wasAttemptAccepted } from '../shared/admission-record.ts'
 import { type CallReply, callForLocalRequest } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -90,7 +90,7 @@ const finishJob = (
   const result = jobResult?.outcome === 'ok' ? jobResult : (serveFallback(memory, call, out) ?? jobResult)
   if (result?.outcome === 'fail') markRefused(memory.queue, call)
   if (result !== null) replyToCall(memory.self, out, from, call, result)
-  else out.note(NOTES.gaveUp, { op: call.op, attempts: downstreamAttemptCount })
+  else out.note(NOTE_TEXTS.gaveUp, { op: call.op, attempts: downstreamAttemptCount })
   delete memory.queue.working[worker]
   cancelRetryTimers(worker, out)
   for (const dependency of pendingDependencies) recordDependencyOutcome(memory, dependency, 'abandoned', now, out)
@@ -236,7 +236,7 @@ const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgr
   }
   const { op, kind, key, input, session } = progress.job.call
   const number = progress.firstAttemptNumber + progress.downstreamAttemptCount
-  if (progress.downstreamAttemptCount > 0) out.note(NOTES.asksAgain, { op })
+  if (progress.downstreamAttemptCount > 0) out.note(NOTE_TEXTS.asksAgain, { op })
   progress.downstreamAttemptCount += 1
   memory.backendRequestCount += 1
   out.send(target, { t: 'call', op, attempt: number, kind, key, input, session })
@@ -293,7 +293,7 @@ const receiveCall = (memory: ServiceMemory, job: Job, out: Out): void => {
   }
   const outcome = enqueueJob(queue, config, job)
   if (outcome === 'queued') startWork(memory, job.arrivedUs, out)
-  else if (outcome === 'lost') out.note(NOTES.queueFull, { op })
+  else if (outcome === 'lost') out.note(NOTE_TEXTS.queueFull, { op })
   else replyToCall(self, out, job.from, job.call, { outcome: 'fail', reason: 'overloaded' })
 }
 
@@ -313,7 +313,7 @@ const receiveBackendReply = (
       job.call.op === op && attempt >= firstAttemptNumber && attempt < firstAttemptNumber + downstreamAttemptCount,
   )
   if (found === undefined) {
-    out.note(NOTES.lateAnswer, { op, attempt })
+    out.note(NOTE_TEXTS.lateAnswer, { op, attempt })
     return
   }
   const [worker, progress] = found

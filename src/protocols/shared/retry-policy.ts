@@ -18,7 +18,7 @@ import { decimalFact, numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import { createRttEstimator, doubleTimeout, type RttEstimator, recordRoundTrip } from './rtt-estimator.ts'
@@ -83,7 +83,7 @@ export const retryPolicyIgnoresClock = ({ timeout, breakerFailures = 0 }: Partia
   timeout !== 'adaptive' && breakerFailures === 0
 
 /** The story's sentence for the note `asks again`. `{asks|ask}` is the verb for one subject or for several. */
-export const retryNoteSentences = { [NOTES.asksAgain]: 'No answer, so {node} {asks|ask} again' }
+export const retryNoteSentences = { [NOTE_TEXTS.asksAgain]: 'No answer, so {node} {asks|ask} again' }
 
 /** A client, or a service that calls other services. */
 type Caller = { readonly config: RetryPolicy; readonly retry: RetryState }

@@ -1,7 +1,7 @@
 import type { Json } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call } from './call.ts'
 import { executeCommand, type KvMachineState } from './kv-machine.ts'
 
@@ -25,6 +25,6 @@ export const executeAndNoteWrites = (
   // There is no log and no election, so the count of writes serves as the index, and the term is always 0.
   const index = store.applied
   return executeCommand(store, command, { term: 0, index }, (key, op, over) =>
-    out.note(NOTES.applied, { key, op, over, index }),
+    out.note(NOTE_TEXTS.applied, { key, op, over, index }),
   )
 }

@@ -19,7 +19,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { jsonBytes, messageInfo } from '../shared/call-message.ts'
@@ -177,12 +177,12 @@ const handleAck = ({ disk, memory }: ConnectionState, next: number, from: NodeId
 const deliver = ({ disk, memory }: ConnectionState, { op, key, body }: AppMessage, out: Out): void => {
   const earlier = Object.hasOwn(disk.delivered, key) ? (disk.delivered[key] ?? []) : []
   if (memory.config.deduplicate && earlier.some(message => message.op === op)) {
-    out.note(NOTES.duplicateRecognised, { op })
+    out.note(NOTE_TEXTS.duplicateRecognised, { op })
     return
   }
   disk.delivered[key] = [...earlier, { body, op }]
   out.sync()
-  out.note(NOTES.applied, { key, op, over: earlier.at(-1)?.op ?? null, index: earlier.length + 1 })
+  out.note(NOTE_TEXTS.applied, { key, op, over: earlier.at(-1)?.op ?? null, index: earlier.length + 1 })
 }
 
 const receiveSegment = (

@@ -15,7 +15,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
-import { NOTES } from '../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
 import { timerSuffix } from '../shared/timer.ts'
@@ -121,7 +121,7 @@ const put = ({ disk, memory }: WebServerState, request: WebRequest, out: Out): W
   disk.puts += 1
   disk.texts[key] = { text: decodeBytes(body ?? [], charset ?? config.charset), op, n: disk.puts }
   if (wantsGiftWrapping && config.version >= 2) disk.gifts += 1
-  out.note(NOTES.applied, { key, op, over })
+  out.note(NOTE_TEXTS.applied, { key, op, over })
   return okResponse(op)
 }
 

@@ -1,10 +1,10 @@
 import type { AtlasSystem } from '../../course/atlas/system.ts'
-import type { CourseIndex, GalleryEntry } from '../../course/catalogue/course.ts'
+import type { CourseIndex, GalleryDemo } from '../../course/catalogue/course.ts'
 import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
-import type { QuestionSource } from '../../course/quiz/quiz-topic.ts'
+import type { QuestionRef } from '../../course/quiz/quiz-topic.ts'
 import type { ScheduledQuestion } from '../../course/review/due.ts'
 import type { Replay } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
@@ -12,10 +12,10 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import type { SeedSweepResults } from '../../lab/sweep/lab-runs.ts'
 import type { ExistingSolutionState } from '../existing-solution/existing-solution.ts'
-import type { LoadedQuizItem } from '../quiz/topic-quiz.ts'
+import type { LoadedQuestion } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { FindingSearchProgress } from '../sandbox/finding-search.ts'
-import type { SandboxLabEntry } from '../screen/context.ts'
+import type { SandboxLabSummary } from '../screen/context.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { Size } from '../screen/layout.ts'
 import type { MenuMessage } from '../screen/menu.tsx'
@@ -69,7 +69,7 @@ export type AppMessage =
   | { readonly type: 'atlas-loaded'; readonly atlas: readonly AtlasSystem[] }
   | { readonly type: 'glossary-loaded'; readonly entries: readonly GlossaryEntry[] }
   /** The next question for the quiz screen has been loaded or generated. */
-  | { readonly type: 'question-loaded'; readonly source: QuestionSource; readonly item: LoadedQuizItem }
+  | { readonly type: 'question-loaded'; readonly source: QuestionRef; readonly item: LoadedQuestion }
   /** The review schedule has been computed. `startsReview` is true if the learner has asked for a review. */
   | {
       readonly type: 'review-scheduled'
@@ -81,14 +81,14 @@ export type AppMessage =
   | {
       readonly type: 'course-changed'
       readonly course: CourseIndex
-      readonly labs: readonly SandboxLabEntry[]
+      readonly labs: readonly SandboxLabSummary[]
       readonly lessons: readonly { readonly lesson: Lesson; readonly lab: Lab }[]
     }
   /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */
   | { readonly type: 'sweep-progress'; readonly runs: SeedSweepResults }
   /** Reports how far the sandbox has got in its search for a run with a given finding, such as a stale read. */
   | { readonly type: 'search-progress'; readonly soFar: FindingSearchProgress }
-  | { readonly type: 'gallery-run-opened'; readonly entry: GalleryEntry; readonly lab: Lab; readonly run: RunInputs }
+  | { readonly type: 'gallery-run-opened'; readonly entry: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
   /**
    * An exercise is ready to be shown. `hasExplicitPath` is true if the learner named the solution file on the command
    * line. Otherwise the next exercise of a project starts from the previous one's file (`inheritsPreviousFile`).

@@ -1,17 +1,17 @@
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import type { UpdateResult } from './app-message.ts'
 import { goBack } from './go-back.ts'
 import type { AppModel, AppScreen, StateByScreen } from './model.ts'
 import { pushScreen, replaceCurrentScreen } from './model.ts'
 
 /**
- * Applies the `Transition` that the current screen's key or tick handler has returned. `kind` must be that screen's
- * kind.
+ * Applies the `ScreenTransition` that the current screen's key or tick handler has returned. `kind` must be that
+ * screen's kind.
  */
 export const applyTransition = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,
-  transition: Transition<StateByScreen[Kind], AppScreen>,
+  transition: ScreenTransition<StateByScreen[Kind], AppScreen>,
 ): UpdateResult => {
   const { state, notice = model.notice, focus = model.focus, events = [], runCodeToShare, opens, leaves } = transition
   // Not every terminal has a clipboard, so a copied run code is also shown in the share dialogue.

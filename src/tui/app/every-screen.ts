@@ -10,7 +10,7 @@ import { onLessonEventsRecorded } from '../lesson/lesson-keys.ts'
 import { type LessonState, withReloadedLesson } from '../lesson/lesson-state.ts'
 import { onQuizProgressRecorded } from '../quiz/quiz-keys.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
-import { onQuestionLoaded } from '../quiz/topic-quiz.ts'
+import { withLoadedQuestion } from '../quiz/topic-quiz.ts'
 import { RUN_MODE, showFoundRun } from '../sandbox/sandbox-state.ts'
 import type { AppMessageOf, UpdateResult } from './app-message.ts'
 import {
@@ -50,7 +50,7 @@ export const onEventsRecorded = (model: AppModel, { events, progress, notice }: 
 }
 
 export const onQuizQuestionLoaded = (model: AppModel, { source, item }: AppMessageOf<'question-loaded'>): AppModel =>
-  updateScreen(model, 'quiz', state => onQuestionLoaded(state, source, item, model.progress))
+  updateScreen(model, 'quiz', state => withLoadedQuestion(state, source, item, model.progress))
 
 /** Shows the latest results of the sandbox's seed sweep, unless the learner has closed the sweep. */
 export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-progress'>): AppModel =>

@@ -1,7 +1,7 @@
 import { editState } from '../edit-state.ts'
-import { isTextView } from '../exercise/exercise-state.ts'
+import { isTextMode } from '../exercise/exercise-state.ts'
 import { endsMainPathOrLesson } from '../lesson/lesson-state.ts'
-import { pauseLabIfPlaying } from '../stage/running-lab.ts'
+import { pauseLabIfPlaying } from '../stage/stage-run.ts'
 import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /** Whether the screen's own key handler gets the escape key. If not, escape calls `goBack`. */
@@ -9,7 +9,7 @@ export const handlesEscape = (screen: AppScreen): boolean => {
   switch (screen.kind) {
     case 'exercise':
       // With the starter code, an exercise opens on its instructions, so there is no earlier view to return to.
-      return isTextView(screen.state) && !(screen.state.view === 'task' && screen.state.attempt.isStarter)
+      return isTextMode(screen.state) && !(screen.state.mode === 'task' && screen.state.attempt.isStarter)
     case 'incident':
       return screen.state.step.kind !== 'evidence' && screen.state.step.kind !== 'debrief-cause'
     // These two decide for themselves whether to close something first, or to return `leaves: 'back'`.

@@ -1,6 +1,6 @@
 import { keyActionOf } from '../keymap.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
-import { CERTAINTY_KEYS } from '../quiz/question.ts'
+import { CERTAINTY_KEYS } from '../quiz/answer-input.ts'
 import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from '../quiz/quiz-keys.ts'
 import type { QuizState } from '../quiz/quiz-state.ts'
 import { selectionsByLetter } from '../sandbox/sandbox-state.ts'
@@ -26,7 +26,7 @@ export const isKeyBound = (model: AppModel, id: string): boolean => {
     const { task } = screen.state
     return task.kind === 'questions'
       ? isCertaintyOrMinusKey(task.quiz, id)
-      : currentPageOf(screen.state).keys.includes(id)
+      : currentPageOf(screen.state).offeredKeys.includes(id)
   }
   if (screen.kind !== 'sandbox') return false
   const { running, mode } = screen.state

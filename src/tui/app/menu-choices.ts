@@ -6,7 +6,7 @@ import { startComparison } from '../atlas/atlas-state.ts'
 import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
 import { MOVE_ON_ENTRY } from '../home/going-deeper.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
-import { puzzleEntries } from '../home/puzzles.ts'
+import { puzzleMenuEntries } from '../home/puzzles.ts'
 import { pressLessonLabKey } from '../lesson/lesson-keys.ts'
 import { pressSandboxLabKey } from '../sandbox/sandbox-keys.ts'
 import type { UpdateResult } from './app-message.ts'
@@ -97,7 +97,7 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
   if (value === 'today') return [openIncident(model, localDateOf(model.nowMs)), []]
   if (value === 'sandbox') return [pushScreen(model, { kind: 'labs', highlighted: model.labs[0]?.name ?? '' }), []]
   if (value === 'puzzles')
-    return [pushScreen(model, { kind: 'puzzles', highlighted: puzzleEntries(model)[0]?.value ?? '' }), []]
+    return [pushScreen(model, { kind: 'puzzles', highlighted: puzzleMenuEntries(model)[0]?.value ?? '' }), []]
   if (value === 'exercises')
     return [pushScreen(model, { kind: 'exercises', highlighted: initiallyHighlightedExerciseId(model) }), []]
   if (value === 'gallery')

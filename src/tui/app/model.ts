@@ -11,11 +11,11 @@ import type { LessonState } from '../lesson/lesson-state.ts'
 import type { TopicQuiz } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { RouteOverviewState } from '../route/route-overview.ts'
-import type { FindingSearchTask } from '../sandbox/finding-search.ts'
+import type { FindingSearchJob } from '../sandbox/finding-search.ts'
 import type { SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { isTooSmall } from '../screen/layout.ts'
-import type { RunningLab } from '../stage/running-lab.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import type { WorkshopRole, WorkshopState } from '../workshop/workshop.ts'
 
 /** The state of each screen that is not a menu. */
@@ -152,13 +152,13 @@ export const underlyingScreenOf = ({ screens }: AppModel): UnderlyingScreen => {
   const screen = screens.at(-2) ?? HOME_SCREEN
   return {
     lesson: screen.kind === 'lesson' ? screen.state : null,
-    lab: stagedRunOf(screen)?.session.lab,
+    lab: currentStageRun(screen)?.session.lab,
     scopes: keyScopesOf(screen),
   }
 }
 
 /** The run on the stage of a lesson or a sandbox. Undefined for any other screen. */
-export const stagedRunOf = (screen: AppScreen): RunningLab | undefined =>
+export const currentStageRun = (screen: AppScreen): StageRun | undefined =>
   screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
 
 /**
@@ -170,16 +170,16 @@ export const stagedRunOf = (screen: AppScreen): RunningLab | undefined =>
  * The work restarts whenever an update replaces the `task` object (compared with `===`).
  */
 export type BackgroundWork =
-  | { readonly kind: 'judge'; readonly task: JudgingSetup }
-  | { readonly kind: 'sweep'; readonly task: SeedSweep }
-  | { readonly kind: 'search'; readonly task: FindingSearchTask }
+  | { readonly kind: 'judge'; readonly job: JudgingSetup }
+  | { readonly kind: 'sweep'; readonly job: SeedSweep }
+  | { readonly kind: 'search'; readonly job: FindingSearchJob }
 
 const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
-  if (screen.kind === 'exercise') return [{ kind: 'judge', task: screen.state.judgingSetup }]
+  if (screen.kind === 'exercise') return [{ kind: 'judge', job: screen.state.judgingSetup }]
   if (screen.kind !== 'sandbox') return []
   const { mode } = screen.state
-  if (mode.kind === 'sweep') return [{ kind: 'sweep', task: mode.sweep }]
-  return mode.kind === 'search' ? [mode] : []
+  if (mode.kind === 'sweep') return [{ kind: 'sweep', job: mode.sweep }]
+  return mode.kind === 'search' ? [{ kind: 'search', job: mode.task }] : []
 }
 
 /**
@@ -198,5 +198,5 @@ export const isScreenPlaying = (model: AppModel): boolean => {
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
   if (screen.kind === 'quiz') return screen.state.predictionPage?.running.playing ?? false
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)
-  return stagedRunOf(screen)?.playing ?? false
+  return currentStageRun(screen)?.playing ?? false
 }

@@ -26,7 +26,7 @@ export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null =>
   if (screen.kind === 'exercise') {
     const to = nextExerciseTabDestination(screen.state, model)
     if (to !== null) {
-      const state = { ...screen.state, view: to.view, panelGroupIndex: to.panelGroupIndex }
+      const state = { ...screen.state, mode: to.mode, panelGroupIndex: to.panelGroupIndex }
       return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
     }
   }

@@ -1,4 +1,4 @@
-import type { QuestionSource, QuizTopic } from '../../course/quiz/quiz-topic.ts'
+import type { QuestionRef, QuizTopic } from '../../course/quiz/quiz-topic.ts'
 import { describeReviewStatus, pickReviewQuestions } from '../../course/review/due.ts'
 import { runPresetExperiments } from '../atlas/atlas-state.ts'
 import { initialIncidentState, isIncidentSolved } from '../incident/incident-state.ts'
@@ -47,7 +47,7 @@ const showQuiz = (model: AppModel, state: TopicQuiz): UpdateResult => {
  * Opens a quiz on the topic. If `sources` is given, a new quiz of those questions starts. Otherwise the topic supplies
  * the questions, and an unfinished quiz is resumed.
  */
-export const openQuiz = (model: AppModel, topic: QuizTopic, sources?: readonly QuestionSource[]): UpdateResult =>
+export const openQuiz = (model: AppModel, topic: QuizTopic, sources?: readonly QuestionRef[]): UpdateResult =>
   showQuiz(
     model,
     sources

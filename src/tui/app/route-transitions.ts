@@ -1,9 +1,9 @@
-import { routeTopic } from '../../course/quiz/quiz-topic.ts'
-import { findRoute, type Route, type RoutePage, routePageIndex, routePages } from '../../course/route/route.ts'
-import { pageToResume, routeStatus } from '../../course/route/route-progress.ts'
+import { topicOfRoute } from '../../course/quiz/quiz-topic.ts'
+import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePage } from '../../course/route/route.ts'
+import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
-import { routeEndEntries } from '../route/route-entries.ts'
+import { menuEntriesAtRouteEnd } from '../route/route-entries.ts'
 import { hasRouteSummary, type RouteOverviewState, routeOverviewWindow } from '../route/route-overview.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import type { UpdateResult } from './app-message.ts'
@@ -20,12 +20,14 @@ export const openRoutePageEffect = (
  * top of that menu.
  */
 const openRouteEnd = (model: AppModel, route: Route): UpdateResult => {
-  const highlighted = routeEndEntries(model, route.id)[0]?.value ?? ''
+  const highlighted = menuEntriesAtRouteEnd(model, route.id)[0]?.value ?? ''
   const end = pushScreen(
     { ...model, lastLesson: null, screens: [HOME_SCREEN] },
     { kind: 'route-end', route: route.id, highlighted },
   )
-  return routeStatus(route, model.progress) === 'finished' ? [end, []] : openQuiz(end, routeTopic(route, model.course))
+  return statusOfRoute(route, model.progress) === 'finished'
+    ? [end, []]
+    : openQuiz(end, topicOfRoute(route, model.course))
 }
 
 const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['part']): UpdateResult => [
@@ -44,7 +46,7 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): U
   if (route === undefined) return [model, []]
   if (startPage === undefined && model.lastLesson?.lesson.route === id)
     return [pushScreen(model, { kind: 'lesson', state: model.lastLesson }), []]
-  if (startPage === undefined && routeStatus(route, model.progress) === 'new')
+  if (startPage === undefined && statusOfRoute(route, model.progress) === 'new')
     return openOverview(model, route, 'introduction')
   const page = startPage ?? pageToResume(route, model.progress)
   return page === null ? openRouteEnd(model, route) : [model, [openRoutePageEffect(route, page)]]
@@ -57,7 +59,7 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): U
  */
 export const leaveRouteStop = (model: AppModel, route: Route, state: LessonState, direction: 1 | -1): UpdateResult => {
   const page =
-    routePages(route)[routePageIndex(route, { lesson: state.lesson.id, page: currentPageOf(state).id }) + direction]
+    pagesOfRoute(route)[pageIndexInRoute(route, { lesson: state.lesson.id, page: currentPageOf(state).id }) + direction]
   if (page !== undefined) return [model, [openRoutePageEffect(route, page)]]
   if (direction === -1) return [model, []]
   return hasRouteSummary(route)
@@ -74,24 +76,24 @@ export const onRouteOverviewKey = (
   const { route, part } = state
   if (action === 'next')
     return part === 'introduction'
-      ? openRoute(popScreen(model), route.id, routePages(route)[0])
+      ? openRoute(popScreen(model), route.id, pagesOfRoute(route)[0])
       : openRouteEnd(model, route)
-  if (id === 'backspace' && part === 'summary') return openRoute(popScreen(model), route.id, routePages(route).at(-1))
+  if (id === 'backspace' && part === 'summary') return openRoute(popScreen(model), route.id, pagesOfRoute(route).at(-1))
   const scrolledRows = routeOverviewWindow(state, model).topAfter(id)
   return [replaceCurrentScreen(model, { kind: 'route-overview', state: { ...state, scrolledRows } }), []]
 }
 
 /**
- * Acts on the entry that was chosen in the menu at the end of a route (see `routeEndEntries`). `value` names the kind
- * of destination, followed by an id where one is needed. Examples are `quiz` and `lesson <id>`.
+ * Acts on the entry that was chosen in the menu at the end of a route (see `menuEntriesAtRouteEnd`). `value` names the
+ * kind of destination, followed by an id where one is needed. Examples are `quiz` and `lesson <id>`.
  */
 export const onRouteEndChoice = (model: AppModel, routeId: string, value: string): UpdateResult => {
   const route = findRoute(model.course, routeId)
   const [kind, name = ''] = value.split(' ')
   const home: AppModel = { ...model, screens: [HOME_SCREEN] }
   if (route === undefined || kind === 'home') return [home, []]
-  if (kind === 'quiz') return openQuiz(model, routeTopic(route, model.course))
-  if (kind === 'again') return openRoute(home, routeId, routePages(route)[0])
+  if (kind === 'quiz') return openQuiz(model, topicOfRoute(route, model.course))
+  if (kind === 'again') return openRoute(home, routeId, pagesOfRoute(route)[0])
   if (kind === 'route') return openRoute(home, name)
   if (kind === 'track') return [{ ...model, screens: [{ kind: 'home', highlighted: value, expandedTrack: name }] }, []]
   return kind === 'lesson'

@@ -5,7 +5,7 @@ import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup
 import type { SeedSweep, SeedSweepResults } from '../../lab/sweep/lab-runs.ts'
 import type { Settings } from '../../progress/settings.ts'
 import { keyActionOf } from '../keymap.ts'
-import type { FindingSearchProgress, FindingSearchTask } from '../sandbox/finding-search.ts'
+import type { FindingSearchJob, FindingSearchProgress } from '../sandbox/finding-search.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { noticeAfterCopy } from '../share/copy-notice.ts'
 import { InkInput } from '../terminal/ink-input.ts'
@@ -39,7 +39,7 @@ export interface AppPorts {
    * Searches for a run that shows `task.finding`, and repeatedly yields its progress. It first varies the seed of the
    * sandbox's current run, and then tries combinations of faults.
    */
-  searchForFinding(task: FindingSearchTask, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
+  searchForFinding(task: FindingSearchJob, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
   /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
   /** Performs an effect that has no method above, such as loading a lesson, and returns the resulting message. */
@@ -93,7 +93,7 @@ export const runApp = (
   let model = initialModel
   let tickTimer: NodeJS.Timeout | undefined
   let lastTickMs = 0
-  let work: { task?: BackgroundWork['task'] | undefined; stop: AbortController } = { stop: new AbortController() }
+  let work: { task?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let queue = Promise.resolve()
   const typeAheadGuard = new TypeAheadGuard()
   const crash = (error: unknown): void => terminal.crash(error)
@@ -153,20 +153,19 @@ export const runApp = (
       .catch(crash)
   const syncBackgroundWork = async (): Promise<void> => {
     const wanted = backgroundWork(model)
-    if (wanted?.task === work.task) return
+    if (wanted?.job === work.task) return
     work.stop.abort()
-    work = { task: wanted?.task, stop: new AbortController() }
+    work = { task: wanted?.job, stop: new AbortController() }
     if (wanted === undefined) return
-    const { kind, task } = wanted
+    const { kind, job } = wanted
     const { signal } = work.stop
     if (kind === 'judge')
-      return ports.judge(task, signal, attempt => dispatch({ type: 'judging-progress', judgingSetup: task, attempt }))
+      return ports.judge(job, signal, attempt => dispatch({ type: 'judging-progress', judgingSetup: job, attempt }))
     if (kind === 'search') {
-      for await (const soFar of ports.searchForFinding(task, signal))
+      for await (const soFar of ports.searchForFinding(job, signal))
         if (!signal.aborted) dispatch({ type: 'search-progress', soFar })
     } else
-      for await (const runs of ports.sweep(task, signal))
-        if (!signal.aborted) dispatch({ type: 'sweep-progress', runs })
+      for await (const runs of ports.sweep(job, signal)) if (!signal.aborted) dispatch({ type: 'sweep-progress', runs })
   }
   const syncTickTimer = (): void => {
     if (!isScreenPlaying(model)) {

@@ -1,4 +1,4 @@
-import { type AppModel, currentScreen, isScreenPlaying, stagedRunOf } from './model.ts'
+import { type AppModel, currentScreen, currentStageRun, isScreenPlaying } from './model.ts'
 
 /**
  * What `proseIdOf` returns while the prose pane shows a puzzle's explanation. It is a fixed, arbitrary string, so that
@@ -15,7 +15,7 @@ const proseIdOf = (model: AppModel): string => {
   const screen = currentScreen(model)
   const { kind } = screen
   if (kind === 'quiz')
-    return `${kind} ${screen.state.questionIndex} ${screen.state.source === null} ${!screen.state.predictionPage}`
+    return `${kind} ${screen.state.questionIndex} ${screen.state.currentRef === null} ${!screen.state.predictionPage}`
   if (kind === 'exercise')
     return `${model.screens.length} ${kind} ${screen.state.attempt.version} ${screen.state.tipIndex} ${screen.state.playback === null}`
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
@@ -28,7 +28,7 @@ const proseIdOf = (model: AppModel): string => {
   return `${model.screens.length} ${kind} ${page} ${step}`
 }
 
-const sessionOf = (model: AppModel): unknown => stagedRunOf(currentScreen(model))?.session
+const sessionOf = (model: AppModel): unknown => currentStageRun(currentScreen(model))?.session
 
 const isSweeping = ({ screens }: AppModel): boolean =>
   screens.some(screen => screen.kind === 'sandbox' && screen.state.mode.kind === 'sweep')

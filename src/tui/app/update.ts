@@ -42,11 +42,11 @@ import {
   type AppScreen,
   type AppScreenOf,
   currentScreen,
+  currentStageRun,
   keyScopesOf,
   popScreen,
   pushScreen,
   replaceCurrentScreen,
-  stagedRunOf,
   underlyingScreenOf,
 } from './model.ts'
 import { onTabKey } from './on-tab.ts'
@@ -152,12 +152,12 @@ const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: Key)
   if (action === 'quit' && !closesBanner) return [model, [{ type: 'quit' }]]
   if (isTooSmall(model.size)) return [model, []]
   if (model.sharedRunCode !== null) {
-    const views = screen.kind === 'lesson' ? currentPageOf(screen.state).views : []
+    const views = screen.kind === 'lesson' ? currentPageOf(screen.state).showList : []
     const {
       state: sharedRunCode,
       notice = null,
       effects = [],
-    } = onShareKey(model.sharedRunCode, key.id, stagedRunOf(screen)?.session.lab, views)
+    } = onShareKey(model.sharedRunCode, key.id, currentStageRun(screen)?.session.lab, views)
     return [{ ...model, sharedRunCode, notice }, effects]
   }
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]

@@ -1,7 +1,7 @@
 import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { openDemo, type SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import type { AtlasSystemScreenState, CompareWithMenu, ComparisonState } from './atlas-state.ts'
 import { type PresetExperiments, runNextPresetExperiments, runPresetExperiments, systemPagesOf } from './atlas-state.ts'
 
@@ -43,7 +43,7 @@ export const onAtlasSystemKey = (
   state: AtlasSystemScreenState,
   key: PressedKey,
   { atlas }: ScreenContext,
-): Transition<AtlasSystemScreenState, OpenedScreen> => {
+): ScreenTransition<AtlasSystemScreenState, OpenedScreen> => {
   const { experiments, page } = state
   if (key.id === 'space') return { state, opens: { kind: 'sandbox', state: openExperiment(experiments) } }
   if (key.id === 'c')
@@ -64,7 +64,7 @@ export const onAtlasSystemKey = (
 export const onComparisonKey = (
   { leftAndRight, row }: ComparisonState,
   key: PressedKey,
-): Transition<ComparisonState> => {
+): ScreenTransition<ComparisonState> => {
   const [left, right] = leftAndRight
   if (key.id === '1') return { state: { row, leftAndRight: [runNextPresetExperiments(left), right] } }
   if (key.id === '2') return { state: { row, leftAndRight: [left, runNextPresetExperiments(right)] } }

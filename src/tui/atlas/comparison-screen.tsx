@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { type ExperimentRow, formatExperimentResponse } from '../../course/atlas/experiment.ts'
 import { blankLine, fitToWidth, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { StyledText } from '../prose/styled-text.tsx'
-import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
@@ -65,7 +65,7 @@ const drawComparison = ({ leftAndRight, row }: ComparisonState, { size, theme }:
 }
 
 /** Compares two systems under the same partition. */
-export const ComparisonScreen = ({ context, state }: ViewProps<ComparisonState>): ReactNode => (
+export const ComparisonScreen = ({ context, state }: ScreenComponentProps<ComparisonState>): ReactNode => (
   <Screen
     context={context}
     title="The same cut"

@@ -1,7 +1,7 @@
 import { type AtlasExperiment, type ExperimentRow, formatExperimentResponse } from '../../course/atlas/experiment.ts'
-import type { Line, Span } from '../line.ts'
+import type { Line, TextSpan } from '../line.ts'
 import { drawMap } from '../stage/map.ts'
-import { mapOfRun } from '../stage/map-of-run.ts'
+import { buildMapViewOfRun } from '../stage/map-of-run.ts'
 import type { Theme } from '../theme.ts'
 
 const PHASE_COLUMNS = 7
@@ -21,7 +21,7 @@ export const experimentRequestCell = (
   { text: request.padEnd(REQUEST_CELL_COLUMNS - PHASE_COLUMNS) },
 ]
 
-export const experimentResultCell = (result: ExperimentRow): Span => ({
+export const experimentResultCell = (result: ExperimentRow): TextSpan => ({
   text: formatExperimentResponse(result),
   style: result.style,
 })
@@ -37,7 +37,7 @@ export const drawExperimentMap = (
   const sessionAtResult = session.seek({ us: results[resultIndex]?.atUs ?? session.nowUs })
   return drawMap(
     {
-      ...mapOfRun({
+      ...buildMapViewOfRun({
         session: sessionAtResult,
         playing: false,
         showsBackgroundTraffic: false,

@@ -12,7 +12,7 @@ import { type Block, paragraphBlock } from '../../course/lesson/prose.ts'
 import { alignLeftAndRight, type Line, line } from '../line.ts'
 import { Prose } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
-import type { ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Panel } from '../stage/panel.ts'
@@ -123,7 +123,7 @@ const panelsOf = (
  * The atlas screen for a real system. It shows what the system's documentation says, beside the system's simulated
  * behaviour.
  */
-export const AtlasSystemScreen = ({ context, state }: ViewProps<AtlasSystemScreenState>): ReactNode => {
+export const AtlasSystemScreen = ({ context, state }: ScreenComponentProps<AtlasSystemScreenState>): ReactNode => {
   const { system, preset } = state.experiments
   const pages = systemPagesOf(system)
   const page = pages[state.page] ?? 'duringPartition'

@@ -1,22 +1,22 @@
 import { dirname } from 'node:path'
-import { nextProjectStage } from '../../course/exercises/exercise.ts'
+import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
 import { withKeyPressFault } from '../../exercise/run/scenario.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import { applyPlaybackAction, type Playback, pausePlayback } from '../stage/playback.ts'
 import {
   currentExerciseTips,
   type ExerciseState,
   hasPassedExercise,
-  isTextView,
+  isTextMode,
   startReplay,
 } from './exercise-state.ts'
 import { isAtReplayEnd, jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
-import { textViewLines } from './text-views.ts'
+import { textModeLines } from './text-modes.ts'
 
-export interface ExerciseTransition extends Transition<ExerciseState> {
+export interface ExerciseTransition extends ScreenTransition<ExerciseState> {
   /**
    * Whether to open the next lesson or exercise in a workshop's plan. It has no effect unless the learner is following
    * such a plan.
@@ -24,14 +24,14 @@ export interface ExerciseTransition extends Transition<ExerciseState> {
   readonly advancesInPlan?: boolean
 }
 
-const showView = (state: ExerciseState, view: ExerciseState['view']): ExerciseTransition => ({
-  state: { ...state, view, panelGroupIndex: 0, scrolledRows: 0 },
+const showView = (state: ExerciseState, mode: ExerciseState['mode']): ExerciseTransition => ({
+  state: { ...state, mode, panelGroupIndex: 0, scrolledRows: 0 },
   focus: 'prose',
 })
 
 /** Opens the next exercise of a project (a series of exercises on one file). Undefined if there is none. */
 const openNextExerciseOfProject = (state: ExerciseState, { course }: ScreenContext): ExerciseTransition | undefined => {
-  const next = nextProjectStage(course.exercises, state.judgingSetup.exercise.id)
+  const next = nextExerciseInProject(course.exercises, state.judgingSetup.exercise.id)
   return next && { state, effects: [{ type: 'open-exercise', id: next.id, folder: dirname(state.judgingSetup.file) }] }
 }
 
@@ -42,19 +42,19 @@ const resetNotice = ({ judgingSetup }: ExerciseState): string =>
 
 const onTextViewKey = (state: ExerciseState, { action }: PressedKey, context: ScreenContext): ExerciseTransition => {
   const { rows } = layoutOf(context.size)
-  const maxScroll = Math.max(0, textViewLines(state, context).length - rows)
-  const leave: ExerciseTransition = { ...showView(state, 'run'), focus: state.view === 'step' ? 'stage' : 'prose' }
+  const maxScroll = Math.max(0, textModeLines(state, context).length - rows)
+  const leave: ExerciseTransition = { ...showView(state, 'run'), focus: state.mode === 'step' ? 'stage' : 'prose' }
   const scrollBy = (by: number): ExerciseTransition => ({
     state: { ...state, scrolledRows: Math.max(0, Math.min(maxScroll, state.scrolledRows + by)) },
   })
   if (action === 'up' || action === 'down') return scrollBy(action === 'up' ? -1 : 1)
   if (action === 'leave' || action === 'previous') return leave
-  if (state.view === 'step' && state.playback !== null && (action === 'left' || action === 'right'))
+  if (state.mode === 'step' && state.playback !== null && (action === 'left' || action === 'right'))
     return { state: { ...state, scrolledRows: 0, playback: applyPlaybackAction(replayDriver, state.playback, action) } }
-  if (state.view === 'step' && action === 'inspect-step') return leave
+  if (state.mode === 'step' && action === 'inspect-step') return leave
   if (action !== 'next' && action !== 'toggle-playback') return { state }
   if (state.scrolledRows < maxScroll) return scrollBy(rows - 2)
-  return state.view === 'solution'
+  return state.mode === 'solution'
     ? (openNextExerciseOfProject(state, context) ?? { state, leaves: 'back', advancesInPlan: true })
     : leave
 }
@@ -93,18 +93,18 @@ const onReplayKey = (
 /** Handles a key in an exercise. `restart` resets the learner's file, but only if it is pressed twice in a row. */
 export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: ScreenContext): ExerciseTransition => {
   const state = { ...before, awaitsResetConfirmation: false }
-  const { judgingSetup, attempt, playback, view, tipIndex } = state
+  const { judgingSetup, attempt, playback, mode, tipIndex } = state
   switch (key.action) {
     case 'edit':
       return { state, effects: [{ type: 'edit-exercise', judgingSetup }] }
     case 'show-task':
-      return showView(state, view === 'task' ? 'run' : 'task')
+      return showView(state, mode === 'task' ? 'run' : 'task')
     case 'tip': {
       const next = tipIndex === null ? 0 : tipIndex + 1
       return showView({ ...state, tipIndex: next < currentExerciseTips(state).length ? next : null }, 'run')
     }
     case 'show-solution':
-      if (hasPassedExercise(state, context.progress)) return showView(state, view === 'solution' ? 'run' : 'solution')
+      if (hasPassedExercise(state, context.progress)) return showView(state, mode === 'solution' ? 'run' : 'solution')
       return { state, notice: 'Our solution opens once yours passes. Press t for a tip.' }
     case 'restart':
       if (before.awaitsResetConfirmation) return { state, effects: [{ type: 'reset-exercise', judgingSetup }] }
@@ -112,7 +112,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'next-part':
       return openNextExerciseOfProject(state, context) ?? { state, advancesInPlan: true }
   }
-  if (isTextView(state)) return onTextViewKey(state, key, context)
+  if (isTextMode(state)) return onTextViewKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return showView(state, 'solution')
   return playback === null ? { state } : onReplayKey(state, playback, key)
 }

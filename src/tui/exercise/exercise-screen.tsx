@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react'
-import { nextProjectStage } from '../../course/exercises/exercise.ts'
-import { nextStepAfter } from '../home/going-deeper.ts'
+import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
+import { nextActivityAfter } from '../home/going-deeper.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { lessonBeforeExercise, shortNextLabel } from '../workshop/plan-order.ts'
 import { drawExerciseStage, nextExerciseTabDestination } from './exercise-stage.ts'
-import { type ExerciseState, hasPassedExercise, isTextView } from './exercise-state.ts'
-import { textViewLines } from './text-views.ts'
+import { type ExerciseState, hasPassedExercise, isTextMode } from './exercise-state.ts'
+import { textModeLines } from './text-modes.ts'
 import { VerdictProse } from './verdict-prose.tsx'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
@@ -25,7 +25,7 @@ const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
 /** The footer label for the next lesson or exercise of a workshop's plan, or null if there is none. */
 const nextInPlanLabel = (context: ScreenContext, exercise: string): string | null => {
   const lesson = lessonBeforeExercise(context, exercise)
-  const following = lesson === undefined ? null : nextStepAfter(context, lesson, exercise)
+  const following = lesson === undefined ? null : nextActivityAfter(context, lesson, exercise)
   return following === null ? null : shortNextLabel(context, following)
 }
 
@@ -33,32 +33,32 @@ const nextInPlanLabel = (context: ScreenContext, exercise: string): string | nul
  * The screen of a coding exercise. It shows either the verdict beside a replay, or a full-width text such as the
  * instructions.
  */
-export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): ReactNode => {
-  const { judgingSetup, attempt, playback, view, scrolledRows, undoStack } = state
+export const ExerciseScreen = ({ context, state }: ScreenComponentProps<ExerciseState>): ReactNode => {
+  const { judgingSetup, attempt, playback, mode, scrolledRows, undoStack } = state
   const { id, title, keys } = judgingSetup.exercise
   const { exercises } = context.course
   const { rows, isWide } = layoutOf(context.size)
   const common = {
     context,
-    title: sanitizeLine(view === 'solution' ? `${title}: our solution` : title),
+    title: sanitizeLine(mode === 'solution' ? `${title}: our solution` : title),
     indicator: (
       <StyledText style="dim">{`exercise ${exercises.findIndex(exercise => exercise.id === id) + 1} of ${exercises.length}`}</StyledText>
     ),
   }
-  const continuesProject = nextProjectStage(exercises, id) !== undefined
+  const continuesProject = nextExerciseInProject(exercises, id) !== undefined
   const nextLabel = continuesProject ? 'next stage' : nextInPlanLabel(context, id)
   // The next exercise of a series is offered only once this one is passed. The next item in a workshop's plan is
   // offered even without a pass, because the class moves on together.
   const canAdvance = continuesProject ? hasPassedExercise(state, context.progress) : nextLabel !== null
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
-  if (isTextView(state)) {
-    const lines = textViewLines(state, context)
+  if (isTextMode(state)) {
+    const lines = textModeLines(state, context)
     const next =
       scrolledRows + rows < lines.length
         ? 'read on'
-        : view === 'task'
+        : mode === 'task'
           ? 'watch it run'
-          : view === 'solution' && nextLabel !== null
+          : mode === 'solution' && nextLabel !== null
             ? nextLabel
             : 'done'
     return (
@@ -67,7 +67,7 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
         fullWidth={lines.slice(scrolledRows, scrolledRows + rows)}
         keys={[...hint('enter', next), ...hint('e', 'edit'), ...advanceHints]}
         commonKeyHints={[
-          ...hint('← →', 'step', view === 'step'),
+          ...hint('← →', 'step', mode === 'step'),
           ...hint('↑ ↓', 'scroll', lines.length > rows),
           ...LAST_KEYS,
         ]}
@@ -80,7 +80,7 @@ export const ExerciseScreen = ({ context, state }: ViewProps<ExerciseState>): Re
   return (
     <Screen
       {...common}
-      {...(view === 'timeline' && hasRun ? { fullWidth: stage } : { stage })}
+      {...(mode === 'timeline' && hasRun ? { fullWidth: stage } : { stage })}
       screenReaderGetsFullStage
       prose={<VerdictProse state={state} isRoomy={isWide} />}
       keys={[

@@ -12,11 +12,11 @@ import type { Playback } from '../stage/playback.ts'
 import { drawStack, stackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { codePanel } from './code-panel.ts'
-import { type ExerciseState, isTextView } from './exercise-state.ts'
+import { type ExerciseState, isTextMode } from './exercise-state.ts'
 import { inspectedListPanel } from './list-panel.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 import { replayStoryPanel } from './replay-story.ts'
-import { lanesOfReplay, mapOfReplay } from './replay-views.ts'
+import { buildMapViewOfReplay, sequenceDiagramOfReplay } from './replay-views.ts'
 import { hasStateToShow, machineStatePanel } from './state-panel.ts'
 
 const MIN_STORY_ROWS = 4
@@ -94,7 +94,7 @@ const statePanelGroupsOf = (
   return (panel ? (['list', ...others] as const) : others).map(kind => [kind])
 }
 
-interface ExerciseTabDestination extends Pick<ExerciseState, 'view' | 'panelGroupIndex'> {
+interface ExerciseTabDestination extends Pick<ExerciseState, 'mode' | 'panelGroupIndex'> {
   readonly focus: Pane
   /** What the footer calls this destination. */
   readonly label: string
@@ -108,20 +108,20 @@ export const nextExerciseTabDestination = (
   state: ExerciseState,
   { size, focus }: Pick<ScreenContext, 'size' | 'focus'>,
 ): ExerciseTabDestination | null => {
-  if (state.playback === null || isTextView(state)) return null
+  if (state.playback === null || isTextMode(state)) return null
   const { exercise } = state.judgingSetup
   const layout = layoutOf(size)
   const groups = statePanelGroupsOf(exercise, state.playback.replay, layout)
   const labelOf = (kind: StatePanelKind): string => (kind === 'list' ? exercise.panel!.title : kind)
-  const run = { view: 'run', panelGroupIndex: 0, focus: 'stage' } as const
+  const run = { mode: 'run', panelGroupIndex: 0, focus: 'stage' } as const
   if (!layout.isSideBySide && focus === 'prose') return { ...run, label: 'picture' }
-  if (state.view === 'timeline')
+  if (state.mode === 'timeline')
     return layout.isSideBySide ? { ...run, label: labelOf(groups[0]![0]!) } : { ...run, focus: 'prose', label: 'words' }
   const panelGroupIndex = state.panelGroupIndex + 1
   // From one group to the next only the lower panel changes, so the label names that one.
   const newPanel = groups[panelGroupIndex]?.at(-1)
   return newPanel === undefined
-    ? { ...run, view: 'timeline', label: 'timeline' }
+    ? { ...run, mode: 'timeline', label: 'timeline' }
     : { ...run, panelGroupIndex, label: labelOf(newPanel) }
 }
 
@@ -135,7 +135,8 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   const isMapOnly = theme.screenReader && playback.playing
   const visible: readonly StatePanelKind[] = isMapOnly ? ['map'] : (groups[state.panelGroupIndex] ?? groups.at(-1)!)
   const statePanels = visible.map((kind): Panel => {
-    if (kind === 'map') return replayMap(mapOfReplay(exercise, playback), layout, isWide && visible.length === 1)
+    if (kind === 'map')
+      return replayMap(buildMapViewOfReplay(exercise, playback), layout, isWide && visible.length === 1)
     if (kind === 'list') return { ...inspectedListPanel(exercise, exercise.panel!, playback), allocationOrder: 1 }
     return { ...machineStatePanel(exercise, playback, Math.min(10, Math.floor(0.45 * rows))), allocationOrder: 1 }
   })
@@ -162,9 +163,9 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
       ? [codePanel(text, codeError.line, { default: 9, max: layout.rows }, theme)]
       : []
   }
-  if (state.view !== 'timeline') return runPanels(state, playback, layout, theme)
+  if (state.mode !== 'timeline') return runPanels(state, playback, layout, theme)
   const rows = { min: MIN_STORY_ROWS, max: MIN_STORY_ROWS }
-  return [replayStoryPanel(state, playback, lanesOfReplay(exercise, playback.replay), rows)]
+  return [replayStoryPanel(state, playback, sequenceDiagramOfReplay(exercise, playback.replay), rows)]
 }
 
 /**
@@ -173,6 +174,6 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
  */
 export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenContext): Line[] => {
   const layout = layoutOf(size)
-  const width = state.view === 'timeline' && state.playback !== null ? size.columns - 2 : layout.stageColumns
+  const width = state.mode === 'timeline' && state.playback !== null ? size.columns - 2 : layout.stageColumns
   return drawStack(panelsOf(state, layout, theme), width, layout.rows, theme)
 }

@@ -17,10 +17,10 @@ export interface ExerciseState {
    * - `timeline`: the replay as a sequence diagram.
    * - `step`: the details of the replay's current step.
    */
-  readonly view: 'task' | 'run' | 'timeline' | 'step' | 'solution'
+  readonly mode: 'task' | 'run' | 'timeline' | 'step' | 'solution'
   /** Which group of `statePanelGroupsOf` the `run` view shows. */
   readonly panelGroupIndex: number
-  /** The first visible row, in the views that show a full-width text (see `isTextView`). */
+  /** The first visible row, in the views that show a full-width text (see `isTextMode`). */
   readonly scrolledRows: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
   readonly playback: Playback<ReplayCursor> | null
@@ -45,7 +45,7 @@ export interface ExerciseState {
 export const startExercise = (judgingSetup: JudgingSetup, inheritsPreviousFile: boolean): ExerciseState => ({
   judgingSetup,
   attempt: { version: 0, text: '', isStarter: true, verdict: PENDING_VERDICT },
-  view: 'task',
+  mode: 'task',
   panelGroupIndex: 0,
   scrolledRows: 0,
   playback: null,
@@ -69,11 +69,11 @@ export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
   exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : (state.playback?.replay.rule ?? null))
 
 /** Whether the screen shows full-width text (the task, a replay step's details or the solution) instead of the run. */
-export const isTextView = ({ view }: ExerciseState): boolean =>
-  view === 'task' || view === 'step' || view === 'solution'
+export const isTextMode = ({ mode }: ExerciseState): boolean =>
+  mode === 'task' || mode === 'step' || mode === 'solution'
 
 export const isExerciseReplayPlaying = (state: ExerciseState): boolean =>
-  !isTextView(state) && state.playback?.playing === true
+  !isTextMode(state) && state.playback?.playing === true
 
 /**
  * Whether the judge tries at least as many runs as the exercise asks for. With the `--runs` flag, the judge may try
@@ -115,8 +115,8 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
 export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
   const judged = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
-  const switchesToRun = isNew && (!isUnedited(judged) || state.view === 'step')
-  const next: ExerciseState = switchesToRun ? { ...judged, view: 'run', panelGroupIndex: 0 } : judged
+  const switchesToRun = isNew && (!isUnedited(judged) || state.mode === 'step')
+  const next: ExerciseState = switchesToRun ? { ...judged, mode: 'run', panelGroupIndex: 0 } : judged
   // The judge may first report a violated rule, and only later find that the learner's code fails with an error. The
   // replay on the stage is then replaced.
   const hasNewError = attempt.verdict.codeError !== null && state.attempt.verdict.codeError === null

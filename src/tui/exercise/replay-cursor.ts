@@ -1,5 +1,5 @@
 import type { Replay } from '../../exercise/judge/verdict.ts'
-import type { ClusterState, RecordedEnvelope, ReplayStep } from '../../exercise/run/recording.ts'
+import type { ClusterState, RecordedMessage, ReplayStep } from '../../exercise/run/recording.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { type Playback, type PlaybackDriver, pausePlayback, startPlayback } from '../stage/playback.ts'
 
@@ -58,8 +58,8 @@ export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >
  * The messages that are in flight at the cursor's time, except lost ones. While the story is shortened to a summary
  * (`isFolded`), background traffic is left out too.
  */
-export const envelopesInFlight = ({ replay, nowUs, isFolded }: ReplayCursor): readonly RecordedEnvelope[] =>
-  replay.envelopes.filter(
+export const recordedMessagesInFlight = ({ replay, nowUs, isFolded }: ReplayCursor): readonly RecordedMessage[] =>
+  replay.messages.filter(
     ({ sentUs, arrivesUs, isHiddenInSummary }) =>
       sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(isFolded && isHiddenInSummary),
   )
@@ -91,7 +91,8 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
   storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
   showsBackgroundTraffic: () => false,
   fixedPaceUsPerS: () => 0,
-  latenciesUs: cursor => envelopesInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
+  latenciesUs: cursor =>
+    recordedMessagesInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
   advance: (cursor, { us, speedup }) => {
     const { replay, nowUs, isFolded } = cursor
     const position = positionAmongVisibleSteps(cursor)

@@ -1,6 +1,6 @@
 import type { Replay } from '../../exercise/judge/verdict.ts'
 import { type SummaryRow, summaryRowsOf } from '../../exercise/replay/summary-rows.ts'
-import { type ClusterState, formatReplayStep, type RecordedEnvelope } from '../../exercise/run/recording.ts'
+import { type ClusterState, formatReplayStep, type RecordedMessage } from '../../exercise/run/recording.ts'
 import { messageId, nodeId } from '../../kernel/ids.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
@@ -8,9 +8,9 @@ import { createStoryArrow, type StoryArrow } from '../../lab/story/arrows.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { line, takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import type { LanesView } from '../stage/lanes.ts'
 import type { Panel } from '../stage/panel.ts'
 import type { Playback } from '../stage/playback.ts'
+import type { SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { storyPanel } from '../stage/story-panel.ts'
 import { describeStory, type StoryView } from '../stage/story-rows.ts'
 import { wrapText } from '../wrap-text.ts'
@@ -36,7 +36,7 @@ const RESERVED_COLUMNS = 16
 const SCREEN_READER_BLOCK_LINES = 50
 
 /** A recorded message's arrow in the sequence diagram. Fields that a recording lacks get placeholder values. */
-const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedEnvelope, stepIndex: number): StoryArrow => {
+const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedMessage, stepIndex: number): StoryArrow => {
   const [from, to] = [nodeId(ends.from), nodeId(ends.to)]
   const info = { label, word: label, purpose: 'request', bytes: 0, costUs: 0 } as const
   return createStoryArrow(
@@ -157,7 +157,7 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
 export const replayStoryPanel = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,
-  lanes: LanesView | null,
+  lanes: SequenceDiagramView | null,
   rowLimits: { readonly min: number; readonly max: number },
 ): Panel => {
   const { replay, step, nowUs, isFolded, hasSteppedBack, playing } = playback

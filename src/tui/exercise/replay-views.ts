@@ -3,19 +3,19 @@ import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.
 import type { Replay } from '../../exercise/judge/verdict.ts'
 import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { computeLaneCuts, type LanesView } from '../stage/lanes.ts'
 import type { MapCut, MapMessage, MapView } from '../stage/map-view.ts'
 import { formatLinkDelay } from '../stage/network-of-run.ts'
+import { computeLaneCuts, type SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { exerciseCardLines } from './list-panel.ts'
-import { clusterStateAt, envelopesInFlight, latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
+import { clusterStateAt, latestVisibleStep, type ReplayCursor, recordedMessagesInFlight } from './replay-cursor.ts'
 
 /** Nothing on the map of a replay can be selected, so nothing has a shortcut letter either. */
 const NOT_SELECTABLE = { selected: false, letter: null }
 
 /** The machines that take part in a run: every server, and each client that sends or receives a message. */
-const participantsOf = memoizeLast((exercise: Exercise, { envelopes, steps }: Replay) => {
+const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: Replay) => {
   const active = new Set(
-    [...envelopes, ...steps.flatMap(({ envelope }) => envelope ?? [])].flatMap(({ from, to }) => [from, to]),
+    [...messages, ...steps.flatMap(({ envelope }) => envelope ?? [])].flatMap(({ from, to }) => [from, to]),
   )
   return Object.entries(exercise.machines)
     .filter(([id, { client }]) => !client || active.has(id))
@@ -32,7 +32,7 @@ const connects = ({ from, to }: MapCut, a: string, b: string): boolean =>
 
 /** The links to draw on the map: one for each pair of machines that exchange a message in the run. */
 const usedLinksOf = memoizeLast(
-  ({ machines, links, latencyMs }: Exercise, { envelopes }: Replay): MapView['workingLinks'] => {
+  ({ machines, links, latencyMs }: Exercise, { messages }: Replay): MapView['workingLinks'] => {
     // Clients come first, because the map expects a client to be the `from` end of its link.
     const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
     return ids.flatMap((from, index) =>
@@ -40,14 +40,14 @@ const usedLinksOf = memoizeLast(
         const [min, max] =
           links.find(({ between }) => between.includes(from) && between.includes(to))?.latencyMs ?? latencyMs
         const delay = machines[from]?.client ? undefined : formatLinkDelay([{ uniform: { min, max } }])
-        return envelopes.some(envelope => connects(envelope, from, to)) ? { from, to, delay } : []
+        return messages.some(envelope => connects(envelope, from, to)) ? { from, to, delay } : []
       }),
     )
   },
 )
 
 /** The lanes of a replay's sequence diagram: one for each machine that takes part, from left to right as on the map. */
-export const lanesOfReplay = memoizeLast((exercise: Exercise, replay: Replay): LanesView => {
+export const sequenceDiagramOfReplay = memoizeLast((exercise: Exercise, replay: Replay): SequenceDiagramView => {
   const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
   const servers = lanes.filter(({ client }) => !client).map(({ id }) => id)
   return { lanes, laneCutsOf: cuts => computeLaneCuts(cuts, lanes, servers, id => exercise.machines[id]?.at ?? id) }
@@ -60,7 +60,7 @@ export const lanesOfReplay = memoizeLast((exercise: Exercise, replay: Replay): L
 const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): readonly MapMessage[] => {
   const { nowUs } = cursor
   const current = latestVisibleStep(cursor)?.envelope
-  const inFlight = envelopesInFlight(cursor)
+  const inFlight = recordedMessagesInFlight(cursor)
   return [...(current?.arrivesUs === null ? [current] : []), ...inFlight].map(
     ({ from, to, label, sentUs, arrivesUs }, index) => ({
       id: `${index}`,
@@ -75,7 +75,7 @@ const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): 
 }
 
 /** The map of a replay at the playback position. Clients that share a position on the map are drawn as one. */
-export const mapOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView => {
+export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): MapView => {
   const { replay } = cursor
   const { cards, statuses, cuts, machineStates } = clusterStateAt(replay, cursor.step, cursor.nowUs)
   const participants = participantsOf(exercise, replay)

@@ -8,7 +8,7 @@ import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { currentExerciseTips, type ExerciseState, hasEnoughRuns } from './exercise-state.ts'
-import { inlineCodeSpans } from './text-views.ts'
+import { inlineCodeSpans } from './text-modes.ts'
 
 interface Props {
   readonly state: ExerciseState

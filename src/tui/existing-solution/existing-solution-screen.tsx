@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { blankLine, type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ExistingSolutionState } from './existing-solution.ts'
@@ -17,7 +17,7 @@ const optionLines = (digit: number, label: string, file: string, columns: number
 ]
 
 /** Asks whether to continue a solution that the learner started in another folder, or to start again here. */
-export const ExistingSolutionScreen = ({ context, state }: ViewProps<ExistingSolutionState>): ReactNode => {
+export const ExistingSolutionScreen = ({ context, state }: ScreenComponentProps<ExistingSolutionState>): ReactNode => {
   const columns = context.size.columns - 2
   return (
     <Screen

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import type { PressedKey } from '../keymap.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 
 /** The state of the screen that asks whether to continue an exercise that was started in another folder. */
 export interface ExistingSolutionState {
@@ -19,7 +19,7 @@ export interface ExistingSolutionState {
 export const onExistingSolutionKey = (
   state: ExistingSolutionState,
   { id }: PressedKey,
-): Transition<ExistingSolutionState> => {
+): ScreenTransition<ExistingSolutionState> => {
   const file = [state.existingPath, state.freshPath][Number(id) - 1]
   if (file === undefined) return { state, notice: id === 'enter' ? 'Press 1 or 2 to choose.' : null }
   const location = { folder: dirname(file), ...(file === state.existingPath && { existingPath: file }) }

@@ -4,11 +4,11 @@ import { exerciseStatus } from '../../course/learner/exercise-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { MenuEntries } from '../screen/menu.tsx'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
 
 const STATUS_GLYPHS = { passed: 'event', started: 'half', new: 'open' } as const
 
-export const exerciseEntries = ({ course, progress, theme }: ScreenContext): MenuEntries =>
+export const exerciseMenuEntries = ({ course, progress, theme }: ScreenContext): DescribedMenuEntries =>
   course.exercises.map(({ id, title, about, after, minutes }) => {
     const lesson = allLessons(course).find(candidate => candidate.id === after)
     return {
@@ -26,7 +26,7 @@ export const initiallyHighlightedExerciseId = ({ course: { exercises }, progress
   (exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0])?.id ?? ''
 
 /** The home screen's "Exercises" entry, as a list of one. The list is empty if the course has no exercises. */
-export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenContext): MenuEntries => {
+export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenContext): DescribedMenuEntries => {
   const passed = exercises.filter(({ id }) => progress.exercises.get(id)?.passed).length
   const label = passed === 0 ? 'Exercises' : `Exercises: ${passed} of ${exercises.length} passed`
   const about =
@@ -38,7 +38,7 @@ export const exerciseHomeEntries = ({ course: { exercises }, progress }: ScreenC
  * The home screen's entries for coding projects, one each. A project is a series of exercises on one file. Its entry
  * opens the first exercise that has not been passed or, if all have, the last.
  */
-export const codingProjectHomeEntries = ({ course: { exercises }, progress }: ScreenContext): MenuEntries =>
+export const codingProjectHomeEntries = ({ course: { exercises }, progress }: ScreenContext): DescribedMenuEntries =>
   exercises.flatMap(({ project, continues }) => {
     if (project === undefined || continues !== undefined) return []
     const projectExercises = exercises.filter(exercise => exercise.project === project)

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react'
 import { paragraphBlock } from '../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import type { PressedKey } from '../keymap.ts'
-import { drawPageStage } from '../lesson/lesson-stage.ts'
+import { drawPageRun } from '../lesson/lesson-stage.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { paintLines } from '../line.ts'
 import { proseLines } from '../prose/prose-lines.ts'
 import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
-import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { Rows } from '../terminal/rows.tsx'
@@ -17,7 +17,7 @@ import type { MenuState } from './menus.ts'
 type HelpMenuState = Extract<MenuState, { readonly kind: 'help' }>
 
 const hasStage = (state: LessonState): boolean =>
-  currentPageOf(state).views.length > 0 && !takesWholeWidth(currentPageOf(state))
+  currentPageOf(state).showList.length > 0 && !takesWholeWidth(currentPageOf(state))
 
 const columnsOf = (state: LessonState, { size }: ScreenContext): number =>
   hasStage(state) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
@@ -51,7 +51,7 @@ export const FurtherReadingScreen = ({
   context,
   state,
   helpMenu,
-}: ViewProps<LessonState> & { readonly helpMenu: HelpMenuState }): ReactNode => {
+}: ScreenComponentProps<LessonState> & { readonly helpMenu: HelpMenuState }): ReactNode => {
   const { size, theme } = context
   const { lines, keys } = scrollWindowOf(helpMenu, state, context)
   const columns = columnsOf(state, context)
@@ -64,7 +64,7 @@ export const FurtherReadingScreen = ({
       notice={null}
       prose={<Rows rows={paintLines(lines, theme)} width={columns} height={lines.length} />}
       proseColumns={columns}
-      stage={hasStage(state) ? drawPageStage({ ...state, stageMode: 'page' }, pageWithMore, layoutOf(size), theme) : []}
+      stage={hasStage(state) ? drawPageRun({ ...state, stageMode: 'page' }, pageWithMore, layoutOf(size), theme) : []}
       keys={keys}
       commonKeyHints={[{ key: 'esc', label: 'back' }]}
     />

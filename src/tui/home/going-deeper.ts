@@ -2,8 +2,8 @@ import { allLessons, type OptionalPage } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
 import { TRACK_RECAP_TITLE, trackToRecapAfter } from '../review/track-recap.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { MenuEntries } from '../screen/menu.tsx'
-import { type NextStep, nextPlannedExercise } from '../workshop/plan-order.ts'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
+import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { lessonToOpenAfter } from './next-lesson.ts'
 
 /** The value of the menu entry that skips a lesson's optional pages and goes on to whatever follows the lesson. */
@@ -22,7 +22,11 @@ export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): rea
  * What comes after a lesson: an exercise in the workshop's plan, the recap at the end of a track, or the next lesson.
  * Null if the home screen follows. For what follows one of the lesson's exercises, pass its id as `finishedExercise`.
  */
-export const nextStepAfter = (context: ScreenContext, lesson: string, finishedExercise?: string): NextStep | null => {
+export const nextActivityAfter = (
+  context: ScreenContext,
+  lesson: string,
+  finishedExercise?: string,
+): NextActivity | null => {
   if (nextPlannedExercise(context, lesson, finishedExercise))
     return { label: finishedExercise === undefined ? 'the exercise' : 'another exercise' }
   if (trackToRecapAfter(context, lesson)) return { label: TRACK_RECAP_TITLE }
@@ -34,9 +38,9 @@ export const nextStepAfter = (context: ScreenContext, lesson: string, finishedEx
  * The entries of the "Going deeper" menu at the end of a lesson. The first is "Move on", and the rest are the lesson's
  * optional pages.
  */
-export const goingDeeperEntries = (context: ScreenContext, lesson: string): MenuEntries => {
+export const goingDeeperEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
-  const next = nextStepAfter(context, lesson)?.label ?? 'all lessons'
+  const next = nextActivityAfter(context, lesson)?.label ?? 'all lessons'
   return [
     {
       value: MOVE_ON_ENTRY,

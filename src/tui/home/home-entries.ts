@@ -5,13 +5,13 @@ import { routeToContinue } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import { savedIncidentResult } from '../incident/incident-state.ts'
-import { reviewEntries } from '../review/review.ts'
-import { recapMenuEntriesOf } from '../review/track-recap.ts'
-import { describeRoute, routeEntries } from '../route/route-entries.ts'
+import { reviewHomeEntries } from '../review/review.ts'
+import { recapHomeEntries } from '../review/track-recap.ts'
+import { describeRoute, menuEntriesOfRoutes } from '../route/route-entries.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
-import type { MenuEntries } from '../screen/menu.tsx'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { codingProjectHomeEntries, exerciseHomeEntries } from './exercises.ts'
 import { lessonToContinue } from './next-lesson.ts'
 import { lessonProgressGlyph, roundUpToFiveMinutes } from './progress-marks.ts'
@@ -20,7 +20,7 @@ import { puzzleHomeEntries } from './puzzles.ts'
 const describeLesson = ({ about, minutes }: LessonSummary): string =>
   `${about} About ${formatCount(minutes, 'minute')}.`
 
-const lessonEntry = (lesson: LessonSummary, { progress, theme }: ScreenContext): MenuEntries[number] => ({
+const lessonEntry = (lesson: LessonSummary, { progress, theme }: ScreenContext): DescribedMenuEntries[number] => ({
   value: lesson.id,
   label: `${lessonProgressGlyph(lesson, progress, theme)} ${lesson.title}`,
   about: describeLesson(lesson),
@@ -34,7 +34,7 @@ const labelIfFits = (label: string, fallback: string, { size }: ScreenContext): 
  * "Continue <title>", or "Next: <title>" for a lesson that has not been started. If that is too wide, a lesson is
  * labelled with just its progress glyph and title.
  */
-const continueEntries = (context: ScreenContext): MenuEntries => {
+const continueEntries = (context: ScreenContext): DescribedMenuEntries => {
   const { course, progress, theme } = context
   const route = routeToContinue(course, progress)
   if (route !== undefined) {
@@ -52,14 +52,14 @@ const continueEntries = (context: ScreenContext): MenuEntries => {
   return [{ value: 'continue', label, about: describeLesson(lesson) }]
 }
 
-const QUIZ_ENTRY: MenuEntries[number] = {
+const QUIZ_ENTRY: DescribedMenuEntries[number] = {
   value: 'quiz',
   label: 'Quiz',
   about: 'Ten questions that show where you stand, or endless questions about fresh runs.',
 }
 
 /** The last entries of the home menu, whose text never changes. */
-const FIXED_ACTIVITY_ENTRIES: MenuEntries = [
+const FIXED_ACTIVITY_ENTRIES: DescribedMenuEntries = [
   {
     value: 'sandbox',
     label: 'Sandbox',
@@ -81,7 +81,7 @@ const DURATION_COLUMNS = '120 min'.length
  * Creates a track's menu entry, which shows the track's duration and a progress glyph for each lesson. If there is no
  * room for both, it shows the duration until the learner starts the track, and the glyphs from then on.
  */
-const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Track): MenuEntries[number] => {
+const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Track): DescribedMenuEntries[number] => {
   const { id, title, about, lessons } = track
   const label = title.padEnd(Math.max(...course.tracks.map(candidate => candidate.title.length)))
   const minutes = roundUpToFiveMinutes(sum(lessons.map(lesson => lesson.minutes)))
@@ -104,7 +104,7 @@ const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Tra
   }
 }
 
-const todayEntry = ({ progress, nowMs, theme }: ScreenContext): MenuEntries[number] => {
+const todayEntry = ({ progress, nowMs, theme }: ScreenContext): DescribedMenuEntries[number] => {
   const isSolved = savedIncidentResult(progress, localDateOf(nowMs)) !== undefined
   return {
     value: 'today',
@@ -115,7 +115,7 @@ const todayEntry = ({ progress, nowMs, theme }: ScreenContext): MenuEntries[numb
   }
 }
 
-const joinGroups = (...groups: readonly MenuEntries[]): MenuEntries =>
+const joinGroups = (...groups: readonly DescribedMenuEntries[]): DescribedMenuEntries =>
   groups.flatMap((group, index) =>
     group.map((entry, position) => ({
       ...entry,
@@ -130,13 +130,13 @@ const OVERFLOW_GROUP_ID = '+'
  * The home menu: what to do next, the routes, the tracks, and other activities such as the quiz and the sandbox.
  * Activities that do not fit go under "More". `expandedId` is the expanded track's id, or `OVERFLOW_GROUP_ID`.
  */
-export const homeEntries = (context: ScreenContext, expandedId: string | null): MenuEntries => {
+export const homeEntries = (context: ScreenContext, expandedId: string | null): DescribedMenuEntries => {
   const { tracks, gallery } = context.course
   const { rows, isSideBySide } = layoutOf(context.size)
-  const entriesOf = (track: Track): MenuEntries => [
+  const entriesOf = (track: Track): DescribedMenuEntries => [
     trackEntry(context, track),
     ...(track.id === expandedId
-      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...recapMenuEntriesOf(context, track)]
+      ? [...track.lessons.map(lesson => lessonEntry(lesson, context)), ...recapHomeEntries(context, track)]
       : []),
   ]
   const activities = [
@@ -146,9 +146,9 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
     todayEntry(context),
     ...FIXED_ACTIVITY_ENTRIES,
   ].filter(({ value }) => value !== 'gallery' || gallery.length > 0)
-  const next = [...continueEntries(context), ...reviewEntries(context), ...puzzleHomeEntries(context)]
-  const top = [next, routeEntries(context)].filter(group => group.length > 0)
-  const menuWithActivities = (visible: MenuEntries): MenuEntries =>
+  const next = [...continueEntries(context), ...reviewHomeEntries(context), ...puzzleHomeEntries(context)]
+  const top = [next, menuEntriesOfRoutes(context)].filter(group => group.length > 0)
+  const menuWithActivities = (visible: DescribedMenuEntries): DescribedMenuEntries =>
     joinGroups(...top, tracks.flatMap(entriesOf), visible)
   // Blank rows between the groups make the list easier to scan, but a small screen cannot spare them.
   const blanks = isSideBySide ? top.length + 1 : 0

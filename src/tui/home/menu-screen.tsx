@@ -5,13 +5,13 @@ import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { drawPageStage } from '../lesson/lesson-stage.ts'
+import { drawPageRun } from '../lesson/lesson-stage.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { formatRoutePosition } from '../route/route-entries.ts'
-import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { MenuMessage } from '../screen/menu.tsx'
 import { Menu } from '../screen/menu.tsx'
@@ -21,7 +21,7 @@ import type { MenuState, UnderlyingScreen } from './menus.ts'
 import { keyHelpRows, type MenuView, menuViewOf } from './menus.ts'
 import { progressLegend } from './progress-marks.ts'
 
-interface MenuScreenProps extends ViewProps<MenuState> {
+interface MenuScreenProps extends ScreenComponentProps<MenuState> {
   readonly underlying: UnderlyingScreen
   readonly lastLesson: LessonState | null
   readonly send: (message: MenuMessage) => void
@@ -68,7 +68,7 @@ const drawMenuPreview = (
       ...cursor,
       title,
       blankLine,
-      ...drawPageStage(
+      ...drawPageRun(
         { ...lastLesson, stageMode: 'page' },
         currentPageOf(lastLesson),
         previewLayout,

@@ -1,4 +1,4 @@
-import { linkTargetsOf } from '../../course/lesson/prose.ts'
+import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import { quizTopics } from '../../course/quiz/quiz-topic.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { CompareWithMenu } from '../atlas/atlas-state.ts'
@@ -6,14 +6,14 @@ import { glossaryRows } from '../glossary/glossary-rows.ts'
 import { formatKey, type KeyScope, keymap } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
-import { routeEndEntries } from '../route/route-entries.ts'
+import { menuEntriesAtRouteEnd } from '../route/route-entries.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
-import type { MenuEntries } from '../screen/menu.tsx'
-import { exerciseEntries } from './exercises.ts'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
+import { exerciseMenuEntries } from './exercises.ts'
 import { goingDeeperEntries } from './going-deeper.ts'
 import { homeEntries } from './home-entries.ts'
-import { puzzleEntries } from './puzzles.ts'
+import { puzzleMenuEntries } from './puzzles.ts'
 import { createSearchIndex, findSearchHits, type SearchHit, searchMenuValueOf } from './search.ts'
 
 /**
@@ -55,13 +55,13 @@ export interface UnderlyingScreen {
 
 export interface MenuView {
   readonly title: string
-  readonly entries: MenuEntries
+  readonly entries: DescribedMenuEntries
 }
 
 /** The search results. For an empty query, the terms and systems that the current page links to come first. */
 const searchResultsOf = (context: ScreenContext, query: string, { lesson }: UnderlyingScreen): readonly SearchHit[] => {
   const blocks = lesson === null ? [] : currentPageOf(lesson).blocks
-  const linkedIds = [...linkTargetsOf(blocks), ...linkTargetsOf(blocks, 'system')]
+  const linkedIds = [...proseLinkTargetsOf(blocks), ...proseLinkTargetsOf(blocks, 'system')]
   return findSearchHits(
     createSearchIndex(context.course, glossaryRows(context.glossary), context.atlas),
     query,
@@ -81,7 +81,7 @@ const searchResultsOf = (context: ScreenContext, query: string, { lesson }: Unde
  */
 const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScreen): MenuView => {
   const page = lesson === null ? null : currentPageOf(lesson)
-  const offered = page?.keys ?? []
+  const offered = page?.offeredKeys ?? []
   // Offer no lab keys during a quiz or a prediction, because the learner must answer before acting on the run. Offer
   // none in a puzzle either, because it must be solved with the keys on its page.
   const isAsking = lesson?.task.kind === 'questions' || lesson?.task.kind === 'predict'
@@ -89,7 +89,7 @@ const helpMenu = (context: ScreenContext, { lesson, lab, scopes }: UnderlyingScr
     ...(lab?.keys ?? []),
     ...(lab?.knobs ?? []).flatMap(knob => (knob.key === null ? [] : [{ letter: knob.key, label: knob.label }])),
   ].filter(({ letter }) => !isAsking && lesson?.task.kind !== 'puzzle' && !offered.includes(letter))
-  const linkedSystems = page === null ? [] : linkTargetsOf([...page.blocks, ...page.more], 'system')
+  const linkedSystems = page === null ? [] : proseLinkTargetsOf([...page.blocks, ...page.more], 'system')
   return {
     title: 'More',
     entries: [
@@ -155,13 +155,13 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying
         entries: context.labs.map(({ name, title, about }) => ({ value: name, label: title, about })),
       }
     case 'exercises':
-      return { title: 'Exercises', entries: exerciseEntries(context) }
+      return { title: 'Exercises', entries: exerciseMenuEntries(context) }
     case 'puzzles':
-      return { title: 'Puzzles', entries: puzzleEntries(context) }
+      return { title: 'Puzzles', entries: puzzleMenuEntries(context) }
     case 'optional-pages':
       return { title: 'Going deeper', entries: goingDeeperEntries(context, screen.lesson) }
     case 'route-end':
-      return { title: 'Where to go next', entries: routeEndEntries(context, screen.route) }
+      return { title: 'Where to go next', entries: menuEntriesAtRouteEnd(context, screen.route) }
     case 'gallery':
       return {
         title: 'Gallery',

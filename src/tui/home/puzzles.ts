@@ -2,7 +2,7 @@ import { allLessons } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { MenuEntries } from '../screen/menu.tsx'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
 
 /**
  * The puzzles that the menu offers, unsolved ones first. A puzzle is unlocked once the learner has finished its lesson,
@@ -15,7 +15,7 @@ const unlockedPuzzles = ({ course, progress }: ScreenContext) =>
     .toSorted((a, b) => Number(a.puzzleMoves !== null) - Number(b.puzzleMoves !== null))
 
 /** The menu of the puzzles that the learner has solved or whose lessons are finished, unsolved ones first. */
-export const puzzleEntries = (context: ScreenContext): MenuEntries =>
+export const puzzleMenuEntries = (context: ScreenContext): DescribedMenuEntries =>
   unlockedPuzzles(context).map(({ lesson, puzzleMoves, solvedUnaided }) => ({
     value: lesson.id,
     label: `${context.theme.glyph[puzzleMoves === null ? 'open' : solvedUnaided ? 'star' : 'hollowStar']} ${lesson.title}`,
@@ -26,7 +26,7 @@ export const puzzleEntries = (context: ScreenContext): MenuEntries =>
   }))
 
 /** The home screen entry that leads to the menu of puzzles, or no entry while that menu would be empty. */
-export const puzzleHomeEntries = (context: ScreenContext): MenuEntries => {
+export const puzzleHomeEntries = (context: ScreenContext): DescribedMenuEntries => {
   const all = unlockedPuzzles(context)
   if (all.length === 0) return []
   const solved = all.filter(({ puzzleMoves }) => puzzleMoves !== null)

@@ -1,5 +1,5 @@
 import type { IncidentCause } from '../../course/incidents/causes.ts'
-import { incidentHints } from '../../course/incidents/incident.ts'
+import { incidentTips } from '../../course/incidents/incident.ts'
 import {
   actionForRemedy,
   applyMitigation,
@@ -12,20 +12,20 @@ import { REMEDY_NAMES, type RemedyName, remedyNeedsDb } from '../../course/incid
 import type { Progress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import {
-  EVIDENCE_STEP_OPTIONS,
-  type EvidenceSource,
+  EVIDENCE_PHASE_OPTIONS,
+  type EvidenceKind,
   formatIncidentResult,
   INCIDENTS_LESSON_ID,
+  type IncidentPhase,
   type IncidentState,
-  type IncidentStep,
   isFullyRecovered,
   isIncidentSolved,
   savedIncidentResult,
 } from './incident-state.ts'
 
-type IncidentTransition = Transition<IncidentState>
+type IncidentTransition = ScreenTransition<IncidentState>
 
 /**
  * Starts animating the effect of a remedy or a mitigation. `guesses` is appended to `guessedCauses`. It holds the cause
@@ -56,12 +56,12 @@ const showEffectOfAction = (
 const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyName, db = ''): IncidentTransition =>
   showEffectOfAction(state, applyOrUndoRemedy(state.simulation, remedy, db), [guess])
 
-const toStep = (state: IncidentState, step: IncidentStep): IncidentTransition => ({
+const toStep = (state: IncidentState, step: IncidentPhase): IncidentTransition => ({
   state: { ...state, step },
   focus: 'prose',
 })
 
-const showEvidence = (state: IncidentState, evidence: EvidenceSource | 'dashboard'): IncidentTransition => {
+const showEvidence = (state: IncidentState, evidence: EvidenceKind | 'dashboard'): IncidentTransition => {
   const isNew = evidence !== 'dashboard' && !state.seenEvidence.includes(evidence)
   return {
     state: {
@@ -82,7 +82,7 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   const mitigation = availableMitigations(state.simulation)[index]
   if (step.kind === 'mitigation' && mitigation !== undefined)
     return showEffectOfAction(state, applyMitigation(state.simulation, mitigation), [])
-  const option = EVIDENCE_STEP_OPTIONS[index]
+  const option = EVIDENCE_PHASE_OPTIONS[index]
   if (step.kind === 'evidence' && option !== undefined)
     return option === 'mitigation' ? toStep(state, { kind: 'mitigation' }) : showEvidence(state, option)
   if (step.kind === 'cause' && guess !== undefined) return toStep(state, { kind: 'remedy', guess })
@@ -139,7 +139,7 @@ export const onIncidentKey = (
   if (action === 'next' && step.kind === 'evidence') return toStep(state, { kind: 'cause' })
   if (action === 'leave' || action === 'previous') return toStep(state, { kind: 'evidence' })
   if (action !== 'tip') return { state }
-  const hints = incidentHints(simulation.incident)
+  const hints = incidentTips(simulation.incident)
   const tipsShown = Math.min(state.tipsShown + 1, hints.length)
   const wrongRemedies =
     tipsShown < hints.length ? [] : simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)

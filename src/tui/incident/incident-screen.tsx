@@ -18,7 +18,7 @@ import { Choices } from '../prose/choices.tsx'
 import { WrappedText } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
@@ -27,7 +27,7 @@ import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawStack } from '../stage/stack.ts'
 import { drawDashboard, drawEvidence, drawShopArchitecture } from './incident-stage.ts'
 import {
-  EVIDENCE_STEP_OPTIONS,
+  EVIDENCE_PHASE_OPTIONS,
   formatIncidentResult,
   type IncidentState,
   isIncidentSolved,
@@ -135,7 +135,7 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
     default:
       return {
         ...describeSituation(simulation),
-        options: EVIDENCE_STEP_OPTIONS.map(option =>
+        options: EVIDENCE_PHASE_OPTIONS.map(option =>
           typeof option === 'string' ? OPTION_LABELS[option] : option.label,
         ),
         keys: [{ key: 'enter', label: 'name the cause' }, TIP_KEY, { key: 'esc', label: 'leave' }],
@@ -162,7 +162,7 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
   return [...extras, rowsPanel(drawEvidence(evidence, layout))]
 }
 
-export const IncidentScreen = ({ context, state }: ViewProps<IncidentState>): ReactNode => {
+export const IncidentScreen = ({ context, state }: ScreenComponentProps<IncidentState>): ReactNode => {
   const { heading, paragraphs, options = [], keys } = proseOf(context, state)
   const { id } = state.simulation.incident
   const saved = savedIncidentResult(context.progress, id)
@@ -187,7 +187,7 @@ export const IncidentScreen = ({ context, state }: ViewProps<IncidentState>): Re
           ))}
           <Choices
             options={options}
-            chosen={isViewingEvidence ? [EVIDENCE_STEP_OPTIONS.indexOf(state.shownEvidence)] : []}
+            chosen={isViewingEvidence ? [EVIDENCE_PHASE_OPTIONS.indexOf(state.shownEvidence)] : []}
             compact
           />
         </Box>

@@ -3,7 +3,7 @@ import { INCIDENT_ROUND_MS, type IncidentSimulation } from '../../course/inciden
 import { CUSTOMER_SYMPTOMS, SLOW_THRESHOLD_MS } from '../../course/incidents/telemetry.ts'
 import { sum } from '../../kernel/sum.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
-import { blankLine, type Line, line, lineWidth, type Span } from '../line.ts'
+import { blankLine, type Line, line, lineWidth, type TextSpan } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
@@ -38,7 +38,7 @@ export const drawDashboard = (
     noticed.filter(({ atMs }) => Math.floor(atMs / 1000) === startS + index).map(({ symptom }) => symptom),
   )
   const barOf = (count: number): string => verticalBarGlyphs(unicode)[Math.min(8, MIN_BAR_EIGHTHS + count - 1)] ?? ''
-  const cell = (count: number, index: number): Span[] => [
+  const cell = (count: number, index: number): TextSpan[] => [
     { text: index === ROUND_SECONDS ? '│' : isFirstRound && index > 0 ? ' ' : '', style: 'accent' },
     count === 0 ? { text: '·', style: 'dim' } : { text: barOf(count), style: ['bad', 'strong'] },
   ]

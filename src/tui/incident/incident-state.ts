@@ -1,5 +1,5 @@
 import type { IncidentCause } from '../../course/incidents/causes.ts'
-import { EVIDENCE_SOURCES } from '../../course/incidents/evidence.ts'
+import { EVIDENCE_KINDS } from '../../course/incidents/evidence.ts'
 import { incidentCommandLine, incidentOf } from '../../course/incidents/incident.ts'
 import {
   areRecentRequestsHealthy,
@@ -16,15 +16,15 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
  * - `cause`, `remedy`, `db`: naming a cause, picking a remedy and, if the remedy needs one, picking a database.
  * - `debrief-…`: reading the three pages that follow the shop's recovery.
  */
-export type IncidentStep =
+export type IncidentPhase =
   | { readonly kind: 'evidence' | 'mitigation' | 'cause' | 'debrief-cause' | 'debrief-guesses' | 'debrief-follow-up' }
   | { readonly kind: 'remedy'; readonly guess: IncidentCause }
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
 
-export type EvidenceSource = (typeof EVIDENCE_SOURCES)[number]
+export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
 
 /** The options of the `evidence` step, in the order of their digits. */
-export const EVIDENCE_STEP_OPTIONS = ['dashboard', ...EVIDENCE_SOURCES, 'mitigation'] as const
+export const EVIDENCE_PHASE_OPTIONS = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
 
 export interface IncidentState {
   /** The simulation, including the effects of all the learner's actions so far. */
@@ -39,11 +39,11 @@ export interface IncidentState {
    * once. `shownMs` then gradually catches up with the simulation, which animates the dashboard.
    */
   readonly shownMs: number
-  readonly step: IncidentStep
-  readonly shownEvidence: EvidenceSource | 'dashboard'
+  readonly step: IncidentPhase
+  readonly shownEvidence: EvidenceKind | 'dashboard'
   /** How many times in a row the learner has chosen `shownEvidence` again. Traces show another request each time. */
   readonly evidenceRepeatCount: number
-  readonly seenEvidence: readonly EvidenceSource[]
+  readonly seenEvidence: readonly EvidenceKind[]
   readonly tipsShown: number
   /** The causes that the learner has named, in order. The learner must name one before each remedy that they try. */
   readonly guessedCauses: readonly IncidentCause[]
@@ -96,6 +96,6 @@ export const formatIncidentResult = ({
 }: IncidentState): string =>
   [
     incidentCommandLine(incident),
-    `evidence used ${'●'.repeat(seenEvidence.length).padEnd(EVIDENCE_SOURCES.length, '○')}  tips ${tipsShown}`,
+    `evidence used ${'●'.repeat(seenEvidence.length).padEnd(EVIDENCE_KINDS.length, '○')}  tips ${tipsShown}`,
     `cause ${guessedCauses.at(-1) === incident.cause ? '✓' : '✗'}  fixed on try ${guessedCauses.length}`,
   ].join('\n')

@@ -1,10 +1,10 @@
-import { shownNames } from '../../course/lesson/lab-view.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { linkTargetsOf } from '../../course/lesson/prose.ts'
+import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
+import { shownNames } from '../../course/lesson/show-list.ts'
 import { plainText } from '../line.ts'
 import { layoutOf } from '../screen/layout.ts'
-import { type RunningLab, withSession } from '../stage/running-lab.ts'
 import { drawStage, layOutStage } from '../stage/stage.ts'
+import { type StageRun, withSession } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 import { undoableSolutionSession } from './expected-run.ts'
 import { createPredictionRun, currentPageOf, type LessonState } from './lesson-state.ts'
@@ -16,7 +16,7 @@ const theme = createTheme({ colour: false, unicode: true })
 /** How far to run a page with no goal, prediction or puzzle before its stage is checked. A lab may run for hours. */
 const MAX_PLAYED_US = 30_000_000
 
-const advanceLabTo = (running: RunningLab, untilUs: number): RunningLab =>
+const advanceLabTo = (running: StageRun, untilUs: number): StageRun =>
   withSession(running, running.session.advanceTo(untilUs))
 
 /**
@@ -26,7 +26,7 @@ const advanceLabTo = (running: RunningLab, untilUs: number): RunningLab =>
  * - On a page that reveals a prediction's answer, none, because its run is already over when the page opens.
  * - On any other page, a single run.
  */
-const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] => {
+const finalRuns = ({ task, lab, running }: LessonState): readonly StageRun[] => {
   const fresh = { ...running, story: [] }
   if (task.kind === 'goal') return task.goals.map(goal => withSession(fresh, undoableSolutionSession(lab, goal)))
   if (task.kind === 'predict')
@@ -42,11 +42,11 @@ const finalRuns = ({ task, lab, running }: LessonState): readonly RunningLab[] =
   )
 }
 
-const fitError = (running: RunningLab, { views }: Page): string | undefined => {
+const fitError = (running: StageRun, { showList }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
-  const slots = layOutStage(running, layout, { views })
-  const all = layOutStage(running, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { views })
-  const names = shownNames(views, 'panel').map(name => `panel=${name}`)
+  const slots = layOutStage(running, layout, { showList })
+  const all = layOutStage(running, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { showList })
+  const names = shownNames(showList, 'panel').map(name => `panel=${name}`)
   const needs = all.map(({ panel }) => ({
     label: panel.section === 'panel' ? names.shift() : panel.section,
     min: panel.heightRange(width).min,
@@ -70,7 +70,7 @@ const fitError = (running: RunningLab, { views }: Page): string | undefined => {
  * Whether a `[words](stage:NAME)` link has something to highlight. It has if `name` is defined by the lab, appears as
  * text on the stage, or names something in a panel.
  */
-const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): boolean => {
+const isStageLinkTarget = (name: string, running: StageRun, { showList }: Page): boolean => {
   const { session, setupEndUs } = running
   const { names, definition } = session.lab
   const known = new Set<string>([
@@ -79,12 +79,12 @@ const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): 
     ...Object.keys({ ...names.groups, ...definition.colours, ...definition.zones }),
   ])
   // A panel calls `colourOf` for every name that it draws, so use that callback to collect the names.
-  for (const panel of shownNames(views, 'panel'))
+  for (const panel of shownNames(showList, 'panel'))
     session.picture(panel, { setupEndUs, colourOf: requested => void known.add(requested) })
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
   return (
     known.has(name) ||
-    drawStage(running, layout, theme, { views }).some(row => normalise(plainText(row)).includes(normalise(name)))
+    drawStage(running, layout, theme, { showList }).some(row => normalise(plainText(row)).includes(normalise(name)))
   )
 }
 
@@ -97,8 +97,8 @@ const isStageLinkTarget = (name: string, running: RunningLab, { views }: Page): 
  */
 export const pageStageErrors = (state: LessonState): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)
-  const hasPanel = shownNames(page.views, 'panel').length > 0
-  const stageLinks = linkTargetsOf([...page.blocks, ...page.more], 'highlight')
+  const hasPanel = shownNames(page.showList, 'panel').length > 0
+  const stageLinks = proseLinkTargetsOf([...page.blocks, ...page.more], 'highlight')
   if (state.task.kind === 'questions' || (!hasPanel && stageLinks.length === 0)) return []
   const runs = [state.running, ...finalRuns(state)]
   const fitErrors = (hasPanel ? runs : []).flatMap((running, index) => {

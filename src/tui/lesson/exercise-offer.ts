@@ -20,13 +20,13 @@ export const exerciseKeyHints = (
   const { lesson, task } = state
   if (!endsMainPathOrLesson(state) || (task.kind === 'questions' && task.quiz !== null)) return []
   const ofLesson = course.exercises.filter(({ after }) => after === lesson.id)
-  const firstUnpassedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
+  const firstUnsolvedOrFirst = (exercises: readonly ExerciseSummary[]): ExerciseSummary | undefined =>
     exercises.find(({ id }) => !progress.exercises.get(id)?.passed) ?? exercises[0]
   // If the page already binds the letter, offer ctrl plus that letter instead.
   const keyFor = (letter: string): string =>
-    currentPageOf(state).keys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
-  const exercise = firstUnpassedOrFirst(ofLesson.filter(({ project }) => !project))
-  const projectStage = firstUnpassedOrFirst(ofLesson.filter(({ project }) => project))
+    currentPageOf(state).offeredKeys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
+  const exercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => !project))
+  const projectStage = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => project))
   const where = ` (writes to ${hasExplicitExerciseFolder ? 'your --dir' : `${EXERCISE_FOLDER}/`})`
   return [
     exercise && { id: exercise.id, key: keyFor('e'), label: `coding exercise${where}` },

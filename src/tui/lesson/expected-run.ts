@@ -3,7 +3,7 @@ import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Goal, Lab } from '../../lab/definition/lab.ts'
 import { Session } from '../../lab/session/session.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
-import { type RunningLab, withSession } from '../stage/running-lab.ts'
+import { type StageRun, withSession } from '../stage/stage-run.ts'
 import { inheritsRun, openPage } from './lesson-state.ts'
 
 /**
@@ -21,7 +21,7 @@ export const undoableSolutionSession = (lab: Lab, goal: Goal): Session => {
  * Rebuilds the run that the page at index `page` would inherit if the learner had solved the goals of the earlier
  * pages. Null if the page starts its own run.
  */
-export const runWithEarlierGoalsSolved = (lesson: Lesson, lab: Lab, page: number): RunningLab | null => {
+export const runWithEarlierGoalsSolved = (lesson: Lesson, lab: Lab, page: number): StageRun | null => {
   if (!inheritsRun(lesson, page)) return null
   const before = openPage(lesson, lab, page - 1, foldProgress([]), runWithEarlierGoalsSolved(lesson, lab, page - 1))
   const goal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined

@@ -8,7 +8,7 @@ import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import { stringWidth } from '../width.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 
@@ -45,7 +45,7 @@ export const onFullWidthPageKey = (
   state: LessonState,
   { action }: PressedKey,
   context: ScreenContext,
-): Transition<LessonState> | null => {
+): ScreenTransition<LessonState> | null => {
   if (!takesWholeWidth(currentPageOf(state)) || LESSON_ACTIONS.includes(action)) return null
   if (action !== 'up' && action !== 'down') return { state }
   return { state: { ...state, scrolledRows: fullWidthPageWindow(state, context).topAfter(action) } }

@@ -6,7 +6,7 @@ import { canNeverHoldAgain } from '../../lab/tasks/unreachable-goal.ts'
 import { HangingIndent } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
-import type { RunningLab } from '../stage/running-lab.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import { isScenarioOver, type PuzzleTask } from './puzzle-state.ts'
 
 /** A check mark if a condition holds, a cross if it fails, or a circle while it is undecided. */
@@ -18,7 +18,7 @@ export const OutcomeMark = ({ holds }: { readonly holds: boolean | undefined }):
 
 interface Props {
   readonly task: PuzzleTask
-  readonly running: RunningLab
+  readonly running: StageRun
 }
 
 /**

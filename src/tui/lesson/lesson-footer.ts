@@ -3,15 +3,15 @@ import { blockTexts } from '../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { isQuestionUntouched } from '../quiz/question.ts'
+import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { questionKeyHints, submitKeyHints } from '../quiz/question-screen.tsx'
-import { wronglyAnsweredItems } from '../quiz/result.tsx'
+import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { showsRun } from '../stage/requested-sections.ts'
 import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
-import { type NextStep, shortNextLabel } from '../workshop/plan-order.ts'
+import { type NextActivity, shortNextLabel } from '../workshop/plan-order.ts'
 import { currentPageOf, endsMainPathOrLesson, isFirstPage, type LessonState } from './lesson-state.ts'
 import type { PuzzleTask } from './puzzle-state.ts'
 
@@ -38,14 +38,14 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
   const { task, running } = state
   if (task.kind === 'questions') {
     if (task.quiz !== null) return questionKeyHints(task.quiz)
-    return wronglyAnsweredItems(task.results).length === 0 ? [] : [{ key: '!', label: 'try the wrong ones again' }]
+    return wronglyAnsweredQuestions(task.results).length === 0 ? [] : [{ key: '!', label: 'try the wrong ones again' }]
   }
   if (task.kind === 'incidents') return [{ key: task.incidents.join(' '), label: 'take an incident' }]
   if (task.kind === 'predict') {
     const digits = task.prediction.options.map((_, index) => index + 1).join(' ')
     return task.chosenIndex === null && !task.hasRunStarted ? [{ key: digits, label: 'answer, and watch the run' }] : []
   }
-  return labKeyHints(running.session.lab, page.keys, running.session.settings)
+  return labKeyHints(running.session.lab, page.offeredKeys, running.session.settings)
 }
 
 /**
@@ -55,7 +55,7 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
 export const nextLessonTabDestination = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))
     ? null
-    : nextTabDestination(state.stageMode, currentPageOf(state).views, state.running.session.lab, context)
+    : nextTabDestination(state.stageMode, currentPageOf(state).showList, state.running.session.lab, context)
 
 const HOME_LABEL = 'all lessons'
 const PREVIOUS_PAGE_KEY: KeyHint = { key: 'backspace', label: 'previous page', short: 'back', priority: 2 }
@@ -103,7 +103,7 @@ const puzzleKeyHints = (
 const enterLabelsOf = (
   state: LessonState,
   context: ScreenContext,
-  afterLesson: NextStep | null,
+  afterLesson: NextActivity | null,
 ): { readonly label: string; readonly short: string } => {
   const isAsking = state.task.kind === 'questions' && state.task.quiz !== null
   if (endsMainPathOrLesson(state) && !isAsking)
@@ -124,7 +124,7 @@ const enterLabelsOf = (
 export const lessonCommonKeyHints = (
   state: LessonState,
   context: ScreenContext,
-  afterLesson: NextStep | null,
+  afterLesson: NextActivity | null,
 ): readonly KeyHint[] => {
   const { task, running, stageMode } = state
   const page = currentPageOf(state)
@@ -135,10 +135,10 @@ export const lessonCommonKeyHints = (
   //   `at`.
   // - The page tells the learner to press **space**.
   const invitesPlaying =
-    page.keys.length > 0 ||
+    page.offeredKeys.length > 0 ||
     (page.jumpToCondition === null && (page.startScript !== null || state.page === 0)) ||
     mentionsSpace(page)
-  const plays = task.kind === 'goal' || (invitesPlaying && showsRun(page.views, state.lab))
+  const plays = task.kind === 'goal' || (invitesPlaying && showsRun(page.showList, state.lab))
   const canRestart = plays && running.session.commands.length > 0
   // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key
   // (`t`).
@@ -153,7 +153,7 @@ export const lessonCommonKeyHints = (
   if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null)
     return [
       ...submitKeyHints(task.quiz),
-      ...(isQuestionUntouched(task.quiz.question) ? withPreviousPage : withoutPreviousPage),
+      ...(isAnswerInputEmpty(task.quiz.question) ? withPreviousPage : withoutPreviousPage),
       more,
     ]
   if (task.kind === 'predict' && !task.hasRunStarted) return [...tab, ...withPreviousPage, more]
@@ -170,7 +170,7 @@ export const lessonCommonKeyHints = (
       : []),
     ...(running.playing
       ? [{ key: '+', label: 'faster' }]
-      : showsRun(page.views, state.lab) && task.kind !== 'questions'
+      : showsRun(page.showList, state.lab) && task.kind !== 'questions'
         ? [{ key: '← →', label: 'step' }]
         : []),
     ...(plays ? [{ key: 'u', label: 'undo' }] : []),

@@ -9,19 +9,12 @@ import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import { editState } from '../edit-state.ts'
 import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { isQuestionUntouched } from '../quiz/question.ts'
-import { onQuizItemKey } from '../quiz/quiz-keys.ts'
-import { advanceToNextItem, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
-import { wronglyAnsweredItems } from '../quiz/result.tsx'
+import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
+import { onQuizKey } from '../quiz/quiz-keys.ts'
+import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
+import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
-import {
-  createRunningLab,
-  isAutoPaused,
-  pauseLabIfPlaying,
-  playLab,
-  type RunningLab,
-  tickLab,
-} from '../stage/running-lab.ts'
+import { createStageRun, isAutoPaused, pauseLabIfPlaying, playLab, type StageRun, tickLab } from '../stage/stage-run.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import { createPredictionRun, currentPageOf, type LessonState, withTask } from './lesson-state.ts'
 import { onPuzzleControlKey, onPuzzleMoveKey, tickPuzzle } from './puzzle-keys.ts'
@@ -45,11 +38,17 @@ const refreshTip = (state: LessonState): LessonState => {
   const goal = firstOpenGoal(state)
   if (task.kind !== 'goal' || task.tipsShown === 0 || goal === undefined) return state
   return withTask(state, task, {
-    tipText: goalTipText(goal, task.tipsShown, running.session, currentPageOf(state).keys, state.openingSettings),
+    tipText: goalTipText(
+      goal,
+      task.tipsShown,
+      running.session,
+      currentPageOf(state).offeredKeys,
+      state.openingSettings,
+    ),
   })
 }
 
-const isSameRun = ({ session }: RunningLab, { session: otherSession }: RunningLab): boolean =>
+const isSameRun = ({ session }: StageRun, { session: otherSession }: StageRun): boolean =>
   session.settings === otherSession.settings && areShallowEqual(session.commands, otherSession.commands)
 
 /** Whether the page has goals left to reach, and this run can no longer reach any of them. */
@@ -62,7 +61,7 @@ const areGoalsUnreachable = ({ task }: LessonState, run: RunView): boolean => {
  * Handles a change in the run. If the run has just reached a goal, the goal is recorded and playback pauses so that the
  * learner can see why. Playback also pauses at the moment when all remaining goals become unreachable.
  */
-const onRunChanged = (state: LessonState, running: RunningLab, notice?: string): LessonTransition => {
+const onRunChanged = (state: LessonState, running: StageRun, notice?: string): LessonTransition => {
   const next: LessonState = { ...state, running, hasWarnedAboutSkipping: false }
   const noticeField = notice === undefined ? {} : { notice }
   const { task } = state
@@ -80,7 +79,7 @@ const onRunChanged = (state: LessonState, running: RunningLab, notice?: string):
   )
     return {
       state: refreshTip({ ...next, running: pauseLabIfPlaying(running) }),
-      notice: unreachedGoalNotice(goal, session, currentPageOf(state).keys),
+      notice: unreachedGoalNotice(goal, session, currentPageOf(state).offeredKeys),
     }
   if (newlyReached.length === 0)
     return { state: isSameRun(running, state.running) ? next : refreshTip(next), ...noticeField }
@@ -121,7 +120,7 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   return {
     ...transition,
     state: refreshTip(transition.state),
-    notice: unreachedGoalNotice(goal, running.session, currentPageOf(state).keys),
+    notice: unreachedGoalNotice(goal, running.session, currentPageOf(state).offeredKeys),
   }
 }
 
@@ -141,7 +140,7 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
   const { task } = state
   if (task.kind === 'questions' && task.quiz !== null) {
     const { results } = task.quiz
-    return { state: withTask(state, task, { quiz: advanceToNextItem(task.quiz) ?? null, results }) }
+    return { state: withTask(state, task, { quiz: advanceQuiz(task.quiz) ?? null, results }) }
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
@@ -193,13 +192,13 @@ export const answerPrediction = (state: LessonState, digit: number, voteRound?: 
 const answerQuestion = (state: LessonState, key: string, progress: Progress): LessonTransition => {
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null) return { state }
-  const { quiz, events } = onQuizItemKey(task.quiz, key, lesson.id, progress)
+  const { quiz, events } = onQuizKey(task.quiz, key, lesson.id, progress)
   const isMissing = key === 'enter' && quiz.question.phase === 'answer'
   return {
     state: withTask(state, task, { quiz }),
     events,
     ...(isMissing
-      ? { notice: isQuestionUntouched(quiz.question) ? 'Choose an answer first.' : 'Finish your answer first.' }
+      ? { notice: isAnswerInputEmpty(quiz.question) ? 'Choose an answer first.' : 'Finish your answer first.' }
       : {}),
   }
 }
@@ -212,17 +211,19 @@ const onQuestionsKey = (state: LessonState, { id, action }: PressedKey, progress
   const { task } = state
   if (task.kind !== 'questions') return { state }
   const isAsking = task.quiz !== null && task.quiz.feedback === null
-  const isBack = action === 'previous' && (!isAsking || (task.quiz !== null && isQuestionUntouched(task.quiz.question)))
+  const isBack = action === 'previous' && (!isAsking || (task.quiz !== null && isAnswerInputEmpty(task.quiz.question)))
   if (isBack) return turnPage(state, -1, progress)
   const isFinished = lessonProgress(progress, state.lesson.id).status === 'finished'
-  if (isAsking && isFinished && action === 'next' && task.quiz !== null && isQuestionUntouched(task.quiz.question))
+  if (isAsking && isFinished && action === 'next' && task.quiz !== null && isAnswerInputEmpty(task.quiz.question))
     return state.hasWarnedAboutSkipping
       ? turnPage(state, 1, progress)
       : { state: { ...state, hasWarnedAboutSkipping: true }, notice: SKIP_WARNINGS.questions }
   if (isAsking) return answerQuestion({ ...state, hasWarnedAboutSkipping: false }, id, progress)
   if (action === 'next') return advanceLesson(state, progress)
   const again =
-    task.quiz === null && id === '!' ? startQuiz(wronglyAnsweredItems(task.results), { id: RETRY_QUIZ_ID }) : undefined
+    task.quiz === null && id === '!'
+      ? startQuiz(wronglyAnsweredQuestions(task.results), { id: RETRY_QUIZ_ID })
+      : undefined
   return again === undefined ? { state } : { state: withTask(state, task, { quiz: again }) }
 }
 
@@ -242,7 +243,7 @@ const showNextTip = (state: LessonState): LessonTransition => {
   if (level <= goal.tips.length)
     return { state: refreshTip(withTask(state, task, { tipsShown: level })), events: [tipUsed] }
   const { settings, seed, commands } = goal.solution
-  const running = createRunningLab(lab, { settings, seed, commands }, state.running.showsBackgroundTraffic)
+  const running = createStageRun(lab, { settings, seed, commands }, state.running.showsBackgroundTraffic)
   return { state: { ...state, running: playLab(running) }, events: [tipUsed] }
 }
 
@@ -269,8 +270,8 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action !== undefined) return applyLabTransition(state, onRunControlKey(state.running, action))
   // Ignore upper and lower case if there is no exact match, because caps lock may be on.
   const letter =
-    currentPageOf(state).keys.find(pageKey => pageKey === key.id) ??
-    currentPageOf(state).keys.find(pageKey => isSameLetter(pageKey, key.id))
+    currentPageOf(state).offeredKeys.find(pageKey => pageKey === key.id) ??
+    currentPageOf(state).offeredKeys.find(pageKey => isSameLetter(pageKey, key.id))
   if (task.kind === 'puzzle')
     return onPuzzleMoveKey({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)

@@ -10,7 +10,7 @@ import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { goingDeeperPages, nextStepAfter } from '../home/going-deeper.ts'
+import { goingDeeperPages, nextActivityAfter } from '../home/going-deeper.ts'
 import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { Prose, WrappedText } from '../prose/prose.tsx'
@@ -21,27 +21,27 @@ import { drawLessonQuizResult } from '../quiz/result.tsx'
 import { enterLabelAfterRoutePages } from '../route/route-entries.ts'
 import { hasRouteSummary } from '../route/route-overview.ts'
 import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
-import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf, type Size } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { lanesOfRun } from '../stage/lanes-of-run.ts'
+import { sequenceDiagramOfRun } from '../stage/diagrams-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
 import { drawTimeline } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
-import type { NextStep } from '../workshop/plan-order.ts'
-import { instructorHint, optionExplanationHints } from '../workshop/projector.ts'
+import type { NextActivity } from '../workshop/plan-order.ts'
+import { instructorNotice, optionExplanationHints } from '../workshop/projector.ts'
 import { voteHints } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
 import { exerciseKeyHints } from './exercise-offer.ts'
 import { describeRightAnswer, explainOutcome } from './explanation.ts'
 import { fullWidthPageWindow } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
-import { drawPageStage } from './lesson-stage.ts'
+import { drawPageRun } from './lesson-stage.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import { pageFitsInto } from './page-fit.ts'
 import { PageGlossaryTerms } from './page-terms.tsx'
 import { PuzzleExplanationProse } from './puzzle-explanation-prose.tsx'
-import { PredictionVerdict, TaskBox } from './task.tsx'
+import { PredictionFeedback, TaskBox } from './task.tsx'
 
 /**
  * The progress indicator, with one dot per page. A lesson on a route gets `RouteProgressIndicator` instead. The text
@@ -50,7 +50,7 @@ import { PredictionVerdict, TaskBox } from './task.tsx'
  *   instead.
  * - A workshop participant is reminded that `#` shows a "done" or "help" banner.
  */
-const LessonProgressIndicator = ({ context, state }: ViewProps<LessonState>): ReactNode => {
+const LessonProgressIndicator = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const { glyph, screenReader } = context.theme
   const { role } = context.workshop
   const { speed } = context.settings
@@ -92,7 +92,7 @@ export const drawLessonStage = (
     return task.quiz === null
       ? drawLessonQuizResult(task.results, layout, theme)
       : drawQuestionStage(task.quiz, layout, theme)
-  return drawPageStage(state, page, layout, theme)
+  return drawPageRun(state, page, layout, theme)
 }
 
 /**
@@ -145,7 +145,7 @@ export const PageProse = ({
       <WrappedText>
         <StyledText style="title">{titleOf(page, task)}</StyledText>
       </WrappedText>
-      {task.kind === 'answer' ? <PredictionVerdict task={task} /> : null}
+      {task.kind === 'answer' ? <PredictionFeedback task={task} /> : null}
       {task.kind === 'questions' && task.quiz !== null ? (
         <QuestionProse quiz={task.quiz} isSideBySide={isSideBySide} />
       ) : (
@@ -163,7 +163,7 @@ const stepAfterLastPage = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,
   { optional }: Page,
-): NextStep | null => {
+): NextActivity | null => {
   const route = findRoute(context.course, routeId)
   if (route !== undefined) {
     const next = route.stops[route.stops.findIndex(({ lesson }) => lesson === id) + 1]
@@ -171,7 +171,9 @@ const stepAfterLastPage = (
     return { label: hasRouteSummary(route) ? 'a summary' : enterLabelAfterRoutePages(route, context) }
   }
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }
-  return !optional && goingDeeperPages(context, id).length > 0 ? { label: 'going deeper' } : nextStepAfter(context, id)
+  return !optional && goingDeeperPages(context, id).length > 0
+    ? { label: 'going deeper' }
+    : nextActivityAfter(context, id)
 }
 
 /**
@@ -186,7 +188,7 @@ const tipTextOf = (task: LessonState['task']): string | null => {
   return task.kind === 'puzzle' ? (task.puzzle.tips[task.tipsShown - 1] ?? null) : null
 }
 
-export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactNode => {
+export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const { size, focus, notice, theme, course, workshop } = context
   const { role } = workshop
   const page = currentPageOf(state)
@@ -208,7 +210,7 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
     title: role === 'alone' ? lesson.title : `${number}. ${lesson.title}`,
     indicator,
     notice:
-      (role === 'instructor' && tip === null ? instructorHint(state, focus) : null) ??
+      (role === 'instructor' && tip === null ? instructorNotice(state, focus) : null) ??
       notice ??
       tip ??
       workshopHints?.instruction ??
@@ -222,7 +224,7 @@ export const LessonScreen = ({ context, state }: ViewProps<LessonState>): ReactN
     return <Screen {...common} fullWidth={lines} keys={keys.concat(exerciseHints)} />
   }
   if (state.stageMode === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
-    const rows = drawTimeline(storyViewOf(running), lanesOfRun(running), size.columns - 2, layout.rows, theme)
+    const rows = drawTimeline(storyViewOf(running), sequenceDiagramOfRun(running), size.columns - 2, layout.rows, theme)
     return <Screen {...common} fullWidth={rows} />
   }
   const prose = (

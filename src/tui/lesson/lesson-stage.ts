@@ -1,12 +1,12 @@
-import { shownNames } from '../../course/lesson/lab-view.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { linkTargetsOf } from '../../course/lesson/prose.ts'
+import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
+import { shownNames } from '../../course/lesson/show-list.ts'
 import { previewStoryLines } from '../../lab/story/narrate-run.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
-import { storyForViews } from '../stage/logs.ts'
+import { storyForShowList } from '../stage/logs.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
-import { viewsInStageMode } from '../stage/tab-cycle.ts'
+import { showListInStageMode } from '../stage/tab-cycle.ts'
 import type { Theme } from '../theme.ts'
 import { type LessonState, upcomingPredictionCommands } from './lesson-state.ts'
 
@@ -16,7 +16,7 @@ import { type LessonState, upcomingPredictionCommands } from './lesson-state.ts'
  * `title` is the story's heading. It is ignored before a prediction's run starts, because the story then lists the
  * upcoming requests under a heading of its own.
  */
-export const drawPageStage = (
+export const drawPageRun = (
   state: LessonState,
   page: Page,
   layout: Layout,
@@ -24,16 +24,17 @@ export const drawPageStage = (
   title?: string,
 ): readonly Line[] => {
   const { task, running, lab } = state
-  if (page.views.length === 0) return []
-  const views = viewsInStageMode(state.stageMode, page.views)
-  const highlighted = linkTargetsOf(page.blocks, 'highlight')
-  if (task.kind !== 'predict' || task.hasRunStarted || page.views.includes('logs')) {
-    const story = storyForViews(views, storyViewOf(running, title), running.session, theme)
-    return drawStage(running, layout, theme, { story, views, highlightedNames: highlighted })
+  if (page.showList.length === 0) return []
+  const showList = showListInStageMode(state.stageMode, page.showList)
+  const highlighted = proseLinkTargetsOf(page.blocks, 'highlight')
+  if (task.kind !== 'predict' || task.hasRunStarted || page.showList.includes('logs')) {
+    const story = storyForShowList(showList, storyViewOf(running, title), running.session, theme)
+    return drawStage(running, layout, theme, { story, showList, highlightedNames: highlighted })
   }
   // The prediction's run has not started yet. The story lists what the clients will do, without revealing the outcome.
   const lines = previewStoryLines(lab, upcomingPredictionCommands(lab, task.prediction))
-  const canUseRequestedViews = lines.length === 0 || views.includes('lanes') || shownNames(views, 'panel').length > 0
+  const canUseRequestedViews =
+    lines.length === 0 || showList.includes('lanes') || shownNames(showList, 'panel').length > 0
   const story = {
     ...storyViewOf(running, lines.length === 0 ? 'what happens next?' : 'what will happen'),
     lines,
@@ -41,7 +42,7 @@ export const drawPageStage = (
   }
   return drawStage(running, layout, theme, {
     story,
-    views: canUseRequestedViews ? views : viewsInStageMode('map', views),
+    showList: canUseRequestedViews ? showList : showListInStageMode('map', showList),
     highlightedNames: highlighted,
   })
 }

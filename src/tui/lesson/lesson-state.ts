@@ -16,15 +16,9 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 import { editState } from '../edit-state.ts'
 import { savedIncidentResult } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { type ItemResult, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
-import { resolveQuizItems } from '../quiz/resolved-items.ts'
-import {
-  createRunningLab,
-  pauseLabIfPlaying,
-  type RunningLab,
-  setupEndUsOf,
-  withSession,
-} from '../stage/running-lab.ts'
+import { type AnswerResult, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
+import { resolveQuizQuestions } from '../quiz/resolved-questions.ts'
+import { createStageRun, pauseLabIfPlaying, type StageRun, setupEndUsOf, withSession } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import { describeRelevantKnobs, initialFaults } from './prediction-setup.ts'
 import { createPuzzleRun, type PuzzleTask, startPuzzle } from './puzzle-state.ts'
@@ -78,7 +72,7 @@ export type TaskState =
       /** Whether these are the lesson's optional questions rather than its main ones. */
       readonly optional?: boolean
       readonly quiz: QuizState | null
-      readonly results: readonly ItemResult[]
+      readonly results: readonly AnswerResult[]
     }
 
 export interface LessonState {
@@ -88,7 +82,7 @@ export interface LessonState {
   readonly page: number
   readonly task: TaskState
   /** The page's run, playing or paused, with its story. */
-  readonly running: RunningLab
+  readonly running: StageRun
   /** The knob settings with which the page opened, so that tips can tell which knobs have since been set. */
   readonly openingSettings: KnobSettings
   readonly stageMode: StageMode
@@ -183,7 +177,7 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
     case 'questions':
       return {
         ...task,
-        quiz: startQuiz(resolveQuizItems(lesson, lab, questionsOn(page, lesson.quiz))) ?? null,
+        quiz: startQuiz(resolveQuizQuestions(lesson, lab, questionsOn(page, lesson.quiz))) ?? null,
         results: [],
       }
   }
@@ -197,8 +191,8 @@ export const upcomingPredictionCommands = (lab: Lab, { run }: Prediction): reado
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUsOf(lab))
 
 /** Creates the run that a prediction is about, ready to be played from its beginning. */
-export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgroundTraffic: boolean): RunningLab =>
-  createRunningLab(
+export const createPredictionRun = (lab: Lab, { run }: Prediction, showsBackgroundTraffic: boolean): StageRun =>
+  createStageRun(
     lab,
     { settings: run.settings, seed: run.seed, commands: run.commands, untilUs: run.untilUs },
     showsBackgroundTraffic,
@@ -227,7 +221,7 @@ const seekToCondition = (session: Session, condition: string | null): Session =>
  * Whether the run is still writing its initial data, which the learner need not see. This is assumed if every scripted
  * command is a write at time 0, and some operation is still pending.
  */
-const isWritingInitialData = ({ script, session }: RunningLab): boolean =>
+const isWritingInitialData = ({ script, session }: StageRun): boolean =>
   script.length > 0 &&
   session.history.some(isOpen) &&
   script.every(
@@ -235,21 +229,21 @@ const isWritingInitialData = ({ script, session }: RunningLab): boolean =>
       command.verb === 'request' && command.kind === 'write' && when.type === 'at' && when.atUs === 0,
   )
 
-const initialDataWrittenAtUs = ({ session }: RunningLab): number =>
+const initialDataWrittenAtUs = ({ session }: StageRun): number =>
   session.advanceTo(session.lab.untilUs, { isAt: (_, { history }) => !history.some(isOpen) }).nowUs
 
 /** The run that a page opens with. `before` is the run of the previous page. */
-const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab | null): RunningLab => {
+const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: StageRun | null): StageRun => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
   // Stop short of the events to predict: run only the warm-up (before `openingUs`), and any faults that directly follow
   // it. A page that shows the machines' `logs` gets the finished run instead, because the learner answers from those
   // logs.
-  if (task.kind === 'predict' && !page.views.includes('logs')) {
+  if (task.kind === 'predict' && !page.showList.includes('logs')) {
     const { run } = task.prediction
     const later = upcomingPredictionCommands(lab, task.prediction)
     const faults = initialFaults(lab, later)
     const commands = run.commands.filter(command => !later.includes(command) || faults?.commands.includes(command))
-    return createRunningLab(
+    return createStageRun(
       lab,
       { settings: run.settings, seed: run.seed, commands },
       page.showsBackgroundTraffic,
@@ -266,10 +260,10 @@ const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: RunningLab 
   if (page.startScript === null && before !== null)
     return { ...pauseLabIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
   const setup = parseKnobsAndScript(page.startScript ?? '', lab.names)
-  const running = createRunningLab(lab, setup, page.showsBackgroundTraffic)
+  const running = createStageRun(lab, setup, page.showsBackgroundTraffic)
   if (page.jumpToCondition === null)
     return isWritingInitialData(running)
-      ? createRunningLab(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(running))
+      ? createStageRun(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(running))
       : running
   const finished = withSession(running, running.session.advanceTo(lab.untilUs))
   return withSession(finished, seekToCondition(finished.session, page.jumpToCondition))
@@ -293,7 +287,7 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
  * The run with which the previous page opens, for a learner who has jumped straight to `page`. Null if `page` starts
  * its own run.
  */
-const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): RunningLab | null =>
+const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): StageRun | null =>
   inheritsRun(lesson, page) ? openPage(lesson, lab, page - 1, progress, null).running : null
 
 /**
@@ -307,7 +301,7 @@ export const openPage = (
   lab: Lab,
   page: number,
   progress: Progress,
-  previousRun: RunningLab | null,
+  previousRun: StageRun | null,
 ): LessonState => {
   const index = Math.max(0, Math.min(page, lesson.pages.length - 1))
   const target = pageAt(lesson, index)

@@ -8,8 +8,8 @@ import { ProseColumnsContext } from '../prose/prose.tsx'
 import { ThemeContext } from '../prose/styled-text.tsx'
 import { startQuiz } from '../quiz/quiz-state.ts'
 import { layoutOf } from '../screen/layout.ts'
-import type { RunningLab } from '../stage/running-lab.ts'
 import { cardsWithOverlongText } from '../stage/stage.ts'
+import type { StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 import { pageStageErrors } from './check-stage.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
@@ -41,7 +41,7 @@ const theme = createTheme({ colour: false, unicode: true, screenReader: false })
 export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem[] => {
   const progress = progressWithLongestAnswers(lesson, lab)
   const reported = new Set<string>()
-  let before: RunningLab | null = null
+  let before: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
     const state = openPage(lesson, lab, index, progress, before)
     before = state.running
@@ -82,8 +82,8 @@ const paceErrors = (state: LessonState): readonly string[] =>
     : []
 
 /** The servers' cards on the map whose text does not fit. A page of questions shows no map, so it is not checked. */
-const overfullCards = ({ running, task }: LessonState, { views }: Page): ReturnType<typeof cardsWithOverlongText> =>
-  task.kind === 'questions' ? [] : cardsWithOverlongText(running, layout, views)
+const overfullCards = ({ running, task }: LessonState, { showList }: Page): ReturnType<typeof cardsWithOverlongText> =>
+  task.kind === 'questions' ? [] : cardsWithOverlongText(running, layout, showList)
 
 /**
  * The progress of a learner who has chosen the longest option in every prediction. The page after a prediction quotes

@@ -1,7 +1,7 @@
 import { memo, type ReactNode } from 'react'
 import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { linkTargetsOf } from '../../course/lesson/prose.ts'
+import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import { blankLine, line, paintLines } from '../line.ts'
 import { maxProseRows } from '../prose/prose.tsx'
 import { useTheme } from '../prose/styled-text.tsx'
@@ -38,7 +38,7 @@ export const PageGlossaryTerms = memo(({ page, glossary, size, takenRows }: Prop
   const used =
     kind === 'read' ? wrapText(page.title, width).length + 1 + maxProseRows(page.blocks, width) : MAX_PAGE_ROWS
   const lines = [blankLine]
-  for (const { term, says } of linkTargetsOf(page.blocks).flatMap(
+  for (const { term, says } of proseLinkTargetsOf(page.blocks).flatMap(
     id => glossary.find(entry => entry.id === id) ?? [],
   )) {
     const entry = wrapText([...line(sanitizeLine(term), 'accent'), ...line(`: ${sanitizeLine(says)}`, 'dim')], width)

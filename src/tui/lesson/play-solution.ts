@@ -1,5 +1,5 @@
 import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
-import { pauseLab, playLab } from '../stage/running-lab.ts'
+import { pauseLab, playLab } from '../stage/stage-run.ts'
 import type { LessonState } from './lesson-state.ts'
 import { onPuzzleMoveKey, tickPuzzle } from './puzzle-keys.ts'
 import { createPuzzleRun, type PuzzleTask } from './puzzle-state.ts'

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '../../course/lesson/page.ts'
 import { blockTexts } from '../../course/lesson/prose.ts'
-import { pressedKeyOf } from '../../lab/definition/key-press.ts'
+import { labKeyOf } from '../../lab/definition/key-press.ts'
 import type { Knob, KnobSettings, Lab, Prediction } from '../../lab/definition/lab.ts'
 import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
 import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
@@ -20,7 +20,7 @@ export const initialFaults = (
 ): { readonly commands: readonly ScheduledCommand[]; readonly atUs: number } | null => {
   const isFault = ({ do: command }: ScheduledCommand): boolean =>
     command.verb === 'key'
-      ? (pressedKeyOf(lab, command)?.commands.some(isFault) ?? false)
+      ? (labKeyOf(lab, command)?.commands.some(isFault) ?? false)
       : PREVIEWED_FAULT_VERBS.includes(command.verb)
   // If the first command has no fixed time, it may run before the faults.
   if (commands[0]?.when.type !== 'at') return null

@@ -14,9 +14,9 @@ import {
 import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import type { KeyAction } from '../keymap.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
-import { createRunningLab, isAutoPaused, pauseLab, playLab, tickLab, withSession } from '../stage/running-lab.ts'
+import { createStageRun, isAutoPaused, pauseLab, playLab, tickLab, withSession } from '../stage/stage-run.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import {
   createPuzzleRun,
@@ -28,7 +28,7 @@ import {
 import { explainMissingWait } from './tips.ts'
 
 type PuzzleState = LessonState & { readonly task: PuzzleTask }
-type PuzzleTransition = Transition<PuzzleState>
+type PuzzleTransition = ScreenTransition<PuzzleState>
 
 const SOLUTION_WATCHED_NOTICE = 'That was the solution. Press ! to do it yourself.'
 
@@ -39,7 +39,7 @@ const SOLUTION_WATCHED_NOTICE = 'That was the solution. Press ! to do it yoursel
 const learnerSettingsOf = (state: PuzzleState): KnobSettings =>
   Object.fromEntries(
     state.task.lab.knobs
-      .filter(({ key }) => currentPageOf(state).keys.includes(key ?? ''))
+      .filter(({ key }) => currentPageOf(state).offeredKeys.includes(key ?? ''))
       .map(({ name, initial }) => [name, state.running.session.initialSettings[name] ?? initial]),
   )
 
@@ -194,7 +194,7 @@ const showSolution = (state: PuzzleState): PuzzleState => {
   const { settings, commands } = task.puzzle.solution
   if (task.puzzle.kind === 'hold') return testSettingsAndPlay({ ...state, task }, settings).state
   const run = { settings, commands: toStaggeredCommands(keyPressesIn(commands)), untilUs: puzzleTimeLimitUs(task.lab) }
-  return { ...state, task, running: playLab(createRunningLab(task.lab, run, state.running.showsBackgroundTraffic)) }
+  return { ...state, task, running: playLab(createStageRun(task.lab, run, state.running.showsBackgroundTraffic)) }
 }
 
 const showNextTip = (state: PuzzleState): PuzzleTransition => {
@@ -239,7 +239,7 @@ export const onPuzzleControlKey = (state: PuzzleState, action: KeyAction): Puzzl
 export const onPuzzleMoveKey = (state: PuzzleState, keyId: string): PuzzleTransition => {
   const { task, running } = state
   const scenarioIndex = Number(keyId) - 1
-  if (!currentPageOf(state).keys.includes(keyId))
+  if (!currentPageOf(state).offeredKeys.includes(keyId))
     return scenarioIndex in task.puzzle.scenarios
       ? testSettingsAndPlay(state, learnerSettingsOf(state), scenarioIndex)
       : { state }

@@ -1,9 +1,9 @@
 import type { LessonProgress } from '../../course/learner/progress.ts'
 import type { KnobSettings, Lab, Puzzle } from '../../lab/definition/lab.ts'
 import type { Condition } from '../../lab/language/condition.ts'
-import { puzzleTimeLimitUs, runOfScenario } from '../../lab/tasks/puzzle.ts'
-import { attemptGoal, type GoalAttempt } from '../../lab/tasks/unreachable-goal.ts'
-import { createRunningLab, type RunningLab } from '../stage/running-lab.ts'
+import { declaredRunOfScenario, puzzleTimeLimitUs } from '../../lab/tasks/puzzle.ts'
+import { attemptGoal, type GoalAttemptResult } from '../../lab/tasks/unreachable-goal.ts'
+import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 
 /**
  * The state of a puzzle page. There are two kinds of puzzle:
@@ -31,7 +31,7 @@ export interface PuzzleTask {
    */
   readonly stopCondition: Condition | null
   /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
-  readonly scenarioResults: readonly GoalAttempt[]
+  readonly scenarioResults: readonly GoalAttemptResult[]
   /** The index of the test scenario that is on the stage. It stays 0 in a "break it" puzzle, which has no scenarios. */
   readonly scenarioIndex: number
 }
@@ -62,11 +62,11 @@ export const createPuzzleRun = (
   { lab, puzzle, scenarioIndex }: PuzzleTask,
   settings: KnobSettings,
   showBackgroundTraffic: boolean,
-): RunningLab => {
+): StageRun => {
   const scenario = puzzle.scenarios[scenarioIndex]
-  return createRunningLab(
+  return createStageRun(
     lab,
-    scenario ? runOfScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
+    scenario ? declaredRunOfScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
     showBackgroundTraffic,
   )
 }
@@ -77,7 +77,7 @@ export const createPuzzleRun = (
  */
 export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): PuzzleTask => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
-    attemptGoal(task.lab, scenario.goal, runOfScenario(scenario, settings)),
+    attemptGoal(task.lab, scenario.goal, declaredRunOfScenario(scenario, settings)),
   )
   const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
   return {
@@ -91,7 +91,7 @@ export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): 
  * Whether playback has reached the point at which the puzzle's current test scenario passed or failed. False until
  * `simulateAllScenarios` has found that point.
  */
-export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTask, { session }: RunningLab): boolean => {
+export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTask, { session }: StageRun): boolean => {
   const run = scenarioResults[scenarioIndex]?.run
   return run !== undefined && (run.ended ? session.ended : session.eventCount >= run.eventCount)
 }

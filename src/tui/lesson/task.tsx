@@ -119,7 +119,7 @@ export const TaskBox = ({
 }
 
 /** Repeats the learner's prediction after the run, with a tick or a cross. */
-export const PredictionVerdict = ({ task }: { readonly task: Task<'answer'> }): ReactNode => {
+export const PredictionFeedback = ({ task }: { readonly task: Task<'answer'> }): ReactNode => {
   const { glyph } = useTheme()
   const option = chosenOptionOf(task)
   if (option === undefined) return null

@@ -145,7 +145,7 @@ export const goalTipText = (
   openingSettings: KnobSettings,
 ): string => {
   const tip = goal.tips[tipNumber - 1] ?? ''
-  if (hasUsedKeyFromTip(tip, goal, session)) return describeNextStep(goal, session, offeredKeys) ?? tip
+  if (hasUsedKeyFromTip(tip, goal, session)) return describeGoalAdvice(goal, session, offeredKeys) ?? tip
   // By convention the last tip names its keys. An earlier one may only hint at a knob, which `hasUsedKeyFromTip`
   // misses, so it also counts as followed once the knobs have the solution's values.
   const wanted = completeKnobSettings(session.lab, goal.solution.settings)
@@ -154,14 +154,14 @@ export const goalTipText = (
   )
   const areKnobsSet =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  return areKnobsSet && tipNumber < goal.tips.length ? (describeNextStep(goal, session, offeredKeys) ?? tip) : tip
+  return areKnobsSet && tipNumber < goal.tips.length ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
 }
 
 /**
  * Describes what to do next to reach the goal, such as "Press p twice." Null if the goal's solution gives no usable
  * advice. `offeredKeys` are the lab's keyboard keys that the learner can press on this page.
  */
-export const describeNextStep = (
+export const describeGoalAdvice = (
   goal: Goal,
   session: Session,
   offeredKeys: readonly string[],

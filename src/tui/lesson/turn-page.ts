@@ -1,12 +1,12 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import { runWithEarlierGoalsSolved } from './expected-run.ts'
 import { currentPageOf, endsMainPathOrLesson, type LessonState, openPage } from './lesson-state.ts'
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
-export interface PageTransition extends Transition<LessonState> {
+export interface PageTransition extends ScreenTransition<LessonState> {
   /** Set if the learner turned forward from the last page of the main path or of the optional pages. */
   readonly goesForwardFromLastPage?: boolean
   /**

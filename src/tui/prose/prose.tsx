@@ -2,7 +2,7 @@ import { Box, Text, Transform } from 'ink'
 import { createContext, memo, type ReactNode, useContext } from 'react'
 import type { Block, Inline } from '../../course/lesson/prose.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
-import { paintLines, type Span } from '../line.ts'
+import { paintLines, type TextSpan } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import { Rows } from '../terminal/rows.tsx'
 import { tonesOf } from '../theme.ts'
@@ -24,7 +24,7 @@ export const WrappedText = ({ children }: { readonly children: ReactNode }): Rea
 )
 
 /** Splits a highlighted span into words, because Ink does not carry a highlight over a line break. */
-const splitHighlight = (span: Span): readonly Span[] =>
+const splitHighlight = (span: TextSpan): readonly TextSpan[] =>
   tonesOf(span.style ?? 'plain').includes('highlight')
     ? span.text.split(/( )/).map(text => (text === ' ' ? { text } : { ...span, text }))
     : [span]

@@ -1,17 +1,17 @@
 import { CERTAINTY_SURE, type OptionFeedback } from '../../course/quiz/grade.ts'
-import { type Line, line, lineWidth, type Span } from '../line.ts'
+import { type Line, line, lineWidth, type TextSpan } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapHanging } from '../wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from './line-blocks.ts'
-import { currentQuizItem, type QuizState } from './quiz-state.ts'
+import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
 /**
  * The mark before an option of an answered question: a tick if it is right, and a cross if it was wrongly chosen. In a
  * multiple-answer question, a right option that was left out gets a circle.
  */
-export const optionMarkOf = ({ right, chosen }: OptionFeedback, { question }: QuizState, { glyph }: Theme): Span =>
+export const optionMarkOf = ({ right, chosen }: OptionFeedback, { question }: QuizState, { glyph }: Theme): TextSpan =>
   right && !chosen && question.form === 'multiple'
     ? { text: `${glyph.open} `, style: 'unknown' }
     : right
@@ -72,7 +72,7 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { question }: QuizS
  * questions never come back.
  */
 const drawReviewNote = (quiz: QuizState, columns: number): LineBlock =>
-  quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizItem(quiz).isGenerated
+  quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizQuestion(quiz).isGenerated
     ? wrapHanging([], line('You were sure, so this comes back early in your review.', 'unknown'), columns)
     : []
 
@@ -105,7 +105,7 @@ export const drawAnsweredQuestion = (
   { columns, rows }: Size,
   theme: Theme,
 ): LineBlock => {
-  const stem = wrapHanging([], line(sanitizeLine(currentQuizItem(quiz).stem)), columns)
+  const stem = wrapHanging([], line(sanitizeLine(currentQuizQuestion(quiz).stem)), columns)
   const blockOf = (option: GradedOption): LineBlock => {
     const style = option.chosen ? 'strong' : option.right ? 'plain' : 'dim'
     const indent = line(' '.repeat(lineWidth(option.prefix)))

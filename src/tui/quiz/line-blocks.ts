@@ -12,7 +12,7 @@ export const takeBlocksThatFit = (blocks: readonly LineBlock[], rows: number): r
   blocks.filter((_, index) => blocks.slice(0, index + 1).flat().length <= rows)
 
 /** A heading with as many of the blocks as fit in `rows`. Empty if only the heading would fit. */
-export const sectionThatFits = (heading: Line, blocks: readonly LineBlock[], rows: number): LineBlock => {
+export const headingWithBlocksThatFit = (heading: Line, blocks: readonly LineBlock[], rows: number): LineBlock => {
   const fitting = takeBlocksThatFit(blocks, rows - 1)
   return fitting.length === 0 ? [] : [heading, ...fitting.flat()]
 }

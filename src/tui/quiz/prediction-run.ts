@@ -1,6 +1,6 @@
 import { editState } from '../edit-state.ts'
 import { createPredictionRun, currentPageOf, withTask } from '../lesson/lesson-state.ts'
-import { playLab, tickLab, withSession } from '../stage/running-lab.ts'
+import { playLab, tickLab, withSession } from '../stage/stage-run.ts'
 import type { TopicQuiz } from './topic-quiz.ts'
 
 /** Plays the prediction's run from its start, beside the question. Does nothing if the question is not a prediction. */

@@ -13,11 +13,11 @@ import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawStack } from '../stage/stack.ts'
 import { Rows } from '../terminal/rows.tsx'
 import type { Theme } from '../theme.ts'
+import { CERTAINTY_KEYS } from './answer-input.ts'
 import { drawAnsweredQuestion, drawOptionExplanations, optionMarkOf } from './feedback.ts'
 import { figurePanel } from './figure.ts'
-import { CERTAINTY_KEYS } from './question.ts'
-import { currentQuizItem, type QuizState } from './quiz-state.ts'
-import type { ResolvedQuizItem } from './resolved-items.ts'
+import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
+import type { ResolvedQuestion } from './resolved-questions.ts'
 
 const INSTRUCTIONS = {
   single: 'answer',
@@ -31,7 +31,7 @@ const INSTRUCTIONS = {
 export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
   const { question, feedback } = quiz
   if (feedback !== null) return []
-  const item = currentQuizItem(quiz)
+  const item = currentQuizQuestion(quiz)
   const digits = `1-${question.displayOrder.length}`
   const answerHint: KeyHint = { key: item.kind === 'estimate' ? '0-9' : digits, label: INSTRUCTIONS[item.kind] }
   const marks = CERTAINTY_KEYS.map(({ key, label, certainty }) => ({
@@ -54,15 +54,15 @@ const TypedNumber = ({
   item,
 }: {
   readonly quiz: QuizState
-  readonly item: Extract<ResolvedQuizItem, { kind: 'estimate' }>
+  readonly item: Extract<ResolvedQuestion, { kind: 'estimate' }>
 }): ReactNode => (
   <StyledText style="accent">{`${quiz.question.typed}${quiz.question.phase === 'answer' ? '_' : ''} ${item.unit}`}</StyledText>
 )
 
-const codeOf = (item: ResolvedQuizItem): readonly string[] =>
+const codeOf = (item: ResolvedQuestion): readonly string[] =>
   'code' in item && item.code ? item.code.trimEnd().split('\n') : []
 
-const needsStage = (item: ResolvedQuizItem): boolean => item.figure !== undefined || codeOf(item).length > 0
+const needsStage = (item: ResolvedQuestion): boolean => item.figure !== undefined || codeOf(item).length > 0
 
 /** The greatest width of a question's prose, because longer lines are hard to read. */
 const MAX_COLUMNS = 100
@@ -72,12 +72,12 @@ const MAX_COLUMNS = 100
  * stage's columns, up to `MAX_COLUMNS`.
  */
 export const questionColumns = (quiz: QuizState, layout: Layout): number =>
-  layout.isSideBySide && !needsStage(currentQuizItem(quiz))
+  layout.isSideBySide && !needsStage(currentQuizQuestion(quiz))
     ? Math.min(MAX_COLUMNS, stageStartColumn(layout) + layout.stageColumns - 2)
     : layout.proseColumns
 
 const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
-  const item = currentQuizItem(quiz)
+  const item = currentQuizQuestion(quiz)
   const { question } = quiz
   const texts = optionTexts(item).map(sanitizeLine)
   const textsOf = (options: readonly number[]): readonly string[] => options.map(index => texts[index] ?? '')
@@ -124,7 +124,7 @@ export const QuestionProse = ({
 }: QuestionProseProps): ReactNode => {
   const theme = useTheme()
   const columns = useContext(ProseColumnsContext)
-  const item = currentQuizItem(quiz)
+  const item = currentQuizQuestion(quiz)
   if (quiz.feedback === null)
     return (
       <Box flexDirection="column" rowGap={1}>
@@ -143,7 +143,7 @@ export const QuestionProse = ({
 /** Draws the code of a "choose a line" question, with a number on each line that can be chosen. */
 const drawCodeChoices = (
   quiz: QuizState,
-  item: Extract<ResolvedQuizItem, { kind: 'line' }>,
+  item: Extract<ResolvedQuestion, { kind: 'line' }>,
   theme: Theme,
 ): readonly Line[] => {
   const choosable = new Map(item.options.map((option, index) => [option.line, index]))
@@ -165,7 +165,7 @@ const panelOf = (rows: readonly Line[]): readonly Panel[] => (rows.length === 0 
 
 /** The question's figure and code, followed by the explanations. If both do not fit, the explanations take priority. */
 const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly Panel[] => {
-  const item = currentQuizItem(quiz)
+  const item = currentQuizQuestion(quiz)
   if (item.kind === 'line') return panelOf(drawCodeChoices(quiz, item, theme))
   const figure = item.figure === undefined ? [] : [figurePanel(item.figure, layout.stageColumns)]
   const subject = [...figure, ...panelOf(codeOf(item).map(text => line(sanitizeLine(text))))]

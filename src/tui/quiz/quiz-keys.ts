@@ -3,18 +3,18 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { gradeAnswer } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
+import { onAnswerInputKey } from './answer-input.ts'
 import { playQuizRun } from './prediction-run.ts'
-import { onQuestionKey } from './question.ts'
 import {
-  countItemAttempts,
-  currentQuizItem,
+  countQuestionAttempts,
+  currentQuizQuestion,
   includesAnswerBeingSaved,
   type QuizState,
   withGradedAnswer,
 } from './quiz-state.ts'
 import {
-  advanceToNextQuestion,
+  advanceTopicQuiz,
   canStartQuizRound,
   firstTryResults,
   lessonIdForAnswer,
@@ -31,19 +31,19 @@ import { paginateWeakLessons } from './topic-result.ts'
  * Handles a key press in the current question. If the key submits the answer, `events` has the progress event that
  * saves it under the lesson id `lesson`. Keys are ignored while an answer is being saved.
  */
-export const onQuizItemKey = (
+export const onQuizKey = (
   quiz: QuizState,
   key: string,
   lesson: string,
   progress: Progress,
 ): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
-  const { question, answered } = onQuestionKey(quiz.question, key)
+  const { question, answered } = onAnswerInputKey(quiz.question, key)
   const next = { ...quiz, question, answerBeingSaved: answered }
   if (answered === null) return { quiz: next, events: [] }
-  const item = currentQuizItem(quiz)
+  const item = currentQuizQuestion(quiz)
   const { right } = gradeAnswer(item, answered.answer)
-  const attempt = countItemAttempts(progress, lesson, item) + 1
+  const attempt = countQuestionAttempts(progress, lesson, item) + 1
   return {
     quiz: next,
     events: [
@@ -57,12 +57,16 @@ export const QUIZ_ROUND_KEY = 'r'
 /** The key on the result screen that asks the wrongly answered questions again. */
 export const QUIZ_RETRY_KEY = '!'
 
-const withQuestionLoading = (state: TopicQuiz): Transition<TopicQuiz> => ({
+const withQuestionLoading = (state: TopicQuiz): ScreenTransition<TopicQuiz> => ({
   state,
   effects: loadQuestionEffects(state),
 })
 
-const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
+const onResultKey = (
+  state: TopicQuiz,
+  { id, action }: PressedKey,
+  context: ScreenContext,
+): ScreenTransition<TopicQuiz> => {
   if (action === 'next' || action === 'leave') return { state, leaves: 'back' }
   if (id === QUIZ_RETRY_KEY && mistakesOf(state).length > 0)
     return withQuestionLoading(retryMistakes(state, context.progress))
@@ -77,12 +81,16 @@ const onResultKey = (state: TopicQuiz, { id, action }: PressedKey, context: Scre
  * Handles a key press in a quiz outside a lesson. Every such quiz has a topic, such as a track, a lesson or the
  * spaced-repetition review (`REVIEW_TOPIC`).
  */
-export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: ScreenContext): Transition<TopicQuiz> => {
+export const onTopicQuizKey = (
+  state: TopicQuiz,
+  key: PressedKey,
+  context: ScreenContext,
+): ScreenTransition<TopicQuiz> => {
   const { id, action } = key
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
     return withQuestionLoading(startOrResumeQuizRound(state.topic, course, progress))
-  if (state.source === null) return onResultKey(state, key, context)
+  if (state.currentRef === null) return onResultKey(state, key, context)
   if (action === 'leave') {
     // If anything has been answered, the learner sees their score before they leave.
     const stopped = stopTopicQuiz(state, progress)
@@ -90,13 +98,13 @@ export const onTopicQuizKey = (state: TopicQuiz, key: PressedKey, context: Scree
   }
   if (state.currentQuestion === null) return { state }
   if (state.currentQuestion.feedback === null) {
-    const { quiz, events } = onQuizItemKey(state.currentQuestion, id, lessonIdForAnswer(state.source), progress)
+    const { quiz, events } = onQuizKey(state.currentQuestion, id, lessonIdForAnswer(state.currentRef), progress)
     return { state: { ...state, currentQuestion: quiz }, events }
   }
   if (id === 'space') return { state: playQuizRun(state) }
   if (action !== 'next') return { state }
   if (state.predictionPage !== undefined) return { state: { ...state, predictionPage: undefined } }
-  return withQuestionLoading(advanceToNextQuestion(state, progress))
+  return withQuestionLoading(advanceTopicQuiz(state, progress))
 }
 
 /**

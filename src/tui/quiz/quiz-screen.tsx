@@ -7,7 +7,7 @@ import { currentPageOf } from '../lesson/lesson-state.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { REVIEW_TOPIC } from '../review/review.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
@@ -26,15 +26,18 @@ import { drawTopicQuizResult, paginateWeakLessons } from './topic-result.ts'
  * The screen's title. A lesson's title often gives away the answers, so a quiz on one lesson is titled "Quiz" until the
  * result screen.
  */
-const titleOf = ({ topic, source, resultsBeforeRetry }: TopicQuiz): string => {
-  if (source !== null && resultsBeforeRetry !== undefined) return 'Your mistakes again'
-  return source !== null && topic.handWrittenSets.length === 1 ? 'Quiz' : topic.title
+const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuiz): string => {
+  if (currentRef !== null && resultsBeforeRetry !== undefined) return 'Your mistakes again'
+  return currentRef !== null && topic.handWrittenSets.length === 1 ? 'Quiz' : topic.title
 }
 
 /** Names the lesson that teaches the current question, if any. Null until the question is answered. */
-const describeTeachingLesson = ({ source, currentQuestion }: TopicQuiz, { course }: ScreenContext): string | null => {
-  if (source === null || !currentQuestion?.feedback) return null
-  const { title, page } = teachingLessonOf(course, source)
+const describeTeachingLesson = (
+  { currentRef, currentQuestion }: TopicQuiz,
+  { course }: ScreenContext,
+): string | null => {
+  if (currentRef === null || !currentQuestion?.feedback) return null
+  const { title, page } = teachingLessonOf(course, currentRef)
   // If no page teaches the question, `title` only names the lesson or track whose quiz holds it.
   return page === undefined ? null : `From the lesson "${sanitizeLine(title)}"`
 }
@@ -50,9 +53,9 @@ const resultKeyHints = (state: TopicQuiz, context: ScreenContext): readonly KeyH
 }
 
 const commonKeyHintsOf = (state: TopicQuiz): readonly KeyHint[] => {
-  const { currentQuestion, source, predictionPage } = state
+  const { currentQuestion, currentRef, predictionPage } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
-  if (source === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
+  if (currentRef === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
   const stop = { key: 'esc', label: 'stop for now' }
   if (currentQuestion === null) return [stop]
   return currentQuestion.feedback === null
@@ -66,18 +69,18 @@ const roundLabel = (state: TopicQuiz): string => {
 }
 
 /** The screen of a stand-alone quiz or of the spaced-repetition review: the current question or the final result. */
-export const QuizScreen = ({ context, state }: ViewProps<TopicQuiz>): ReactNode => {
-  const { currentQuestion, source, sources, topic, predictionPage, questionIndex } = state
+export const QuizScreen = ({ context, state }: ScreenComponentProps<TopicQuiz>): ReactNode => {
+  const { currentQuestion, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
-  const position = `question ${questionIndex + 1}${sources.length > 0 ? ` of ${sources.length}` : ''}`
+  const position = `question ${questionIndex + 1}${questionRefs.length > 0 ? ` of ${questionRefs.length}` : ''}`
   const common = {
     context,
     title: titleOf(state),
-    indicator: source === null ? null : <StyledText style="dim">{position}</StyledText>,
+    indicator: currentRef === null ? null : <StyledText style="dim">{position}</StyledText>,
     commonKeyHints: commonKeyHintsOf(state),
   }
-  if (source === null)
+  if (currentRef === null)
     return (
       <Screen
         {...common}

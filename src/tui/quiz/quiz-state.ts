@@ -5,12 +5,12 @@ import { type Answer, type AnswerGrade, type Certainty, gradeAnswer, optionTexts
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { predictionQuestionId } from '../../course/review/question-history.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { createQuestionState, type QuestionState } from './question.ts'
-import type { ResolvedQuizItem } from './resolved-items.ts'
+import { type AnswerInput, createAnswerInput } from './answer-input.ts'
+import type { ResolvedQuestion } from './resolved-questions.ts'
 
 /** A quiz in progress. It asks its questions (`items`) one at a time, with immediate feedback. */
 export interface QuizState {
-  readonly items: readonly ResolvedQuizItem[]
+  readonly items: readonly ResolvedQuestion[]
   readonly itemIndex: number
   /**
    * How many times each question was asked before, by its index in `items`. The count seeds the shuffle of the options,
@@ -28,20 +28,20 @@ export interface QuizState {
    * - `retry`, for a second try at the mistakes.
    */
   readonly id?: string
-  readonly question: QuestionState
+  readonly question: AnswerInput
   /** The submitted answer while it is being saved to the learner's progress. The feedback waits until it is saved. */
   readonly answerBeingSaved: { readonly answer: Answer; readonly certainty: Certainty } | null
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
-  readonly results: readonly ItemResult[]
+  readonly results: readonly AnswerResult[]
 }
 
-export interface ItemResult {
-  readonly item: ResolvedQuizItem
+export interface AnswerResult {
+  readonly item: ResolvedQuestion
   readonly right: boolean
   readonly certainty: Certainty
 }
 
-const formOf = (item: ResolvedQuizItem): QuestionState['form'] => {
+const formOf = (item: ResolvedQuestion): AnswerInput['form'] => {
   if (item.kind === 'order') return 'order'
   if (item.kind === 'estimate') return 'number'
   return item.kind === 'multiple' ? 'multiple' : 'single'
@@ -54,7 +54,7 @@ const formOf = (item: ResolvedQuizItem): QuestionState['form'] => {
  * possible, each order differs from the previous one in that sequence, and the steps of an ordering question do not
  * start out nearly sorted.
  */
-export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly number[] => {
+export const optionOrderOf = (item: ResolvedQuestion, timesAsked = 0): readonly number[] => {
   const count = optionTexts(item).length
   if (item.kind === 'line')
     return item.options.toSorted((a, b) => a.line - b.line).map(option => item.options.indexOf(option))
@@ -74,28 +74,28 @@ export const optionOrderOf = (item: ResolvedQuizItem, timesAsked = 0): readonly 
 }
 
 /** Asks the question at `itemIndex`. Undefined if there is none. */
-export const goToQuizItem = (
+export const goToQuestion = (
   quiz: Pick<QuizState, 'items' | 'id' | 'timesAsked' | 'isResumed' | 'results'>,
   itemIndex: number,
 ): QuizState | undefined => {
   const item = quiz.items[itemIndex]
   if (item === undefined) return undefined
-  const question = createQuestionState(formOf(item), optionOrderOf(item, quiz.timesAsked[itemIndex]))
+  const question = createAnswerInput(formOf(item), optionOrderOf(item, quiz.timesAsked[itemIndex]))
   return { ...quiz, itemIndex, question, answerBeingSaved: null, feedback: null }
 }
 
 /** Starts a quiz at its first question. Undefined if it has none. */
 export const startQuiz = (
-  items: readonly ResolvedQuizItem[],
+  items: readonly ResolvedQuestion[],
   options: Partial<Pick<QuizState, 'id' | 'timesAsked'>> = {},
 ): QuizState | undefined =>
-  goToQuizItem({ items, timesAsked: items.map(() => 0), isResumed: false, results: [], ...options }, 0)
+  goToQuestion({ items, timesAsked: items.map(() => 0), isResumed: false, results: [], ...options }, 0)
 
 /** How many times the learner has answered this question of the lesson with the id `lesson`. */
-export const countItemAttempts = (progress: Progress, lesson: string, { id }: ResolvedQuizItem): number =>
+export const countQuestionAttempts = (progress: Progress, lesson: string, { id }: ResolvedQuestion): number =>
   lessonProgress(progress, lesson).answers.get(id)?.attemptCount ?? 0
 
-export const currentQuizItem = (quiz: QuizState): ResolvedQuizItem => {
+export const currentQuizQuestion = (quiz: QuizState): ResolvedQuestion => {
   const item = quiz.items[quiz.itemIndex]
   if (!item) throw new Error(`a quiz of ${quiz.items.length} items stands at ${quiz.itemIndex}`)
   return item
@@ -103,20 +103,20 @@ export const currentQuizItem = (quiz: QuizState): ResolvedQuizItem => {
 
 export const includesAnswerBeingSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean =>
   quiz.answerBeingSaved !== null &&
-  events.some(event => event.kind === 'answered' && event.item === currentQuizItem(quiz).id)
+  events.some(event => event.kind === 'answered' && event.item === currentQuizQuestion(quiz).id)
 
 /** Grades the submitted answer, and adds it to `feedback` and `results`. Call it once the answer has been saved. */
 export const withGradedAnswer = (quiz: QuizState): QuizState => {
   if (!quiz.answerBeingSaved) return quiz
-  const itemGrade = gradeAnswer(currentQuizItem(quiz), quiz.answerBeingSaved.answer)
+  const itemGrade = gradeAnswer(currentQuizQuestion(quiz), quiz.answerBeingSaved.answer)
   const { certainty } = quiz.answerBeingSaved
   return {
     ...quiz,
     answerBeingSaved: null,
     feedback: { grade: itemGrade, certainty },
-    results: [...quiz.results, { item: currentQuizItem(quiz), right: itemGrade.right, certainty }],
+    results: [...quiz.results, { item: currentQuizQuestion(quiz), right: itemGrade.right, certainty }],
   }
 }
 
 /** Moves to the next question. Undefined after the last one. */
-export const advanceToNextItem = (quiz: QuizState): QuizState | undefined => goToQuizItem(quiz, quiz.itemIndex + 1)
+export const advanceQuiz = (quiz: QuizState): QuizState | undefined => goToQuestion(quiz, quiz.itemIndex + 1)

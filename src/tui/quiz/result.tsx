@@ -8,17 +8,17 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { Layout, Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { wrapHanging } from '../wrap-text.ts'
-import { joinWithBlankRows, sectionThatFits } from './line-blocks.ts'
-import type { ItemResult } from './quiz-state.ts'
-import type { ResolvedQuizItem } from './resolved-items.ts'
+import { headingWithBlocksThatFit, joinWithBlankRows } from './line-blocks.ts'
+import type { AnswerResult } from './quiz-state.ts'
+import type { ResolvedQuestion } from './resolved-questions.ts'
 
-export const wronglyAnsweredItems = (results: readonly ItemResult[]): readonly ResolvedQuizItem[] =>
+export const wronglyAnsweredQuestions = (results: readonly AnswerResult[]): readonly ResolvedQuestion[] =>
   results.flatMap(({ item, right }) => (right ? [] : [item]))
 
-export const formatScore = (results: readonly Pick<ItemResult, 'right'>[]): string =>
+export const formatScore = (results: readonly Pick<AnswerResult, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
-export const QuizScore = ({ results }: { readonly results: readonly ItemResult[] }): ReactNode => {
+export const QuizScore = ({ results }: { readonly results: readonly AnswerResult[] }): ReactNode => {
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
   return (
     <Box flexDirection="column" rowGap={1}>
@@ -32,7 +32,7 @@ export const QuizScore = ({ results }: { readonly results: readonly ItemResult[]
   )
 }
 
-const rightAnswerOf = (item: ResolvedQuizItem): string => {
+const rightAnswerOf = (item: ResolvedQuestion): string => {
   if (item.kind === 'estimate') return `${item.answer} ${item.unit}`
   if (item.kind === 'order') return item.steps.map(({ say }, index) => `${index + 1}. ${say}`).join(' ')
   if (item.kind === 'line') return item.options.find(({ right }) => right)?.why ?? ''
@@ -43,14 +43,14 @@ const rightAnswerOf = (item: ResolvedQuizItem): string => {
  * Draws `items`, the questions that were answered correctly, under a heading. If there are too few rows, the answers
  * are left out first, and then questions from the end of the list.
  */
-export const drawCorrectItems = (
-  items: readonly ResolvedQuizItem[],
+export const drawCorrectAnswers = (
+  items: readonly ResolvedQuestion[],
   { columns, rows }: Size,
   theme: Theme,
 ): readonly Line[] => {
-  const stemOf = ({ stem }: ResolvedQuizItem) =>
+  const stemOf = ({ stem }: ResolvedQuestion) =>
     wrapHanging(line(`${theme.glyph.ok} `, 'ok'), line(sanitizeLine(stem)), columns)
-  const answerOf = (item: ResolvedQuizItem) =>
+  const answerOf = (item: ResolvedQuestion) =>
     wrapHanging(line('  '), line(sanitizeLine(rightAnswerOf(item)), 'strong'), columns)
   const heading = [line('What you got right', 'dim')]
   const answered = [heading, ...items.map(item => [...stemOf(item), ...answerOf(item)])]
@@ -59,7 +59,7 @@ export const drawCorrectItems = (
     lines => lines.length <= rows,
   )
   if (items.length === 0) return []
-  return fullList ?? sectionThatFits(line('Some of what you got right', 'dim'), items.map(stemOf), rows)
+  return fullList ?? headingWithBlocksThatFit(line('Some of what you got right', 'dim'), items.map(stemOf), rows)
 }
 
 /**
@@ -67,15 +67,15 @@ export const drawCorrectItems = (
  * questions instead.
  */
 export const drawLessonQuizResult = (
-  results: readonly ItemResult[],
+  results: readonly AnswerResult[],
   { stageColumns: columns, rows }: Layout,
   theme: Theme,
 ): readonly Line[] => {
-  const wrong = wronglyAnsweredItems(results).map(({ stem }) =>
+  const wrong = wronglyAnsweredQuestions(results).map(({ stem }) =>
     wrapHanging(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(stem)), columns),
   )
   if (wrong.length === 0)
-    return drawCorrectItems(
+    return drawCorrectAnswers(
       results.map(({ item }) => item),
       { columns, rows },
       theme,

@@ -4,8 +4,8 @@ import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { withTask } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { ItemResult } from './quiz-state.ts'
-import { countItemAttempts, goToQuizItem } from './quiz-state.ts'
+import type { AnswerResult } from './quiz-state.ts'
+import { countQuestionAttempts, goToQuestion } from './quiz-state.ts'
 
 /**
  * Applies the learner's saved answers to a lesson's quiz that has just opened. The quiz resumes where they left off,
@@ -19,17 +19,17 @@ export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { rol
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null || task.quiz.isResumed) return state
   const { items, id } = task.quiz
-  const timesAsked = items.map(item => (role === 'alone' ? countItemAttempts(progress, lesson.id, item) : 0))
-  const set = { id: lesson.id, quizItems: items.map(item => item.id) }
+  const timesAsked = items.map(item => (role === 'alone' ? countQuestionAttempts(progress, lesson.id, item) : 0))
+  const set = { id: lesson.id, questionIds: items.map(item => item.id) }
   const latestAnswers = answersOfLatestSitting([set], undefined, progress)
   const isRedone = latestAnswers.length === items.length && lessonProgress(progress, lesson.id).status === 'finished'
   const earlierAnswers = isRedone || id === RETRY_QUIZ_ID || role === 'instructor' ? [] : latestAnswers
-  const results: ItemResult[] = []
+  const results: AnswerResult[] = []
   for (const item of items) {
     const answer = earlierAnswers.find(candidate => candidate.item === item.id)
     if (answer === undefined) break
     results.push({ item, right: answer.right, certainty: answer.certainty })
   }
-  const quiz = goToQuizItem({ ...task.quiz, isResumed: true, timesAsked, results }, results.length) ?? null
+  const quiz = goToQuestion({ ...task.quiz, isResumed: true, timesAsked, results }, results.length) ?? null
   return withTask(state, task, { quiz, results })
 }

@@ -4,7 +4,7 @@ import { type AnswerEvent, answersOfLatestSitting, answersTo } from '../../cours
 import {
   generatedQuestionAt,
   pseudoLessonIdFor,
-  type QuestionSource,
+  type QuestionRef,
   type QuizTopic,
   remainingTopicQuestions,
 } from '../../course/quiz/quiz-topic.ts'
@@ -12,15 +12,15 @@ import { currentRound, roundNumberOf } from '../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, type ScoredAnswer, toScoredAnswer } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
-import { isQuestionUntouched } from './question.ts'
-import { countItemAttempts, currentQuizItem, type QuizState, startQuiz } from './quiz-state.ts'
-import type { ResolvedQuizItem } from './resolved-items.ts'
+import { isAnswerInputEmpty } from './answer-input.ts'
+import { countQuestionAttempts, currentQuizQuestion, type QuizState, startQuiz } from './quiz-state.ts'
+import type { ResolvedQuestion } from './resolved-questions.ts'
 
 /**
  * A quiz question with what is needed to show it. For a prediction, `predictionPage` is the lesson opened at the page
  * that asks it, or at a made-up page if none does, so that the run can be played beside the question.
  */
-export type LoadedQuizItem = ResolvedQuizItem & { readonly predictionPage?: LessonState }
+export type LoadedQuestion = ResolvedQuestion & { readonly predictionPage?: LessonState }
 
 /** The state of a stand-alone quiz on a topic, such as a track or a lesson. It loads one question at a time. */
 export interface TopicQuiz {
@@ -28,10 +28,10 @@ export interface TopicQuiz {
   /** Becomes the `QuizState.id` of each question, and so is saved with each answer. */
   readonly id: string
   /** Identifies the questions to ask, in order. Empty in an endless quiz of generated questions. */
-  readonly sources: readonly QuestionSource[]
+  readonly questionRefs: readonly QuestionRef[]
   readonly questionIndex: number
   /** Identifies the current question. Null once the quiz is over and shows its result screen. */
-  readonly source: QuestionSource | null
+  readonly currentRef: QuestionRef | null
   /** A quiz of just the current question. Null while that question is loading, and on the result screen. */
   readonly currentQuestion: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
@@ -52,23 +52,23 @@ export interface TopicQuiz {
  * `misconceptions`.
  */
 interface QuestionResult extends ScoredAnswer {
-  readonly item?: ResolvedQuizItem
+  readonly item?: ResolvedQuestion
   /** The misconceptions that a wrong answer suggests, by their names in `misconceptions.yaml`. */
   readonly misconceptions?: readonly string[]
 }
 
 const misconceptionsOf = (quiz: QuizState): readonly string[] => {
-  const item = currentQuizItem(quiz)
+  const item = currentQuizQuestion(quiz)
   if (!('options' in item)) return item.misconceptions
   return quiz.question.picked.flatMap(index => item.options[index]?.misconception ?? [])
 }
 
 const sourceAt = (
   topic: QuizTopic,
-  sources: readonly QuestionSource[],
+  sources: readonly QuestionRef[],
   index: number,
   progress: Progress,
-): QuestionSource | null => (sources.length > 0 ? sources[index] : generatedQuestionAt(topic, index, progress)) ?? null
+): QuestionRef | null => (sources.length > 0 ? sources[index] : generatedQuestionAt(topic, index, progress)) ?? null
 
 /**
  * Starts a quiz of the questions that `sources` identifies or, if there are none, an endless quiz of the topic's
@@ -77,14 +77,14 @@ const sourceAt = (
 export const startTopicQuiz = (
   topic: QuizTopic,
   progress: Progress,
-  sources: readonly QuestionSource[],
+  questionRefs: readonly QuestionRef[],
 ): TopicQuiz => ({
   topic,
   id: topic.id,
-  sources,
+  questionRefs,
   questionIndex: 0,
   weakLessonsPage: 0,
-  source: sourceAt(topic, sources, 0, progress),
+  currentRef: sourceAt(topic, questionRefs, 0, progress),
   currentQuestion: null,
   results: [],
 })
@@ -93,11 +93,11 @@ const resumeWithAnswers = (
   topic: QuizTopic,
   progress: Progress,
   done: readonly AnswerEvent[],
-  remaining: readonly QuestionSource[],
+  remaining: readonly QuestionRef[],
 ): TopicQuiz => {
   const results = done.map(toScoredAnswer)
-  const sources = [...results.map(({ source }) => source), ...remaining]
-  return { ...startTopicQuiz(topic, progress, remaining), sources, questionIndex: done.length, results }
+  const questionRefs = [...results.map(({ source }) => source), ...remaining]
+  return { ...startTopicQuiz(topic, progress, remaining), questionRefs, questionIndex: done.length, results }
 }
 
 /** Starts or resumes a quiz of all the topic's questions, as opposed to a short round of some of them. */
@@ -137,28 +137,30 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
 /**
  * Whether the learner can start a round now, that is, a short quiz of a few questions. Only a large topic has rounds.
  */
-export const canStartQuizRound = ({ topic, id, source, currentQuestion }: TopicQuiz): boolean =>
+export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion }: TopicQuiz): boolean =>
   topic.hasRounds === true &&
   // A round is offered on the result screen, where there is no current question (`source`). It is also offered during
   // the full quiz, which has the topic's id, until the learner begins to answer the current question.
-  (source === null || (id === topic.id && currentQuestion !== null && isQuestionUntouched(currentQuestion.question)))
+  (currentRef === null || (id === topic.id && currentQuestion !== null && isAnswerInputEmpty(currentQuestion.question)))
 
 /** Empty once the quiz is over. */
-export const loadQuestionEffects = ({ source }: TopicQuiz): readonly AppEffect[] =>
-  source === null ? [] : [{ type: 'load-question', source }]
+export const loadQuestionEffects = ({ currentRef }: TopicQuiz): readonly AppEffect[] =>
+  currentRef === null ? [] : [{ type: 'load-question', source: currentRef }]
 
-const isLoadingQuestion = (state: TopicQuiz, source: QuestionSource): boolean =>
-  state.currentQuestion === null && state.source !== null && JSON.stringify(state.source) === JSON.stringify(source)
+const isLoadingQuestion = (state: TopicQuiz, source: QuestionRef): boolean =>
+  state.currentQuestion === null &&
+  state.currentRef !== null &&
+  JSON.stringify(state.currentRef) === JSON.stringify(source)
 
 /** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
-export const onQuestionLoaded = (
+export const withLoadedQuestion = (
   state: TopicQuiz,
-  source: QuestionSource,
-  item: LoadedQuizItem,
+  source: QuestionRef,
+  item: LoadedQuestion,
   progress: Progress,
 ): TopicQuiz => {
   if (!isLoadingQuestion(state, source)) return state
-  const timesAsked = [countItemAttempts(progress, lessonIdForAnswer(source), item)]
+  const timesAsked = [countQuestionAttempts(progress, lessonIdForAnswer(source), item)]
   return {
     ...state,
     currentQuestion:
@@ -168,34 +170,34 @@ export const onQuestionLoaded = (
 }
 
 /** Moves from an answered question to the next one, or to the result screen. */
-export const advanceToNextQuestion = (state: TopicQuiz, progress: Progress): TopicQuiz => {
-  const { topic, sources, source, currentQuestion } = state
-  if (source === null || currentQuestion === null) return state
+export const advanceTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz => {
+  const { topic, questionRefs, currentRef, currentQuestion } = state
+  if (currentRef === null || currentQuestion === null) return state
   const questionIndex = state.questionIndex + 1
   const results = currentQuestion.results.map(result => ({
     ...result,
-    source,
+    source: currentRef,
     misconceptions: result.right ? [] : misconceptionsOf(currentQuestion),
   }))
   return {
     ...state,
     questionIndex,
     results: [...state.results, ...results],
-    source: sourceAt(topic, sources, questionIndex, progress),
+    currentRef: sourceAt(topic, questionRefs, questionIndex, progress),
     currentQuestion: null,
   }
 }
 
 /** Stops the quiz early. All answers so far count, including one whose feedback is still on the screen. */
 export const stopTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz => ({
-  ...(state.currentQuestion?.feedback ? advanceToNextQuestion(state, progress) : state),
-  source: null,
+  ...(state.currentQuestion?.feedback ? advanceTopicQuiz(state, progress) : state),
+  currentRef: null,
   predictionPage: undefined,
   currentQuestion: null,
 })
 
 /** The lesson id under which an answer is saved. A generated question has no lesson, and gets a made-up id. */
-export const lessonIdForAnswer = (source: QuestionSource): string =>
+export const lessonIdForAnswer = (source: QuestionRef): string =>
   source.kind === 'hand-written' ? source.lesson : pseudoLessonIdFor(source.generatedKind)
 
 /** The results from before any retry of the mistakes. The score is based on them. */
@@ -203,10 +205,10 @@ export const firstTryResults = ({ resultsBeforeRetry, results }: TopicQuiz): rea
   resultsBeforeRetry ?? results
 
 /** The questions that were answered wrongly and have not been corrected in a retry. */
-export const mistakesOf = ({ resultsBeforeRetry, sources, results }: TopicQuiz): readonly QuestionSource[] =>
+export const mistakesOf = ({ resultsBeforeRetry, questionRefs, results }: TopicQuiz): readonly QuestionRef[] =>
   resultsBeforeRetry === undefined
     ? results.flatMap(({ source, right }) => (right ? [] : source))
-    : sources.filter((_, index) => results[index]?.right !== true)
+    : questionRefs.filter((_, index) => results[index]?.right !== true)
 
 /** Starts a retry of the mistakes, which returns to the result screen when it ends. */
 export const retryMistakes = (state: TopicQuiz, progress: Progress): TopicQuiz => ({

@@ -8,7 +8,7 @@ import {
   weakLessons,
 } from '../../course/quiz/scores.ts'
 import { findRoute } from '../../course/route/route.ts'
-import { pageToResume, routeStatus } from '../../course/route/route-progress.ts'
+import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -16,9 +16,9 @@ import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, type Size } from '../screen/layout.ts'
 import { stringWidth } from '../width.ts'
 import { wrapHanging } from '../wrap-text.ts'
-import { joinWithBlankRows, type LineBlock, sectionThatFits, takeBlocksThatFit } from './line-blocks.ts'
-import { CERTAINTY_KEYS } from './question.ts'
-import { drawCorrectItems, formatScore } from './result.tsx'
+import { CERTAINTY_KEYS } from './answer-input.ts'
+import { headingWithBlocksThatFit, joinWithBlankRows, type LineBlock, takeBlocksThatFit } from './line-blocks.ts'
+import { drawCorrectAnswers, formatScore } from './result.tsx'
 import { firstTryResults, rankedMisconceptions, type TopicQuiz } from './topic-quiz.ts'
 
 /**
@@ -54,7 +54,7 @@ const formatScoresByCertainty = (answers: readonly ScoredAnswer[]): readonly str
  */
 const endsRoute = ({ topic }: TopicQuiz, { course, progress }: ScreenContext): boolean => {
   const route = findRoute(course, topic.id)
-  return route !== undefined && pageToResume(route, progress) === null && routeStatus(route, progress) === 'finished'
+  return route !== undefined && pageToResume(route, progress) === null && statusOfRoute(route, progress) === 'finished'
 }
 
 const drawScore = (state: TopicQuiz, columns: number): LineBlock => {
@@ -146,7 +146,7 @@ const drawMisconceptions = (state: TopicQuiz, { course, theme }: ScreenContext, 
       ...wrapHanging(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(belief), 'dim'), columns),
       ...wrapHanging(line('  '), line(sanitizeLine(fact)), columns),
     ])
-  return sectionThatFits(line('Beliefs that often lead to such mistakes', 'strong'), entries, rows)
+  return headingWithBlocksThatFit(line('Beliefs that often lead to such mistakes', 'strong'), entries, rows)
 }
 
 /** Draws the result screen: the score, what to read and what to skip, and then whatever else fits. */
@@ -162,7 +162,7 @@ export const drawTopicQuizResult = (state: TopicQuiz, context: ScreenContext): r
     () => drawWeakLessons(state, context, table),
     room => drawFlawlessLessons(scores, unstartedLessonScores, table, room),
     room => drawMisconceptions(state, context, room),
-    room => drawCorrectItems(correctItems, room, theme),
+    room => drawCorrectAnswers(correctItems, room, theme),
   ]
   const rows = layoutOf(size).rows
   const finished = endsRoute(state, context) ? [line('You have finished this route. Well done!', 'ok')] : []

@@ -4,7 +4,7 @@ import { describeReviewStatus, dueQuestions, QUESTIONS_PER_REVIEW } from '../../
 import { questionHistories, wasEverMissedOrGuessed } from '../../course/review/question-history.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { AppEffect } from '../screen/effect.ts'
-import type { MenuEntries } from '../screen/menu.tsx'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
 
 /** The topic of the spaced-repetition review. It lists no lessons, because its questions come from the schedule. */
 export const REVIEW_TOPIC: QuizTopic = {
@@ -30,7 +30,7 @@ export const reviewSchedulingEffects = (context: ScreenContext): readonly AppEff
  * entry appears even before the review schedule has been computed, so that the menu does not shift after the first
  * frame.
  */
-export const reviewEntries = (context: ScreenContext): MenuEntries => {
+export const reviewHomeEntries = (context: ScreenContext): DescribedMenuEntries => {
   const { schedule, nowMs } = context
   if (!hasAnythingToReview(context)) return []
   const entry = { value: 'review', label: 'Review', about: REVIEW_TOPIC.about }

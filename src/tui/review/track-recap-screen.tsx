@@ -6,7 +6,7 @@ import { blankLine, type Line, line } from '../line.ts'
 import { WrappedText } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Theme } from '../theme.ts'
@@ -44,7 +44,7 @@ const drawMistake = (
 }
 
 /** The recap at the end of a track: the questions that the learner got wrong at the first attempt, one at a time. */
-export const TrackRecapScreen = ({ context, state }: ViewProps<TrackRecapState>): ReactNode => {
+export const TrackRecapScreen = ({ context, state }: ScreenComponentProps<TrackRecapState>): ReactNode => {
   const { track, mistakes, mistakeIndex, next } = state
   const layout = layoutOf(context.size)
   const mistake = mistakes[mistakeIndex]

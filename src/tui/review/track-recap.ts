@@ -4,8 +4,8 @@ import type { FirstAttemptMistake } from '../../course/review/first-mistakes.ts'
 import { questionHistories } from '../../course/review/question-history.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { MenuEntries } from '../screen/menu.tsx'
-import type { Transition } from '../screen/transition.ts'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
+import type { ScreenTransition } from '../screen/transition.ts'
 
 export interface TrackRecapState {
   readonly track: Track
@@ -32,7 +32,7 @@ export const trackToRecapAfter = (context: ScreenContext, lesson: string): Track
   })
 
 /** The home screen's entry for a track's recap. Empty until the learner has answered a question in the track. */
-export const recapMenuEntriesOf = (context: ScreenContext, track: Track): MenuEntries =>
+export const recapHomeEntries = (context: ScreenContext, track: Track): DescribedMenuEntries =>
   hasAnswers(context, track)
     ? [
         {
@@ -47,7 +47,10 @@ export const recapMenuEntriesOf = (context: ScreenContext, track: Track): MenuEn
  * Handles a key press in the track recap. Left and right move between the learner's mistakes. Enter closes the recap
  * and opens the next lesson, if there is one.
  */
-export const onTrackRecapKey = (state: TrackRecapState, { id, action }: PressedKey): Transition<TrackRecapState> => {
+export const onTrackRecapKey = (
+  state: TrackRecapState,
+  { id, action }: PressedKey,
+): ScreenTransition<TrackRecapState> => {
   const { next, mistakes } = state
   if (action === 'next') return { state, leaves: 'back', effects: next ? [{ type: 'open-lesson', id: next.id }] : [] }
   const mistakeIndex = state.mistakeIndex + (id === 'right' ? 1 : id === 'left' ? -1 : 0)

@@ -1,20 +1,20 @@
-import { findRoute, type Route, type RoutePage, routePageIndex, routePages } from '../../course/route/route.ts'
-import { pageToResume, routeStatus } from '../../course/route/route-progress.ts'
+import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePage } from '../../course/route/route.ts'
+import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { progressGlyphsOf } from '../home/progress-marks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { MenuEntries } from '../screen/menu.tsx'
+import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { describeRouteLength } from './route-overview.ts'
 
 /** Formats a page's position in its route, as in "page 7 of 52". */
 export const formatRoutePosition = (route: Route, page: RoutePage): string =>
-  `page ${routePageIndex(route, page) + 1} of ${routePages(route).length}`
+  `page ${pageIndexInRoute(route, page) + 1} of ${pagesOfRoute(route).length}`
 
 /** The description of a route in a menu: what it is about, its length, and how far the learner has got. */
 export const describeRoute = (route: Route, { progress }: ScreenContext): string => {
   const page = pageToResume(route, progress)
-  const status = routeStatus(route, progress)
+  const status = statusOfRoute(route, progress)
   const progressText =
     page !== null
       ? `You are on ${formatRoutePosition(route, page)}.`
@@ -33,15 +33,15 @@ export const describeRoute = (route: Route, { progress }: ScreenContext): string
  * the menu of next steps.
  */
 export const enterLabelAfterRoutePages = (route: Route, { progress }: ScreenContext): string =>
-  routeStatus(route, progress) === 'finished' ? 'where to go' : 'a short quiz'
+  statusOfRoute(route, progress) === 'finished' ? 'where to go' : 'a short quiz'
 
 const formatShortDuration = (minutes: number): string => (minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`)
 
 /** A menu entry for each route, with its duration and the learner's progress. */
-export const routeEntries = (context: ScreenContext): MenuEntries => {
+export const menuEntriesOfRoutes = (context: ScreenContext): DescribedMenuEntries => {
   const { course, progress, theme } = context
   return course.routes.map(route => {
-    const status = routeStatus(route, progress)
+    const status = statusOfRoute(route, progress)
     return {
       value: `route ${route.id}`,
       label: sanitizeLine(route.title).padEnd(Math.max(...course.routes.map(({ title }) => title.length))),
@@ -59,10 +59,10 @@ const KIND_DESCRIPTIONS = {
 }
 
 /** The menu at the end of the route with this `id`: where to go next, its quiz, restarting it, and the home screen. */
-export const routeEndEntries = ({ course, progress }: ScreenContext, id: string): MenuEntries => {
+export const menuEntriesAtRouteEnd = ({ course, progress }: ScreenContext, id: string): DescribedMenuEntries => {
   const route = findRoute(course, id)
   if (route === undefined) return []
-  const isFinished = routeStatus(route, progress) === 'finished'
+  const isFinished = statusOfRoute(route, progress) === 'finished'
   return [
     ...route.next.map(({ kind, id, title, why }, index) => ({
       value: `${kind} ${id}`,

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import { Screen } from '../screen/screen.tsx'
 import { enterLabelAfterRoutePages } from './route-entries.ts'
 import { type RouteOverviewState, routeOverviewWindow } from './route-overview.ts'
@@ -9,7 +9,7 @@ import { type RouteOverviewState, routeOverviewWindow } from './route-overview.t
  * The screen that opens or closes a route. Before the first page it lists the route's lessons. After the last page it
  * sums up what to do about the problem that each lesson showed.
  */
-export const RouteOverviewScreen = ({ context, state }: ViewProps<RouteOverviewState>): ReactNode => {
+export const RouteOverviewScreen = ({ context, state }: ScreenComponentProps<RouteOverviewState>): ReactNode => {
   const { route, part } = state
   const { lines, keys } = routeOverviewWindow(state, context)
   const navigationKeys =

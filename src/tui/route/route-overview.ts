@@ -1,4 +1,4 @@
-import { type Route, routePages } from '../../course/route/route.ts'
+import { pagesOfRoute, type Route } from '../../course/route/route.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { blankLine, type Line, line, lineWidth } from '../line.ts'
 import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
@@ -27,7 +27,7 @@ const MAX_COLUMNS = 78
 export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ remedy }) => remedy !== undefined)
 
 export const describeRouteLength = (route: Route): string =>
-  `A route of ${formatCount(routePages(route).length, 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
+  `A route of ${formatCount(pagesOfRoute(route).length, 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
 
 const inTwoColumns = (rows: readonly Line[], width: number): readonly Line[] => {
   const half = Math.ceil(rows.length / 2)

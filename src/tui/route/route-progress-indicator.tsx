@@ -1,10 +1,10 @@
 import { Text } from 'ink'
 import type { ReactNode } from 'react'
-import { type Route, routePageIndex, routePages } from '../../course/route/route.ts'
+import { pageIndexInRoute, pagesOfRoute, type Route } from '../../course/route/route.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import { stringWidth } from '../width.ts'
 import { formatRoutePosition } from './route-entries.ts'
 
@@ -20,12 +20,12 @@ export const RouteProgressIndicator = ({
   context,
   state,
   route,
-}: ViewProps<LessonState> & { readonly route: Route }): ReactNode => {
+}: ScreenComponentProps<LessonState> & { readonly route: Route }): ReactNode => {
   const { theme, size, settings } = context
   const page = { lesson: state.lesson.id, page: currentPageOf(state).id }
   const title = sanitizeLine(route.title)
   if (theme.screenReader) return <StyledText>{formatRoutePosition(route, page)}</StyledText>
-  const [position, count] = [routePageIndex(route, page) + 1, routePages(route).length]
+  const [position, count] = [pageIndexInRoute(route, page) + 1, pagesOfRoute(route).length]
   const done = Math.max(1, Math.floor((DOT_COUNT * position) / count))
   const rest = `${theme.glyph.open.repeat(DOT_COUNT - done)}  ${position}/${count}`
   const prefix = `${settings.speed === 1 ? title : `speed ${settings.speed}x`}  `

@@ -5,17 +5,17 @@ import type { Command, ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { isLabKeyUsable } from '../../lab/session/key-usable.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { FINDING_SUMMARIES } from '../../lab/story/default-sentences.ts'
+import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
 import { isKnobCommand } from '../stage/lab-keys.ts'
-import { type RunningLab, withSession } from '../stage/running-lab.ts'
+import { type StageRun, withSession } from '../stage/stage-run.ts'
 import { createSweepMode } from './sweep.ts'
 
 /**
  * A search for a run in which the learner's chosen finding, such as a stale read, occurs. It first repeats the run on
  * the screen with other seeds, and then searches exhaustively among the runs with at most two faults.
  */
-export interface FindingSearchTask {
+export interface FindingSearchJob {
   /** The search's first phase, which tries the current run with other seeds. */
   readonly seedSweep: SeedSweep
   /**
@@ -43,9 +43,9 @@ export type FindingSearchProgress =
  */
 export type FindingSearchMode =
   | { readonly kind: 'findings'; readonly page: number }
-  | { readonly kind: 'search'; readonly task: FindingSearchTask; readonly status: string }
+  | { readonly kind: 'search'; readonly task: FindingSearchJob; readonly status: string }
 
-const FINDING_NAMES = Object.keys(FINDING_SUMMARIES) as readonly FindingName[]
+const FINDING_NAMES = Object.keys(FINDING_PHRASES) as readonly FindingName[]
 /** How many seeds the search tries on the learner's run, before it searches exhaustively. */
 const SEEDS_TO_TRY = 300
 /** How many findings a page of the menu lists: one for each of the digits 1 to 9. The digit 0 turns the page. */
@@ -57,7 +57,7 @@ const findingsOnPage = (page: number): readonly FindingName[] => {
 
 /** One page of the menu of findings, such as stale reads, to search for. Pages count from 0 and wrap around. */
 export const findingMenuLabels = (page: number): readonly string[] =>
-  findingsOnPage(page).map(name => FINDING_SUMMARIES[name])
+  findingsOnPage(page).map(name => FINDING_PHRASES[name])
 
 /**
  * The most events that `seekToFinding` simulates ahead. The limit is needed because the screen does not respond in the
@@ -69,7 +69,7 @@ const MAX_LOOKAHEAD_EVENTS = 3000
  * Rewinds or fast-forwards the run on the screen to just after the finding occurs. It looks ahead by at most
  * `MAX_LOOKAHEAD_EVENTS`, and not past the lab's end. Null if the finding does not occur.
  */
-export const seekToFinding = (running: RunningLab, finding: FindingName): RunningLab | null => {
+export const seekToFinding = (running: StageRun, finding: FindingName): StageRun | null => {
   const { session } = running
   const isWanted = ({ name }: Finding): boolean => name === finding
   const later = (): Session =>
@@ -93,7 +93,7 @@ const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
  * pressing each of the lab's request keys once. In that case the current knob settings apply from the start, and the
  * learner's knob changes are not replayed.
  */
-const prepareSeedSweep = (session: Session): Pick<FindingSearchTask, 'seedSweep' | 'usesSyntheticRequests'> => {
+const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session
   const seedSweep = { ...createSweepMode(session).sweep, count: SEEDS_TO_TRY }
   const sendsRequest = (command: Command): boolean =>

@@ -1,5 +1,5 @@
 import { formatUsAsSeconds } from '../../kernel/time.ts'
-import { pressedKeyOf } from '../../lab/definition/key-press.ts'
+import { labKeyOf } from '../../lab/definition/key-press.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { runWithoutCommand } from '../../lab/session/counterfactual.ts'
 import type { MapSelection } from '../../lab/session/possible-commands.ts'
@@ -9,10 +9,10 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
-import { pauseLabIfPlaying, playLab, type RunningLab, withSession } from '../stage/running-lab.ts'
 import { hitTestStage } from '../stage/stage.ts'
+import { pauseLabIfPlaying, playLab, type StageRun, withSession } from '../stage/stage-run.ts'
 import type { FindingSearchMode } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
@@ -27,7 +27,7 @@ import {
 } from './sandbox-state.ts'
 import { createSweepMode } from './sweep.ts'
 
-type SandboxTransition = Transition<SandboxState>
+type SandboxTransition = ScreenTransition<SandboxState>
 
 const change = (
   state: SandboxState,
@@ -42,7 +42,7 @@ const applyLabTransition = (state: SandboxState, { running, notice }: LabTransit
   change(state, { running, selection: validSelection(state.selection, running) }, notice)
 
 /** Drops a selection that no longer exists, such as a message that has arrived. */
-const validSelection = (selection: MapSelection | null, running: RunningLab): MapSelection | null =>
+const validSelection = (selection: MapSelection | null, running: StageRun): MapSelection | null =>
   selection !== null && selectableItems(running).some(candidate => isSameSelection(candidate, selection))
     ? selection
     : null
@@ -86,7 +86,7 @@ const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
  */
 const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
   const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
-    const first = command.verb === 'key' ? pressedKeyOf(lab, command)?.commands[0]?.do : command
+    const first = command.verb === 'key' ? labKeyOf(lab, command)?.commands[0]?.do : command
     return first?.verb !== 'request'
   }
   const index = commands.findLastIndex(isNonRequest)

@@ -3,19 +3,19 @@ import { type ReactNode, useMemo } from 'react'
 import { lightCone } from '../../lab/session/light-cone.ts'
 import { type MapSelection, possibleCommands } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { FINDING_SUMMARIES } from '../../lab/story/default-sentences.ts'
+import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import { paintLines } from '../line.ts'
 import { Choices } from '../prose/choices.tsx'
 import { HangingIndent } from '../prose/prose.tsx'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import type { Size } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { lanesOfRun } from '../stage/lanes-of-run.ts'
-import { drawStage, storyViewOf, useDrawableLab } from '../stage/stage.ts'
+import { sequenceDiagramOfRun } from '../stage/diagrams-of-run.ts'
+import { drawStage, storyViewOf, useDrawableRun } from '../stage/stage.ts'
 import { drawTimeline } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { tabHints } from '../stage/tab-cycle.ts'
@@ -156,7 +156,7 @@ const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): 
       </>
     ) : (
       <>
-        <StyledText style="strong">{`Looking for a run in which ${FINDING_SUMMARIES[search.task.finding]}`}</StyledText>
+        <StyledText style="strong">{`Looking for a run in which ${FINDING_PHRASES[search.task.finding]}`}</StyledText>
         <StyledText>{search.status}</StyledText>
       </>
     )}
@@ -164,12 +164,12 @@ const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): 
 )
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
-export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): ReactNode => {
+export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxState>): ReactNode => {
   const { running, selection, mode, counterfactual, isStoryCausallyFiltered, stageMode } = state
   const { session } = running
   const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
-  const visible = useDrawableLab(running)
+  const visible = useDrawableRun(running)
   const hasNoMenu = selection === null && (mode.kind === 'run' || mode.kind === 'sweep')
   const commonKeyHints: readonly KeyHint[] = [
     ...(hasNoMenu
@@ -198,7 +198,7 @@ export const SandboxScreen = ({ context, state }: ViewProps<SandboxState>): Reac
     if (mode.kind === 'sweep') return drawSweep(mode, layout, theme)
     const fullStory = storyViewOf(visible)
     const story = isStoryCausallyFiltered ? filterByCausality(fullStory, session) : fullStory
-    if (isFullWidth) return drawTimeline(story, lanesOfRun(visible), size.columns - 2, layout.rows, theme)
+    if (isFullWidth) return drawTimeline(story, sequenceDiagramOfRun(visible), size.columns - 2, layout.rows, theme)
     return drawStage(visible, layout, theme, {
       story,
       ...sandboxStageOptions(visible, { stageMode, selection, mode, isStoryCausallyFiltered }, layout),

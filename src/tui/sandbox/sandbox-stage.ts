@@ -1,12 +1,12 @@
-import { DEFAULT_VIEWS } from '../../course/lesson/lab-view.ts'
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
 import { isStillPanel } from '../stage/requested-sections.ts'
-import type { DrawableLab } from '../stage/running-lab.ts'
 import { mapHeightOf, type StageOptions } from '../stage/stage.ts'
-import { nextTabDestination, type TabDestination, viewsInStageMode } from '../stage/tab-cycle.ts'
+import type { DrawableRun } from '../stage/stage-run.ts'
+import { nextTabDestination, showListInStageMode, type TabDestination } from '../stage/tab-cycle.ts'
 import { type SandboxState, selectionsByLetter } from './sandbox-state.ts'
 
 /**
@@ -20,15 +20,15 @@ const MIN_STORY_ROWS = 9
  * run. A tall screen always gets the map too, and a shorter one only if rows are left over (`fillsSpareRows`). A lab
  * without such a panel gets the map and the story.
  */
-const viewsOf = (lab: Lab, { isTall }: Layout): readonly ViewName[] => {
+const viewsOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
   const panel = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
-  if (panel === undefined) return DEFAULT_VIEWS
+  if (panel === undefined) return DEFAULT_SHOW_LIST
   return isTall ? ['map', `panel=${panel}`, 'story'] : [`panel=${panel}`, 'story']
 }
 
 /** What the sandbox's stage shows, both for drawing it and for resolving clicks. */
 export const sandboxStageOptions = (
-  running: DrawableLab,
+  running: DrawableRun,
   {
     stageMode,
     selection,
@@ -38,7 +38,7 @@ export const sandboxStageOptions = (
   layout: Layout,
 ): StageOptions => {
   const options = {
-    views: viewsInStageMode(stageMode, viewsOf(running.session.lab, layout)),
+    showList: showListInStageMode(stageMode, viewsOf(running.session.lab, layout)),
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }

@@ -1,19 +1,19 @@
-import type { GalleryEntry } from '../../course/catalogue/course.ts'
+import type { GalleryDemo } from '../../course/catalogue/course.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { type CommandMenuItem, type MapSelection, possibleCommands } from '../../lab/session/possible-commands.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { keyActionOf } from '../keymap.ts'
 import {
-  createRunningLab,
-  type DrawableLab,
+  createStageRun,
+  type DrawableRun,
   pauseLab,
   playLab,
-  type RunningLab,
+  type StageRun,
   tickLab,
   tickLabWithoutAutoPause,
   withSession,
-} from '../stage/running-lab.ts'
+} from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import type { FindingSearchMode } from './finding-search.ts'
 import type { SweepMode } from './sweep.ts'
@@ -40,24 +40,24 @@ export const RUN_MODE: SandboxMode = { kind: 'run' }
 /** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
   readonly labId: string
-  readonly running: RunningLab
+  readonly running: StageRun
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
   readonly selection: MapSelection | null
   readonly menuPage: number
   readonly mode: SandboxMode
   /** Set while the stage shows the run without one of its commands: that command's index, and the original run. */
-  readonly counterfactual: { readonly index: number; readonly original: RunningLab } | null
+  readonly counterfactual: { readonly index: number; readonly original: StageRun } | null
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
   /** A sandbox has no lesson page, so `page` stands for its own usual panels (see `sandboxStageOptions`). */
   readonly stageMode: StageMode
   /** The runs that were on the stage before a search showed its result, oldest first. Undo restores them. */
-  readonly replacedRuns: readonly RunningLab[]
+  readonly replacedRuns: readonly StageRun[]
   /** Set if the sandbox opened with a ready-made run from the atlas or `netsplit gallery`. */
   readonly demo?: SandboxDemo
 }
 
-const advanceToTime = (running: RunningLab, atUs: number | null): RunningLab =>
+const advanceToTime = (running: StageRun, atUs: number | null): StageRun =>
   atUs === null ? running : withSession(running, running.session.advanceTo(atUs))
 
 /** Opens a sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
@@ -65,7 +65,7 @@ export const openSandbox = (lab: Lab, run: RunInputs, atUs: number | null = null
   labId: lab.id,
   // A restart replays `running.script`. Leave it empty, so that a learner who opens somebody else's run code can
   // restart the lab without that person's commands.
-  running: { ...advanceToTime(createRunningLab(lab, run), atUs), script: [] },
+  running: { ...advanceToTime(createStageRun(lab, run), atUs), script: [] },
   selection: null,
   menuPage: 0,
   mode: RUN_MODE,
@@ -82,21 +82,21 @@ export const openDemo = (demo: SandboxDemo, lab: Lab, run: RunInputs): SandboxSt
 }
 
 /** Counts the commands that were scheduled by a lab key and have not run yet. One key press can schedule several. */
-export const countPendingKeyCommands = ({ session }: RunningLab): number =>
+export const countPendingKeyCommands = ({ session }: StageRun): number =>
   session.commandLog.filter(({ isScheduledByKeyPress, state }) => isScheduledByKeyPress && state === 'waiting').length
 
 /** Opens one of the classic failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
-export const openFromGallery = (entry: GalleryEntry, lab: Lab, run: RunInputs): SandboxState => {
+export const openFromGallery = (entry: GalleryDemo, lab: Lab, run: RunInputs): SandboxState => {
   const hint = `Press ! to start again. The lesson ${entry.lesson} explains this run.`
   const state = openDemo({ title: entry.title, about: entry.about, hint, stopAtGoal: entry.goal }, lab, run)
   return { ...state, running: { ...state.running, script: run.commands ?? [] } }
 }
 
 /** Playback speeds up the longer it has been watched, so resetting that time keeps its speed. */
-const withoutSpeedup = (running: Extract<RunningLab, { playing: true }>): RunningLab => ({ ...running, watchedMs: 0 })
+const withoutSpeedup = (running: Extract<StageRun, { playing: true }>): StageRun => ({ ...running, watchedMs: 0 })
 
 /** Advances a demo's playback. Unlike `tickLab`, it does not speed up before the demo has shown what it is about. */
-const tickDemo = ({ stopAtGoal }: SandboxDemo, before: RunningLab, elapsedMs: number): RunningLab => {
+const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
   const running = tickLab(before, elapsedMs)
   if (!before.playing) return running
   if (stopAtGoal === undefined) {
@@ -125,7 +125,7 @@ export const showFoundRun = (
 })
 
 /** Everything that can be selected: servers, clients, messages in flight (unless hidden) and links. */
-export const selectableItems = ({ session, showsBackgroundTraffic }: DrawableLab): readonly MapSelection[] => {
+export const selectableItems = ({ session, showsBackgroundTraffic }: DrawableRun): readonly MapSelection[] => {
   const { servers, clients, messagesInFlight } = session
   return [
     ...[...servers, ...clients].map((node): MapSelection => ({ type: 'node', node })),
@@ -144,7 +144,7 @@ const SELECTION_LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVW
 )
 
 /** Assigns a letter to each selectable item, until the letters run out. */
-export const selectionsByLetter = (running: DrawableLab): ReadonlyMap<string, MapSelection> =>
+export const selectionsByLetter = (running: DrawableRun): ReadonlyMap<string, MapSelection> =>
   new Map(
     selectableItems(running).flatMap((selection, index) =>
       SELECTION_LETTERS[index] === undefined ? [] : [[SELECTION_LETTERS[index], selection]],

@@ -1,7 +1,7 @@
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { FINDING_SUMMARIES } from '../../lab/story/default-sentences.ts'
+import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import {
   findingProportions,
   latencyPercentilesOf,
@@ -46,7 +46,7 @@ const barOf = (label: string, { runs, p, lo, hi }: RunProportion): readonly Char
 const findingBars = (runs: SeedSweepResults, violatesConsistency: boolean): readonly ChartBar[] =>
   findingProportions(runs)
     .filter(found => found.breaksPromise === violatesConsistency)
-    .flatMap(found => barOf(FINDING_SUMMARIES[found.finding], found))
+    .flatMap(found => barOf(FINDING_PHRASES[found.finding], found))
 
 const violationBars = (runs: SeedSweepResults): readonly ChartBar[] => {
   const violations = nonLinearizableProportion(runs)

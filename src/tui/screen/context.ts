@@ -8,7 +8,7 @@ import type { Theme } from '../theme.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import type { Pane, ScreenSize } from './layout.ts'
 
-export interface SandboxLabEntry {
+export interface SandboxLabSummary {
   readonly name: string
   readonly title: string
   readonly about: string
@@ -21,7 +21,7 @@ export interface ScreenContext {
   readonly size: ScreenSize
   readonly theme: Theme
   readonly course: CourseIndex
-  readonly labs: readonly SandboxLabEntry[]
+  readonly labs: readonly SandboxLabSummary[]
   readonly glossary: readonly GlossaryEntry[]
   /** The atlas's descriptions of real systems. Empty until a screen needs them. */
   readonly atlas: readonly AtlasSystem[]
@@ -42,7 +42,7 @@ export interface ScreenContext {
 }
 
 /** The props of a screen's component: the shared context, and the screen's own state. */
-export interface ViewProps<State> {
+export interface ScreenComponentProps<State> {
   readonly context: ScreenContext
   readonly state: State
 }

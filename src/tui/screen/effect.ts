@@ -1,8 +1,8 @@
-import type { GalleryEntry, LessonSummary, Track } from '../../course/catalogue/course.ts'
+import type { GalleryDemo, LessonSummary, Track } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
-import type { ViewName } from '../../course/lesson/page.ts'
-import type { QuestionSource } from '../../course/quiz/quiz-topic.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import type { QuestionRef } from '../../course/quiz/quiz-topic.ts'
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { ExerciseScenario } from '../../exercise/run/scenario.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
@@ -32,7 +32,7 @@ export type AppEffect =
   | { readonly type: 'load-glossary' }
   | { readonly type: 'load-atlas' }
   /** Loads a question from its lesson, or generates it by simulating a run. */
-  | { readonly type: 'load-question'; readonly source: QuestionSource }
+  | { readonly type: 'load-question'; readonly source: QuestionRef }
   /** Computes the schedule of the spaced-repetition review. If `startsReview` is true, the review then starts. */
   | { readonly type: 'schedule-review'; readonly progress: Progress; readonly startsReview: boolean }
   /**
@@ -52,9 +52,9 @@ export type AppEffect =
       readonly lab: Lab
       readonly code: string
       readonly format: ShareFormat
-      readonly views: readonly ViewName[]
+      readonly views: readonly ShowEntry[]
     }
-  | { readonly type: 'open-gallery-run'; readonly entry: GalleryEntry }
+  | { readonly type: 'open-gallery-run'; readonly entry: GalleryDemo }
   | ExerciseEffect
   | { readonly type: 'quit' }
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { memo, type ReactNode } from 'react'
-import { clipLine, type Line, lineWidth, paintLines, type Span } from '../line.ts'
+import { clipLine, type Line, lineWidth, paintLines, type TextSpan } from '../line.ts'
 import { useTheme } from '../prose/styled-text.tsx'
 import { Rows } from '../terminal/rows.tsx'
 
@@ -49,7 +49,7 @@ export const keyLabelLine = (
 const hintLine = (hint: KeyHint, dimmed = false, screenReader = false): Line => [
   { text: hint.key, style: 'key' },
   { text: ' ' },
-  ...keyLabelLine(hint, screenReader).map((span): Span => (dimmed ? { ...span, style: 'dim' } : span)),
+  ...keyLabelLine(hint, screenReader).map((span): TextSpan => (dimmed ? { ...span, style: 'dim' } : span)),
 ]
 
 const MARGIN_COLUMNS = 1

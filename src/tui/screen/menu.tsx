@@ -14,7 +14,7 @@ export interface MenuEntry {
 }
 
 /** Menu entries, each with the description that the stage shows while it is highlighted. */
-export type MenuEntries = readonly (MenuEntry & { readonly about: string })[]
+export type DescribedMenuEntries = readonly (MenuEntry & { readonly about: string })[]
 
 /** What a `Menu` sends when the arrows move to an entry (`highlighted`) or enter picks it (`chosen`). */
 export type MenuMessage = { readonly type: 'highlighted' | 'chosen'; readonly value: string }

@@ -3,7 +3,7 @@ import type { AppEffect } from './effect.ts'
 import type { Pane } from './layout.ts'
 
 /** A screen's reaction to a key press or a timer tick: its next state, and what it wants the app to do. */
-export interface Transition<State, OpenedScreen = never> {
+export interface ScreenTransition<State, OpenedScreen = never> {
   readonly state: State
   /** A message to show above the key hints until the next key. Null clears the current one; omitting it keeps it. */
   readonly notice?: string | null

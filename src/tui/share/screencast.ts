@@ -1,21 +1,21 @@
-import { DEFAULT_VIEWS } from '../../course/lesson/lab-view.ts'
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { alignLeftAndRight, blankLine, line, paintLines } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout } from '../screen/layout.ts'
-import { storyForViews } from '../stage/logs.ts'
+import { storyForShowList } from '../stage/logs.ts'
 import { isStillPanel } from '../stage/requested-sections.ts'
+import { drawStage, storyViewOf } from '../stage/stage.ts'
 import {
-  createRunningLab,
+  createStageRun,
   pauseLab,
   playLab,
-  type RunningLab,
+  type StageRun,
   tickLabWithoutAutoPause,
   withSession,
-} from '../stage/running-lab.ts'
-import { drawStage, storyViewOf } from '../stage/stage.ts'
+} from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
 
 /**
@@ -46,9 +46,9 @@ const FRAME_MS = 100
 const NORMAL_SPEED_MS = 20_000
 const MAX_DURATION_MS = 40_000
 
-const defaultViews = (lab: Lab): readonly ViewName[] => {
+const defaultViews = (lab: Lab): readonly ShowEntry[] => {
   const first = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
-  return first === undefined ? DEFAULT_VIEWS : [`panel=${first}`, 'story']
+  return first === undefined ? DEFAULT_SHOW_LIST : [`panel=${first}`, 'story']
 }
 
 /**
@@ -60,9 +60,9 @@ export const recordScreencast = (
   lab: Lab,
   inputs: RunInputs,
   untilUs: number,
-  pageViews: readonly ViewName[],
+  pageViews: readonly ShowEntry[],
 ): readonly ScreencastFrame[] => {
-  const views = pageViews.length > 0 ? pageViews : defaultViews(lab)
+  const showList = pageViews.length > 0 ? pageViews : defaultViews(lab)
   const theme = createTheme({ colour: true, unicode: true })
   const title = alignLeftAndRight(
     line(sanitizeLine(lab.title), 'title'),
@@ -70,13 +70,13 @@ export const recordScreencast = (
     SCREENCAST_SIZE.columns,
     theme,
   )
-  const rowsOf = (current: RunningLab): readonly string[] => {
-    const story = storyForViews(views, storyViewOf(current), current.session, theme)
-    const rows = paintLines([title, blankLine, ...drawStage(current, layout, theme, { views, story })], theme)
+  const rowsOf = (current: StageRun): readonly string[] => {
+    const story = storyForShowList(showList, storyViewOf(current), current.session, theme)
+    const rows = paintLines([title, blankLine, ...drawStage(current, layout, theme, { showList, story })], theme)
     return Array.from({ length: SCREENCAST_SIZE.rows }, (_, y) => rows[y]?.trimEnd() ?? '')
   }
   const frames: ScreencastFrame[] = []
-  let running = playLab(createRunningLab(lab, inputs))
+  let running = playLab(createStageRun(lab, inputs))
   let atMs = 0
   for (; running.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
     // Playback speeds up with the time already played (`watchedMs`), so hold that at 0 for the first `NORMAL_SPEED_MS`.

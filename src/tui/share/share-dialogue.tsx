@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { blankLine, type Line, line } from '../line.ts'
-import type { ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import { SHARE_OPTIONS } from './share-keys.ts'
@@ -11,7 +11,7 @@ const INSTRUCTIONS = "Put it in single quotes: netsplit lab '...' opens the run 
  * Shows a run code and the other ways to share the run. The code has no margins, so that selecting it on the screen
  * copies nothing else.
  */
-export const ShareDialogue = ({ context, state: code }: ViewProps<string>): ReactNode => {
+export const ShareDialogue = ({ context, state: code }: ScreenComponentProps<string>): ReactNode => {
   const { columns } = context.size
   const rows = Array.from({ length: Math.ceil(code.length / columns) }, (_, row) =>
     line(code.slice(row * columns, (row + 1) * columns)),

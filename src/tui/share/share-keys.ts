@@ -1,6 +1,6 @@
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 
 /** The share dialogue's menu. `label` is an option's short name in the footer. */
 export const SHARE_OPTIONS = [
@@ -20,8 +20,8 @@ export const onShareKey = (
   runCode: string,
   pressedKey: string,
   lab: Lab | undefined,
-  views: readonly ViewName[],
-): Transition<SharedRunCode> => {
+  views: readonly ShowEntry[],
+): ScreenTransition<SharedRunCode> => {
   const option = SHARE_OPTIONS[Number(pressedKey) - 1]
   if (option === undefined || lab === undefined) return { state: null }
   const { label, format } = option

@@ -1,11 +1,11 @@
 import { win32 } from 'node:path'
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { runLab } from '../../lab/run/run-lab.ts'
 import { formatRunCode, type RunCodeInputs } from '../../lab/session/run-code.ts'
 import type { StoryLine } from '../../lab/story/story.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import { setupEndUsOf } from '../stage/running-lab.ts'
+import { setupEndUsOf } from '../stage/stage-run.ts'
 import { toMermaid, toShiviz } from './diagrams.ts'
 import { recordScreencast, SCREENCAST_SIZE, toAsciicast } from './screencast.ts'
 import { rowsToSvg, toAnimatedSvg } from './svg.ts'
@@ -41,7 +41,7 @@ export const exportRun = (
   lab: Lab,
   code: RunCodeInputs,
   format: ShareFormat,
-  views: readonly ViewName[] = [],
+  views: readonly ShowEntry[] = [],
 ): string => {
   const { seed, settings, commands, endUs } = code
   const inputs = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }

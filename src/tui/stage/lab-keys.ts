@@ -9,19 +9,19 @@ import {
   labPlaybackDriver,
   pauseLab,
   playLab,
-  type RunningLab,
   restartLab,
+  type StageRun,
   willActWithoutInput,
   withSession,
-} from './running-lab.ts'
+} from './stage-run.ts'
 
 /** A running lab after a key press, with a notice for the learner if there is one. */
 export interface LabTransition {
-  readonly running: RunningLab
+  readonly running: StageRun
   readonly notice?: string
 }
 
-const withRestartNotice = (running: RunningLab, message: string): LabTransition => ({
+const withRestartNotice = (running: StageRun, message: string): LabTransition => ({
   running,
   notice: willActWithoutInput(running) ? `${message} Press space to run it.` : message,
 })
@@ -30,7 +30,7 @@ const withRestartNotice = (running: RunningLab, message: string): LabTransition 
  * Handles an action that means the same in every lab: play or pause, the arrows, undo, redo, restart, and
  * showing or hiding background traffic. Any other action changes nothing.
  */
-export const onRunControlKey = (running: RunningLab, action: KeyAction): LabTransition => {
+export const onRunControlKey = (running: StageRun, action: KeyAction): LabTransition => {
   const { session } = running
   if (action === 'toggle-playback' && session.ended)
     return { running, notice: 'This run is over. Step back with ←, or start it again with !.' }
@@ -65,7 +65,7 @@ const RESTART_NOTICE = 'The run starts again with this setting.'
  * Sets a knob to its next value and restarts the run. This is needed for knobs that cannot change mid-run, such as
  * those that add nodes, and for knobs that the lab marks with `restartsOnKeyPress`.
  */
-const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition => {
+const cycleKnobAndRestart = (running: StageRun, name: string): LabTransition => {
   const { session } = running
   const knob = session.lab.knobs.find(candidate => candidate.name === name)
   const next = knob && nextKnobValue(knob, session.settings[name])
@@ -83,7 +83,7 @@ const cycleKnobAndRestart = (running: RunningLab, name: string): LabTransition =
  * the learner paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the letter's
  * commands as concurrent with the latest event.
  */
-export const onLabKey = (running: RunningLab, letter: string): LabTransition => {
+export const onLabKey = (running: StageRun, letter: string): LabTransition => {
   const { session } = running
   const knob = session.lab.knobs.find(candidate => candidate.key === letter)
   if (knob !== undefined && restartsRunWhenPressed(knob)) return cycleKnobAndRestart(running, knob.name)

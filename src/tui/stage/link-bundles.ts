@@ -2,7 +2,7 @@ import type { LinkEnds, MapView } from './map-view.ts'
 import { connectedGroupsOf, type PartitionWall } from './walls.ts'
 
 /** Two nodes (machines or clients) that need a line between them on the map. */
-export interface MapConnection extends LinkEnds {
+export interface MapLink extends LinkEnds {
   /**
    * Whether the link works, or how it is cut.
    *
@@ -23,7 +23,7 @@ export interface MapConnection extends LinkEnds {
 }
 
 /** A key for a pair of nodes that is the same in both directions. */
-export const pairKey = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
+export const linkIdOf = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
 /**
  * The fewest fully connected machines that are joined by one shared line (a bus). With that many, a line for each pair
@@ -40,19 +40,19 @@ const MAX_CUT_LINES = 3
 
 /** Greedily finds disjoint cliques (fully connected sets) of at least `MIN_BUS_MACHINES` machines. */
 const findCliques = (ids: readonly string[], pairs: readonly LinkEnds[]): readonly (readonly string[])[] => {
-  const linked = new Set(pairs.map(pairKey))
+  const linked = new Set(pairs.map(linkIdOf))
   const cliques: string[][] = []
   for (const first of ids) {
     const free = ids.filter(id => !cliques.some(clique => clique.includes(id)))
     const clique = [first]
-    for (const to of free) if (clique.every(from => linked.has(pairKey({ from, to })))) clique.push(to)
+    for (const to of free) if (clique.every(from => linked.has(linkIdOf({ from, to })))) clique.push(to)
     if (free.includes(first) && clique.length >= MIN_BUS_MACHINES) cliques.push(clique)
   }
   return cliques
 }
 
 /** Whether all links between a machine and the rest of its clique are cut: both ways, all outgoing, or all incoming. */
-const isCutOffFromClique = (id: string, clique: readonly string[], links: readonly MapConnection[]): boolean => {
+const isCutOffFromClique = (id: string, clique: readonly string[], links: readonly MapLink[]): boolean => {
   const cliqueLinks = links.filter(
     ({ from, to }) => (from === id && clique.includes(to)) || (to === id && clique.includes(from)),
   )
@@ -66,7 +66,7 @@ const isCutOffFromClique = (id: string, clique: readonly string[], links: readon
  * Merges the links between two tiers into one line. For example, two gateways that both call the same two servers share
  * a line. All other links go to `bundleFans`.
  */
-const bundleTiers = (links: readonly MapConnection[], minFanLinks: number): readonly MapConnection[] => {
+const bundleTiers = (links: readonly MapLink[], minFanLinks: number): readonly MapLink[] => {
   const callersOf = (id: string): readonly string[] =>
     links
       .filter(({ to }) => to === id)
@@ -91,7 +91,7 @@ const bundleTiers = (links: readonly MapConnection[], minFanLinks: number): read
  * Merges links that fan out of, or into, one node and have the same `state`. A fan needs at least `minLinks` links. The
  * largest fan is merged first.
  */
-const bundleFans = (links: readonly MapConnection[], minLinks: number): readonly MapConnection[] => {
+const bundleFans = (links: readonly MapLink[], minLinks: number): readonly MapLink[] => {
   const fans = links.flatMap(link =>
     (['from', 'to'] as const).map(end => ({
       bundle: `fan ${link.state} ${end} ${link[end]}`,
@@ -105,23 +105,23 @@ const bundleFans = (links: readonly MapConnection[], minLinks: number): readonly
 }
 
 /**
- * Every pair of nodes that needs a line on the map. No lines are merged yet: `bundleConnections` does that. `wall` is
+ * Every pair of nodes that needs a line on the map. No lines are merged yet: `bundleLinks` does that. `wall` is
  * the line that marks a partition on the map, if one is drawn.
  *
  * Cuts between nodes that never talk to each other are left out, unless nothing else on the map would show the fault.
  */
-export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): readonly MapConnection[] => {
+export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly MapLink[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
   const relevantCuts = view.cuts.filter(({ isBetweenNonNeighbours }) => !isBetweenNonNeighbours)
   const sideOf = (id: string): boolean | undefined => wall?.sideByNode.get(id)
-  const found = new Map<string, MapConnection>()
+  const found = new Map<string, MapLink>()
   for (const pair of [
     ...view.workingLinks,
     ...(relevantCuts.length > 0 || wall ? relevantCuts : view.cuts),
     ...view.selectableLinks,
     ...view.messages,
   ]) {
-    const bundle = pairKey(pair)
+    const bundle = linkIdOf(pair)
     if (found.has(bundle) || pair.from === pair.to) continue
     const [isForwardCut, isBackwardCut] = [cuts.has(`${pair.from} ${pair.to}`), cuts.has(`${pair.to} ${pair.from}`)]
     const [from, to] = isBackwardCut && !isForwardCut ? [pair.to, pair.from] : [pair.from, pair.to]
@@ -140,28 +140,28 @@ export const mapConnectionsOf = (view: MapView, wall: PartitionWall | null): rea
 }
 
 /** A `partitioned` link has no marker of its own, because the partition's line runs across it. */
-const hasCutMarker = ({ state }: MapConnection): boolean => state === 'cut' || state === 'cut-one-way'
+const hasCutMarker = ({ state }: MapLink): boolean => state === 'cut' || state === 'cut-one-way'
 
 /**
  * The map's links, grouped by how they are drawn. A client's home server is the server that the lab file attaches it to
  * (`at`).
  */
 interface LinksByCategory {
-  readonly clientsToHomeServer: MapConnection[]
-  readonly clientsBypassingHomeServer: MapConnection[]
-  readonly clientsWithoutHomeServer: MapConnection[]
+  readonly clientsToHomeServer: MapLink[]
+  readonly clientsBypassingHomeServer: MapLink[]
+  readonly clientsWithoutHomeServer: MapLink[]
   /** The links among fully connected machines. The links of each such set share one line (a bus). */
-  readonly buses: MapConnection[]
-  readonly cuts: MapConnection[]
-  readonly others: MapConnection[]
+  readonly buses: MapLink[]
+  readonly cuts: MapLink[]
+  readonly others: MapLink[]
 }
 
 /** Bundles each category of links, and orders them for routing. If there are too many cuts, nothing is bundled. */
 const inRoutingOrder = (
   groups: LinksByCategory,
-  links: readonly MapConnection[],
+  links: readonly MapLink[],
   cliques: readonly (readonly string[])[],
-): readonly MapConnection[] => {
+): readonly MapLink[] => {
   const { clientsToHomeServer, buses, others, clientsWithoutHomeServer, cuts, clientsBypassingHomeServer } = groups
   const cutsInCliques = cuts.filter(
     ({ from, to, state }) => state === 'cut' && cliques.some(clique => clique.includes(from) && clique.includes(to)),
@@ -183,15 +183,15 @@ const inRoutingOrder = (
  * Decides which connections merge into one line, by giving them the same `bundle`. Returns them in routing order: those
  * that are always on the map come before those that come and go, such as cuts.
  */
-export const bundleConnections = (links: readonly MapConnection[], view: MapView): readonly MapConnection[] => {
+export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {
   const { cards, clients } = view
   const ids = cards.map(({ id }) => id)
   const homeServerByClient = new Map(
     clients.flatMap(({ id, homeServer }) => (homeServer === null ? [] : [[id, homeServer]])),
   )
   const cliques = findCliques(ids, links)
-  const unmarked = new Set(links.filter(link => !hasCutMarker(link)).map(pairKey))
-  const visuallyConnectedGroups = connectedGroupsOf(ids, (from, to) => unmarked.has(pairKey({ from, to })))
+  const unmarked = new Set(links.filter(link => !hasCutMarker(link)).map(linkIdOf))
+  const visuallyConnectedGroups = connectedGroupsOf(ids, (from, to) => unmarked.has(linkIdOf({ from, to })))
   const isolated = cliques.flatMap(clique => clique.filter(id => isCutOffFromClique(id, clique, links)))
   const busOf = (id: string): string | undefined => {
     const [clique, connectedGroup] = [cliques, visuallyConnectedGroups].map(groups =>
@@ -226,7 +226,7 @@ export const bundleConnections = (links: readonly MapConnection[], view: MapView
     else if (clientWithHome !== undefined)
       groups.clientsBypassingHomeServer.push({
         ...link,
-        bundle: bus ?? pairKey({ from: clientWithHome, to: homeServerByClient.get(clientWithHome)! }),
+        bundle: bus ?? linkIdOf({ from: clientWithHome, to: homeServerByClient.get(clientWithHome)! }),
       })
     else if (bus !== undefined) groups.buses.push({ ...link, bundle: bus, isBus: true })
     else if (!ids.includes(from) || !ids.includes(to)) groups.clientsWithoutHomeServer.push(link)

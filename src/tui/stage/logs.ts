@@ -1,4 +1,4 @@
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
 import type { TraceCause } from '../../kernel/trace.ts'
 import { lightCone } from '../../lab/session/light-cone.ts'
 import type { Session } from '../../lab/session/session.ts'
@@ -49,8 +49,8 @@ const markCausalPast = (story: StoryView, { trace }: Session, mark: string): Sto
  * - `logs` turns the story into the machines' log files. Adding `ids` groups the log lines by request id.
  * - Without `logs`, `causes` marks the story lines that may have caused the current one.
  */
-export const storyForViews = (
-  views: readonly ViewName[],
+export const storyForShowList = (
+  views: readonly ShowEntry[],
   story: StoryView,
   session: Session,
   theme: Theme,

@@ -2,9 +2,9 @@ import type { Canvas } from '../canvas.ts'
 import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { FreeSpace, Point } from './free-space.ts'
+import type { DrawnLinks } from './link-paths.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
-import type { DrawnLinks } from './route-links.ts'
 import type { PartitionWall } from './walls.ts'
 
 /**

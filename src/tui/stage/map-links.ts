@@ -3,9 +3,9 @@ import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { type Box, cellBox, expandBox, type Point } from './free-space.ts'
 import { directionMaskAt, directionOf, HORIZONTAL_MASK, VERTICAL_MASK } from './line-router.ts'
-import { pairKey } from './link-bundles.ts'
+import { linkIdOf } from './link-bundles.ts'
+import type { DrawnLink, DrawnLinks } from './link-paths.ts'
 import type { MapDrawContext } from './map-draw-context.ts'
-import type { DrawnLink, DrawnLinks } from './route-links.ts'
 
 /**
  * A cell of the map, with the links whose lines pass through it. `directionMask` has a bit for each direction in which
@@ -42,9 +42,9 @@ const DASHED_GLYPHS = '   ╰ ╎╭├ ╯╌┴╮┤┬┼'
  */
 export const drawMapLinks = ({ canvas, view, drawnLinks }: MapDrawContext): void => {
   const busy = new Set(
-    [...view.workingLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(pairKey),
+    [...view.workingLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(linkIdOf),
   )
-  const selected = view.selectableLinks.filter(link => link.selected).map(pairKey)
+  const selected = view.selectableLinks.filter(link => link.selected).map(linkIdOf)
   for (const { x, y, linksThrough } of cellsOf(drawnLinks).values()) {
     // Where two lines cross without merging, the vertical one hides the horizontal one, so that they do not seem to
     // join.
@@ -91,7 +91,7 @@ export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ow
  * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. Each increase
  * in `distance` moves the boxes below the cell down by a row, and all the others up.
  */
-export const labelPlacesAround = ({ x, y }: Point, width: number, distance = 1): readonly Box[] => {
+export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): readonly Box[] => {
   const half = Math.floor(width / 2)
   const shifts = Array.from({ length: width }, (_, shift) => shift).sort(
     (a, b) => Math.abs(a - half) - Math.abs(b - half),
@@ -176,7 +176,7 @@ export const markCutLinks = (context: MapDrawContext): void => {
 export const markSelectableLinks = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
   for (const link of context.view.selectableLinks) {
-    const drawnLink = context.drawnLinks.get(pairKey(link))
+    const drawnLink = context.drawnLinks.get(linkIdOf(link))
     if (drawnLink === undefined) continue
     const marker = link.letter ?? pointer
     const unsharedCell = pathIndexesNear(drawnLink.path)
@@ -193,7 +193,7 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, drawnLinks, space } = context
-  const delays = new Map(view.workingLinks.map(wire => [pairKey(wire), wire.delay]))
+  const delays = new Map(view.workingLinks.map(wire => [linkIdOf(wire), wire.delay]))
   const tried = new Set<string>()
   for (const [key, delay] of delays) {
     const drawnLink = drawnLinks.get(key)

@@ -2,11 +2,11 @@ import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { type Box, boxesOverlap, cellBox, expandBox, type Point } from './free-space.ts'
 import { directionOf } from './line-router.ts'
-import { pairKey } from './link-bundles.ts'
+import { linkIdOf } from './link-bundles.ts'
+import type { DrawnLink } from './link-paths.ts'
 import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
-import { isClearOfLinks, labelPlacesAround, pathIndexesNear } from './map-links.ts'
+import { isClearOfLinks, pathIndexesNear, placesForLabel } from './map-links.ts'
 import type { MapMessage } from './map-view.ts'
-import type { DrawnLink } from './route-links.ts'
 
 /** A message that was drawn on the map, with the cell of its arrowhead. */
 export interface DrawnMessage {
@@ -70,12 +70,12 @@ const placeLabel = (
   const isApart = (box: Box): boolean => !labels.some(label => boxesOverlap(expandBox(label, 1, 0), box))
   const isClear = (box: Box): boolean => isApart(box) && isClearOfLinks(context, box)
   const inline = [head.x - width, head.x + 1].map(x => cellBox({ x, y: head.y }, width))
-  const around = labelPlacesAround(head, width)
+  const around = placesForLabel(head, width)
   return (
     space.takeFirst(around, box => isClear(box) && space.isFree(expandBox(box, 1, 0))) ??
     space.takeFirst(around, isClear) ??
     space.takeFirst([...inline, ...around], box => isApart(box) && isClearOfLinks(context, box, drawnLink)) ??
-    space.takeFirst([...labelPlacesAround(head, width, 2), ...labelPlacesAround(head, width, 3)], isClear)
+    space.takeFirst([...placesForLabel(head, width, 2), ...placesForLabel(head, width, 3)], isClear)
   )
 }
 
@@ -86,7 +86,7 @@ const placeLabel = (
  */
 export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[] => {
   const drawn = context.view.messages.flatMap(message => {
-    const drawnLink = context.drawnLinks.get(pairKey(message))
+    const drawnLink = context.drawnLinks.get(linkIdOf(message))
     const head = drawnLink && drawArrowhead(context, message, drawnLink)
     return drawnLink && head ? [{ message, drawnLink, head }] : []
   })

@@ -1,6 +1,6 @@
 import { toDisplayName } from '../../check/format.ts'
-import { shownNames } from '../../course/lesson/lab-view.ts'
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import { shownNames } from '../../course/lesson/show-list.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isOpen, isRead, type Operation } from '../../kernel/operation.ts'
@@ -13,14 +13,14 @@ import { formatStoredValue } from '../../lab/panels/value-text.ts'
 import type { MapSelection } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
-import { outcomeKeyOf } from '../../lab/story/default-sentences.ts'
+import { outcomeNameOf } from '../../lab/story/default-sentences.ts'
 import { wallClockUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { cardLinesOf, cleanCardLines, fillCardTemplate, maxCardLines, wordTranslatorOf } from './map-card-text.ts'
 import type { LinkEnds, MapCard, MapClient, MapMessage, MapView } from './map-view.ts'
 import { networkLinksOfRun } from './network-of-run.ts'
-import { currentStoryLineIndex, type DrawableLab, setupEndUsOf } from './running-lab.ts'
+import { currentStoryLineIndex, type DrawableRun, setupEndUsOf } from './stage-run.ts'
 
 const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
   const status = session.status(id)
@@ -133,7 +133,7 @@ const latestRequestOf = ({ lab, history }: Session, client: string): Operation |
  * Empty if there is no request. These words appear on screen, unless the lab or `REQUEST_STATE_TEXTS` replaces them.
  */
 const requestStateOf = (op: Operation | undefined): string =>
-  op === undefined ? '' : isOpen(op) ? 'waits' : outcomeKeyOf(op)
+  op === undefined ? '' : isOpen(op) ? 'waits' : outcomeNameOf(op)
 
 const mapClientOf = (
   session: Session,
@@ -217,7 +217,7 @@ const messageLabelOf = ({ lab }: Session, { word, purpose }: MessageInfo): strin
 /** A lost message stays on the map until the story has advanced by this many lines. */
 const LOST_MESSAGE_STORY_LINES = 2
 
-const lostMessagesOf = (running: DrawableLab): readonly MapMessage[] => {
+const lostMessagesOf = (running: DrawableRun): readonly MapMessage[] => {
   const current = currentStoryLineIndex(running)
   return running.story
     .slice(Math.max(0, current + 1 - LOST_MESSAGE_STORY_LINES), current + 1)
@@ -234,7 +234,7 @@ const lostMessagesOf = (running: DrawableLab): readonly MapMessage[] => {
     }))
 }
 
-const messagesOf = (running: DrawableLab, selectionState: MapSelectionState): readonly MapMessage[] => {
+const messagesOf = (running: DrawableRun, selectionState: MapSelectionState): readonly MapMessage[] => {
   const { session, showsBackgroundTraffic } = running
   const { nowUs } = session
   const travelling = session.messagesInFlight
@@ -275,10 +275,10 @@ const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[])
  * Builds what the map shows of a run at its current moment. If `views` contains `cards=NAME`, the cards use the text
  * templates in `cardSets[NAME]` of the lab file. `highlightedNames` are the names that the page's text highlights.
  */
-export const mapOfRun = (
-  running: DrawableLab,
+export const buildMapViewOfRun = (
+  running: DrawableRun,
   selectionState: MapSelectionState = NOTHING_SELECTED,
-  views: readonly ViewName[] = [],
+  views: readonly ShowEntry[] = [],
   highlightedNames: readonly string[] = [],
 ): MapView => {
   const { session } = running

@@ -1,14 +1,14 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { MIN_RETAINED_EVENTS } from '../../lab/session/recording.ts'
+import { MIN_RETAINED_EVENTS } from '../../lab/session/rewindable-run.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { Distribution } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { pairKey } from './link-bundles.ts'
+import { linkIdOf } from './link-bundles.ts'
 import type { MapCut, MapView, WorkingLink } from './map-view.ts'
 
 type NetworkLinks = Pick<MapView, 'workingLinks' | 'cuts'>
@@ -76,7 +76,7 @@ export const formatLinkDelay = (latencies: readonly Distribution[]): string | un
 const RECENT_TRAFFIC_US = 1_000_000
 
 /**
- * The `pairKey` of each pair of nodes that has a message in flight, or has exchanged one in the last
+ * The `linkIdOf` of each pair of nodes that has a message in flight, or has exchanged one in the last
  * `RECENT_TRAFFIC_US`. Messages sent before the latest `configure` action do not count, because it may have changed
  * which nodes talk to each other.
  */
@@ -90,7 +90,7 @@ const pairsWithRecentTraffic = (
     if (atUs < nowUs - RECENT_TRAFFIC_US || (cause.type === 'act' && cause.kind === 'configure')) break
     for (const effect of effects) if (effect.type === 'sent') messages.push(effect.message)
   }
-  return new Set(messages.filter(({ info }) => includesBackgroundTraffic || !isBackgroundTraffic(info)).map(pairKey))
+  return new Set(messages.filter(({ info }) => includesBackgroundTraffic || !isBackgroundTraffic(info)).map(linkIdOf))
 }
 
 /**
@@ -138,7 +138,7 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
   const cuts: MapCut[] = []
   const add = (from: NodeId, to: NodeId, isLinked: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
-    const hasRecentTraffic = activePairs.has(pairKey({ from, to }))
+    const hasRecentTraffic = activePairs.has(linkIdOf({ from, to }))
     const isBetweenNonNeighbours = !isLinked && !hasRecentTraffic
     if (isForwardCut) cuts.push({ from, to, isBetweenNonNeighbours })
     if (isBackwardCut) cuts.push({ from: to, to: from, isBetweenNonNeighbours })

@@ -1,5 +1,5 @@
-import { shownNames } from '../../course/lesson/lab-view.ts'
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import { shownNames } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
@@ -16,7 +16,7 @@ export type StageSection = 'map' | 'story' | DiagramOrChart
 
 export const isDiagramOrChart = (kind: StageSection): kind is DiagramOrChart => kind !== 'map' && kind !== 'story'
 
-const sectionOf = (view: ViewName): StageSection | undefined => {
+const sectionOf = (view: ShowEntry): StageSection | undefined => {
   if (view === 'story' || view === 'logs' || view === 'ids' || view === 'causes') return 'story'
   if (view === 'map' || view === 'lanes' || view === 'tradeoff' || view === 'bars') return view
   return view.startsWith('panel=') ? 'panel' : undefined
@@ -26,7 +26,7 @@ const sectionOf = (view: ViewName): StageSection | undefined => {
  * The sections of the stage that a page's `show:` list asks for, without duplicates. Several entries can lead to one
  * section. For example, `logs` and `causes` are both forms of the story.
  */
-export const requestedSections = (showList: readonly ViewName[]): readonly StageSection[] => [
+export const requestedSections = (showList: readonly ShowEntry[]): readonly StageSection[] => [
   ...new Set(showList.map(sectionOf).filter(name => name !== undefined)),
 ]
 
@@ -37,7 +37,7 @@ export const requestedSections = (showList: readonly ViewName[]): readonly Stage
  * two sections, and just those are required, so that old pages look as their authors saw them. The rule depends only on
  * the `show:` list, so it applies to new pages too, unless they have a `panel=NAME`.
  */
-export const requiredSections = (showList: readonly ViewName[]): readonly StageSection[] => {
+export const requiredSections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
   if (requested.includes('panel')) return requested
   const main = (['lanes', 'tradeoff', 'bars'] as const).find(name => requested.includes(name))
@@ -60,6 +60,6 @@ export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
  * Whether a page's `show:` list includes something that depends on the run. A page with only static diagrams should not
  * be given a map or story, because those would show a run left over from an earlier page.
  */
-export const showsRun = (showList: readonly ViewName[], lab: Lab): boolean =>
+export const showsRun = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
   shownNames(showList, 'panel').some(name => !isStillPanel(lab, name))

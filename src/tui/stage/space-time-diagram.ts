@@ -1,24 +1,24 @@
 import { formatCount } from '../../kernel/plural.ts'
-import type { LaneEvent } from '../../lab/story/lane-events.ts'
+import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
 import { Canvas } from '../canvas.ts'
 import { type Line, line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import type { Lane } from './lanes.ts'
 import type { Panel } from './panel.ts'
+import type { Lane } from './sequence-diagram.ts'
 import { headingRule } from './story-rows.ts'
 
 /** The data of a space-time diagram (a Lamport diagram): a vertical lane for each node, and the events on the lanes. */
 export interface SpaceTimeView {
   /** `storedValues` are the values that a node currently holds. They are listed below its lane, one per row. */
   readonly lanes: readonly (Lane & { readonly storedValues?: readonly string[] })[]
-  readonly events: readonly LaneEvent[]
+  readonly events: readonly SpaceTimeEvent[]
 }
 
 /** An event with its position: its row, the column of its lane, and the first and last column of its label. */
 interface PlacedEvent {
-  readonly event: LaneEvent
+  readonly event: SpaceTimeEvent
   readonly x: number
   readonly y: number
   readonly left: number
@@ -39,7 +39,7 @@ interface MessagePath {
 /** The most columns between two lanes. If the lanes were further apart, a row would be hard to follow by eye. */
 const MAX_LANE_SPACING = 24
 
-const labelOf = ({ name, stamp }: LaneEvent): string => sanitizeLine(`${name} ${stamp}`).trim()
+const labelOf = ({ name, stamp }: SpaceTimeEvent): string => sanitizeLine(`${name} ${stamp}`).trim()
 
 /**
  * Finds a path for each message. Its vertical segment goes in the column that touches the fewest labels and other
@@ -113,7 +113,7 @@ const drawHorizontalSegments = (
 const describeSpaceTime = ({ lanes, events }: SpaceTimeView, maxEvents: number): Line[] => {
   const nameOf = (id: string): string => lanes.find(lane => lane.id === id)?.name ?? id
   const sent = events.flatMap(event => (event.kind === 'sent' ? [event.message.id] : []))
-  const describeEvent = (event: LaneEvent): string => {
+  const describeEvent = (event: SpaceTimeEvent): string => {
     if (event.kind === 'local') return nameOf(event.node)
     const { id, from, to } = event.message
     const messageName = `message ${sent.indexOf(id) + 1}`

@@ -1,35 +1,35 @@
 import { useMemo } from 'react'
-import { DEFAULT_VIEWS } from '../../course/lesson/lab-view.ts'
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { mapOfRun } from './map-of-run.ts'
-import { createStagePanels, type SectionPanel, type StageContext } from './panel-table.ts'
+import { buildMapViewOfRun } from './map-of-run.ts'
 import { cardTextWidth, layOutMap } from './place-cards.ts'
-import { currentStoryLineIndex, type DrawableLab, type RunningLab } from './running-lab.ts'
 import { drawStack, layOutStack, type PlacedPanel } from './stack.ts'
+import { createStagePanels, type SectionPanel, type StageContext } from './stage-panels.ts'
+import { currentStoryLineIndex, type DrawableRun, type StageRun } from './stage-run.ts'
 import type { StoryView } from './story-rows.ts'
 
 /**
  * Picks the fields of a running lab that are needed to draw it. This hook returns the same object until one of them
  * changes, so that a tick that only advances the playback timers redraws nothing.
  */
-export const useDrawableLab = ({
+export const useDrawableRun = ({
   session,
   story,
   playing,
   showsBackgroundTraffic,
   setupEndUs,
-}: RunningLab): DrawableLab =>
+}: StageRun): DrawableRun =>
   useMemo(
-    (): DrawableLab => ({ session, story, playing, showsBackgroundTraffic, setupEndUs }),
+    (): DrawableRun => ({ session, story, playing, showsBackgroundTraffic, setupEndUs }),
     [session, story, playing, showsBackgroundTraffic, setupEndUs],
   )
 
 /** The run's story, as the story panel shows it. */
-export const storyViewOf = (running: DrawableLab, title = 'what happened'): StoryView => ({
+export const storyViewOf = (running: DrawableRun, title = 'what happened'): StoryView => ({
   title,
   lines: running.story,
   current: currentStoryLineIndex(running),
@@ -38,22 +38,22 @@ export const storyViewOf = (running: DrawableLab, title = 'what happened'): Stor
 })
 
 /**
- * How a screen wants a run shown. By default the stage shows `DEFAULT_VIEWS` with the whole story, and highlights
+ * How a screen wants a run shown. By default the stage shows `DEFAULT_SHOW_LIST` with the whole story, and highlights
  * nothing.
  */
 export type StageOptions = Partial<Omit<StageContext, 'running' | 'layout'>>
 
-const stageContextOf = (running: DrawableLab, layout: Layout, options: StageOptions): StageContext => ({
+const stageContextOf = (running: DrawableRun, layout: Layout, options: StageOptions): StageContext => ({
   running,
   layout,
   story: storyViewOf(running),
-  views: DEFAULT_VIEWS,
+  showList: DEFAULT_SHOW_LIST,
   highlightedNames: [],
   ...options,
 })
 
 /** Draws the panels of a run, one below the other. */
-export const drawStage = (running: DrawableLab, layout: Layout, theme: Theme, options: StageOptions = {}): Line[] =>
+export const drawStage = (running: DrawableRun, layout: Layout, theme: Theme, options: StageOptions = {}): Line[] =>
   drawStack(
     createStagePanels(stageContextOf(running, layout, options), theme.screenReader),
     layout.stageColumns,
@@ -63,14 +63,14 @@ export const drawStage = (running: DrawableLab, layout: Layout, theme: Theme, op
 
 /** The panels that `drawStage` shows, each with its top row and its height. */
 export const layOutStage = (
-  running: DrawableLab,
+  running: DrawableRun,
   layout: Layout,
   options: StageOptions,
 ): readonly PlacedPanel<SectionPanel>[] =>
   layOutStack(createStagePanels(stageContextOf(running, layout, options), false), layout.stageColumns, layout.rows)
 
 /** The height of the map, which is always the top panel, or 0 if it is not shown. */
-export const mapHeightOf = (running: DrawableLab, layout: Layout, options: StageOptions): number =>
+export const mapHeightOf = (running: DrawableRun, layout: Layout, options: StageOptions): number =>
   layOutStage(running, layout, options).find(({ panel }) => panel.section === 'map')?.height ?? 0
 
 /**
@@ -78,13 +78,13 @@ export const mapHeightOf = (running: DrawableLab, layout: Layout, options: Stage
  * comes with that line (`text`) and the columns available (`room`). Empty if the map is not shown.
  */
 export const cardsWithOverlongText = (
-  running: RunningLab,
+  running: StageRun,
   layout: Layout,
-  views: readonly ViewName[],
+  showList: readonly ShowEntry[],
 ): readonly { readonly id: string; readonly text: string; readonly room: number }[] => {
-  const height = mapHeightOf(running, layout, { views })
+  const height = mapHeightOf(running, layout, { showList })
   if (height === 0) return []
-  const view = mapOfRun(running, undefined, views)
+  const view = buildMapViewOfRun(running, undefined, showList)
   const { cards } = layOutMap(view, { width: layout.stageColumns, height })
   return view.cards.flatMap(({ id, lines: [text = ''] }) => {
     const box = cards.get(id)
@@ -97,7 +97,7 @@ export const cardsWithOverlongText = (
  * drawn with, because `views` and the selection affect the map's layout.
  */
 export const hitTestStage = (
-  running: DrawableLab,
+  running: DrawableRun,
   layout: Layout,
   x: number,
   y: number,

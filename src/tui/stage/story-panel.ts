@@ -1,8 +1,8 @@
 import { blankLine, joinColumns, type Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import type { Theme } from '../theme.ts'
-import { drawLanes, type LanesView, minLanesWidth } from './lanes.ts'
 import type { Panel } from './panel.ts'
+import { drawSequenceDiagram, minSequenceDiagramWidth, type SequenceDiagramView } from './sequence-diagram.ts'
 import { describeStory, drawStory, type StoryView, storyHeading, storyRows } from './story-rows.ts'
 
 /**
@@ -16,18 +16,18 @@ const drawTimelineRows = memoizeLast(
   (
     lines: StoryView['lines'],
     current: number,
-    lanes: LanesView,
+    lanes: SequenceDiagramView,
     width: number,
     height: number,
     theme: Theme,
   ): Line[] => {
-    const minWidth = Math.min(minLanesWidth(lanes.lanes), Math.floor(0.6 * width))
+    const minWidth = Math.min(minSequenceDiagramWidth(lanes.lanes), Math.floor(0.6 * width))
     const textColumns = Math.min(MAX_STORY_TEXT_COLUMNS, width - minWidth - 1)
     const laneColumns = Math.max(minWidth, Math.min(width - textColumns - 1, MAX_LANE_COLUMNS * lanes.lanes.length))
     const rows = storyRows({ lines, current }, textColumns, height - 1, theme)
     const texts = Array.from({ length: Math.max(1, height) }, (_, row) => rows[row - 1]?.text ?? blankLine)
     const storyLineByRow = rows.length === 0 && height > 1 ? [null] : rows.map(({ storyLine }) => storyLine)
-    const laneRows = drawLanes(lanes, storyLineByRow, lines[current], laneColumns, theme)
+    const laneRows = drawSequenceDiagram(lanes, storyLineByRow, lines[current], laneColumns, theme)
     return joinColumns(
       [
         { lines: texts, width: textColumns },
@@ -44,7 +44,7 @@ const drawTimelineRows = memoizeLast(
  */
 export const drawTimeline = (
   story: StoryView,
-  lanes: LanesView,
+  lanes: SequenceDiagramView,
   width: number,
   height: number,
   theme: Theme,
@@ -61,7 +61,7 @@ const MIN_TIMELINE_ROWS = 6
 /** The story as a panel. With `lanes`, a sequence diagram is drawn beside the text. */
 export const storyPanel = (
   story: StoryView,
-  lanes: LanesView | null,
+  lanes: SequenceDiagramView | null,
   minRows = lanes === null ? MIN_STORY_ROWS : MIN_TIMELINE_ROWS,
 ): Panel => ({
   heightRange: () => ({ min: minRows, ideal: Math.max(minRows, MIN_STORY_ROWS), max: Number.POSITIVE_INFINITY }),

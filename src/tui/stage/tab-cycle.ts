@@ -1,5 +1,5 @@
-import { DEFAULT_VIEWS } from '../../course/lesson/lab-view.ts'
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf, type Pane, type ScreenSize } from '../screen/layout.ts'
@@ -31,7 +31,7 @@ export interface TabDestination {
  */
 export const nextTabDestination = (
   stageMode: StageMode,
-  showList: readonly ViewName[],
+  showList: readonly ShowEntry[],
   lab: Lab,
   { size, focus }: { readonly size: ScreenSize; readonly focus: Pane },
 ): TabDestination | null => {
@@ -71,9 +71,9 @@ export const tabHints = (
  * The `timeline` mode needs only `story`, because the story panel adds the nodes' lanes when it is alone on the stage.
  * The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).
  */
-export const viewsInStageMode = (stageMode: StageMode, showList: readonly ViewName[]): readonly ViewName[] => {
+export const showListInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'page') return showList
   return stageMode === 'timeline'
     ? ['story']
-    : [...DEFAULT_VIEWS, ...showList.filter(name => name.startsWith('cards='))]
+    : [...DEFAULT_SHOW_LIST, ...showList.filter(name => name.startsWith('cards='))]
 }

@@ -15,7 +15,7 @@ interface ShownPoint extends TradeoffPoint {
 }
 
 /** The estimated latency and share of stale reads for each value of one knob. Empty if the lab has no such chart. */
-export const stalenessTradeoffPoints = ({ lab, settings }: Session): readonly ShownPoint[] =>
+export const shownTradeoffPoints = ({ lab, settings }: Session): readonly ShownPoint[] =>
   tradeoffPoints(lab, settings).map(point => ({
     ...point,
     isChosen: point.knobValue === (settings[lab.tradeoff?.knob.name ?? ''] ?? lab.tradeoff?.knob.initial),
@@ -125,7 +125,7 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
 }
 
 /** The plot of stale reads against latency, as a panel. */
-export const stalenessTradeoffPanel = (points: ReturnType<typeof stalenessTradeoffPoints>): Panel => ({
+export const tradeoffPanel = (points: ReturnType<typeof shownTradeoffPoints>): Panel => ({
   heightRange: () => ({ min: 7, max: 19 }),
   draw: (width, height, theme) => drawTradeoff(points, width, height, theme),
   describe: () => points.map(point => line(formatTradeoffPoint(point))),

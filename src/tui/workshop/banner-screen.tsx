@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { displayedPageNumber } from '../../course/workshop/counted-pages.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { StyledText } from '../prose/styled-text.tsx'
-import type { ScreenContext, ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
@@ -75,7 +75,7 @@ const bannerContentOf = ({ workshop }: ScreenContext, state: LessonState): Banne
  * It also covers a page that is locked to make the group wait. The instructor then sees the code that unlocks the page,
  * and participants see the digits that they have typed.
  */
-export const BannerScreen = ({ context, state }: ViewProps<LessonState>): ReactNode => {
+export const BannerScreen = ({ context, state }: ScreenComponentProps<LessonState>): ReactNode => {
   const { size, theme, notice } = context
   const { largeText, tone, caption, keys } = bannerContentOf(context, state)
   return (

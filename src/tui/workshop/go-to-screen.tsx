@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { allLessons } from '../../course/catalogue/course.ts'
 import { blankLine, type Line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import type { ViewProps } from '../screen/context.ts'
+import type { ScreenComponentProps } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 
@@ -10,7 +10,7 @@ import { Screen } from '../screen/screen.tsx'
  * Asks where to go: "2.5" for lesson 2, page 5, or "e2" for exercise 2. This lets a workshop participant catch up with
  * the others. The state is the text typed so far.
  */
-export const GoToScreen = ({ context, state: typed }: ViewProps<string>): ReactNode => {
+export const GoToScreen = ({ context, state: typed }: ScreenComponentProps<string>): ReactNode => {
   const { course } = context
   const destinations = [
     ...(typed.startsWith('e') ? [] : allLessons(course).map(({ title }, index) => ({ place: `${index + 1}`, title }))),

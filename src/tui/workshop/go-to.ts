@@ -1,13 +1,13 @@
 import { allLessons, type LessonSummary } from '../../course/catalogue/course.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import type { Transition } from '../screen/transition.ts'
+import type { ScreenTransition } from '../screen/transition.ts'
 
 /**
  * Opens the exercise whose number was typed, so that "e2" opens the second exercise. If there is no such exercise, the
  * input is reset to "e".
  */
-const goToExercise = (typed: string, { course }: ScreenContext): Transition<string> => {
+const goToExercise = (typed: string, { course }: ScreenContext): ScreenTransition<string> => {
   const exercise = course.exercises[Number(typed.slice(1)) - 1]
   return exercise === undefined
     ? { state: 'e', notice: 'Type the number of an exercise from the list.' }
@@ -22,7 +22,7 @@ const lastPageNumberOf = (lesson: LessonSummary): number => {
 }
 
 /** Opens the page that was typed: "2.5" is the page that the second lesson shows as page 5. */
-const goToPage = (typed: string, context: ScreenContext): Transition<string> => {
+const goToPage = (typed: string, context: ScreenContext): ScreenTransition<string> => {
   const lessons = allLessons(context.course)
   const [number = 0, page = 1] = typed.split('.').filter(Boolean).map(Number)
   const lesson = lessons[number - 1]
@@ -45,7 +45,11 @@ const goToPage = (typed: string, context: ScreenContext): Transition<string> => 
  * Handles a key press on the "Go to" screen. Its state, `input`, is the text typed so far, such as "2.5" for page 5 of
  * lesson 2, or "e2" for exercise 2. A space or a comma types the dot.
  */
-export const onGoToKey = (input: string, { id, action }: PressedKey, context: ScreenContext): Transition<string> => {
+export const onGoToKey = (
+  input: string,
+  { id, action }: PressedKey,
+  context: ScreenContext,
+): ScreenTransition<string> => {
   if (action === 'next') return (input.startsWith('e') ? goToExercise : goToPage)(input, context)
   const typed = action === 'previous' ? input.slice(0, -1) : input + id.toLowerCase().replace(/^(space|,)$/, '.')
   return { state: isGoToInput(typed) ? typed : input }

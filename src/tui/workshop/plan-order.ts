@@ -23,13 +23,13 @@ export const lessonBeforeExercise = (context: ScreenContext, exercise: string): 
   exercisesOfPlan(context).find(({ id }) => id === exercise)?.after
 
 /** What follows a lesson or an exercise. `label` is a lesson's title, or a phrase such as "the exercise". */
-export interface NextStep {
+export interface NextActivity {
   readonly label: string
   readonly isLesson?: boolean
 }
 
 /** The label for a crowded footer. A workshop's plan mixes lessons and exercises, so there it says which comes next. */
-export const shortNextLabel = ({ course }: ScreenContext, { label, isLesson }: NextStep): string => {
+export const shortNextLabel = ({ course }: ScreenContext, { label, isLesson }: NextActivity): string => {
   if (!course.isWorkshopSelection) return 'next'
   return isLesson ? 'next lesson' : label.toLowerCase()
 }

@@ -3,8 +3,8 @@ import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import { advanceLesson, firstOpenGoal, type LessonTransition } from '../lesson/lesson-keys.ts'
 import { currentPageOf, type LessonState, type TaskState } from '../lesson/lesson-state.ts'
-import { describeNextStep, type RunPhrases } from '../lesson/tips.ts'
-import { isQuestionUntouched } from '../quiz/question.ts'
+import { describeGoalAdvice, type RunPhrases } from '../lesson/tips.ts'
+import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
 import type { WorkshopHints } from './workshop.ts'
@@ -13,7 +13,7 @@ const INSTRUCTOR_RUN_PHRASES: RunPhrases = { run: 'Press space to run', runUntil
 
 /** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
-  task.kind === 'questions' && task.quiz !== null && isQuestionUntouched(task.quiz.question)
+  task.kind === 'questions' && task.quiz !== null && isAnswerInputEmpty(task.quiz.question)
 
 /**
  * The notice on the instructor's projected screen, which says what to do next. Null if there is nothing to say, or if
@@ -21,7 +21,7 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
  *
  * The notice reveals the next key to press only while the stage has the focus, so showing the prose gives nothing away.
  */
-export const instructorHint = (state: LessonState, focus: Pane): string | null => {
+export const instructorNotice = (state: LessonState, focus: Pane): string | null => {
   const { task, running } = state
   if (showsUntouchedQuestion(state)) return 'Answer on your own screen. Here, enter skips the question.'
   if (state.hasWarnedAboutSkipping) return null
@@ -30,7 +30,7 @@ export const instructorHint = (state: LessonState, focus: Pane): string | null =
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
   // Finding the solution's next key press takes several simulation runs, which is too slow to do on every frame.
   if (running.playing) return 'Space stops the run and shows the next key.'
-  const step = describeNextStep(goal, running.session, currentPageOf(state).keys, INSTRUCTOR_RUN_PHRASES)
+  const step = describeGoalAdvice(goal, running.session, currentPageOf(state).offeredKeys, INSTRUCTOR_RUN_PHRASES)
   return `Next: ${step ?? 'Press t for a tip.'}`
 }
 

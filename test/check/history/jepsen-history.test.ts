@@ -1,7 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { formatNetsplitHistory } from '../../../src/check/history/read-netsplit.ts'
-import { casInput, isCasMismatch, type ModelName, objectModels, withoutResponse } from '../../../src/check/model.ts'
+import {
+  casInput,
+  isCasMismatch,
+  type ObjectModelName,
+  objectModels,
+  withoutResponse,
+} from '../../../src/check/model.ts'
 import type { History } from '../../../src/kernel/operation.ts'
 import { linearizableByDefinition } from '../brute-force.ts'
 import { check, told } from '../check.ts'
@@ -27,21 +33,24 @@ const entriesOf = (history: History) =>
     .map(({ text }) => text)
 
 describe.each(Object.entries(forms))('in the form %s', (name, write) => {
-  test.each<ModelName>(['register', 'kv', 'counter', 'set'])('the verdict on a %s is that of brute force', model => {
-    const histories = randomHistory(model, 3, 3, 1).filter(history => history.length > 0)
-    const byKnossos = (history: History) =>
-      history
-        .filter(one => !isCasMismatch(one))
-        .map(one => (one.kind === 'read' && one.output === null ? withoutResponse(one) : one))
-    fc.assert(
-      fc.property(histories, history => {
-        const meant = /edn|json/.test(name) ? byKnossos(history) : history
-        const holds = linearizableByDefinition(meant, objectModels[model], objectModels[model].init())
-        expect(check(write(entriesOf(history)), { model }).exit).toBe(holds ? 0 : 1)
-      }),
-      { numRuns: 60, seed: 400 + name.length },
-    )
-  })
+  test.each<ObjectModelName>(['register', 'kv', 'counter', 'set'])(
+    'the verdict on a %s is that of brute force',
+    model => {
+      const histories = randomHistory(model, 3, 3, 1).filter(history => history.length > 0)
+      const byKnossos = (history: History) =>
+        history
+          .filter(one => !isCasMismatch(one))
+          .map(one => (one.kind === 'read' && one.output === null ? withoutResponse(one) : one))
+      fc.assert(
+        fc.property(histories, history => {
+          const meant = /edn|json/.test(name) ? byKnossos(history) : history
+          const holds = linearizableByDefinition(meant, objectModels[model], objectModels[model].init())
+          expect(check(write(entriesOf(history)), { model }).exit).toBe(holds ? 0 : 1)
+        }),
+        { numRuns: 60, seed: 400 + name.length },
+      )
+    },
+  )
 
   test.each([
     ['txn', 'txn', '[[:r 1 nil]]'],

@@ -120,5 +120,5 @@ test.each([
   ['postgresql', 1, 1, '$200, stale'],
 ])('without a cut, %s writes in %i ms and reads in %i ms, and Bob then reads %s', (id, writeMs, readMs, gets) => {
   const { results } = runFaultFreeExperiment(presets.get(id) as AtlasPreset)
-  expect(results).toMatchObject([{ tookMs: writeMs }, { tookMs: readMs, gets: '$300' }, { gets }])
+  expect(results).toMatchObject([{ tookMs: writeMs }, { tookMs: readMs, responseText: '$300' }, { responseText: gets }])
 })

@@ -41,7 +41,7 @@ describe('a course', () => {
     mkdirSync(join(folder, 'trial', 'not-begun'))
     const course = loadCourseFolder(folder, createLabValidator())
     expect(course.index.tracks).toMatchObject([
-      { id: 'trial', lessons: [{ id: 'trial/tiny', pages: 4, goals: ['done'], predictions: ['answer'] }] },
+      { id: 'trial', lessons: [{ id: 'trial/tiny', mainPageCount: 4, goalIds: ['done'], predictionIds: ['answer'] }] },
     ])
     expect(course.lesson('trial/tiny').title).toBe('A tiny lesson')
     expect(course.glossary()).toMatchObject([{ id: 'message-loss', see: [] }])

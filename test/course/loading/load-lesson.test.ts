@@ -17,7 +17,13 @@ describe('a lesson', () => {
       ['What did she hear?', { kind: 'answer', prediction: 'answer' }, 21],
       ['An answer', { kind: 'goal', goals: ['done'] }, 27],
     ])
-    expect(lesson.pages[0]).toMatchObject({ keys: ['w'], views: ['map', 'story'], start: null, at: null, more: [] })
+    expect(lesson.pages[0]).toMatchObject({
+      offeredKeys: ['w'],
+      showList: ['map', 'story'],
+      startScript: null,
+      jumpToCondition: null,
+      more: [],
+    })
     expect(lesson.pages[2]?.jumpToCondition).toBe('alice.write ok')
     expect(lesson.pages[3]?.startScript).toBe('i=on w@100')
     expect(lesson.lab.id).toBe('trial/tiny')

@@ -66,7 +66,7 @@ describe('lessons in the first format', () => {
   const { pages, lab, quiz } = course.lesson(files.id)
 
   it('keep their tasks, and the page ids in saved progress', () => {
-    expect(pages[0]).toMatchObject({ id: 'hook-near-and-far', start: 'answers=slow w@0', keys: ['b'] })
+    expect(pages[0]).toMatchObject({ id: 'hook-near-and-far', startScript: 'answers=slow w@0', offeredKeys: ['b'] })
     expect(pages.map(({ task }) => task).filter(({ kind }) => kind !== 'read')).toEqual([
       { kind: 'predict', prediction: 'far' },
       { kind: 'answer', prediction: 'far' },

@@ -2,14 +2,16 @@ import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
 import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { optionOrderOf } from '../../../src/tui/quiz/quiz-state.ts'
-import { resolveQuizItem } from '../../../src/tui/quiz/resolved-items.ts'
+import { resolveQuizQuestion } from '../../../src/tui/quiz/resolved-questions.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { advantage, RULES } from './guessing.ts'
 
 const inLessons = allLessons(bundledCourse.index).flatMap(({ id }) => {
   const lesson = bundledCourse.lesson(id)
   const lab = labOf(lesson.lab)
-  const predictions = lab.predictions.map(({ id }) => resolveQuizItem(lesson, lab, { kind: 'run', id, prediction: id }))
+  const predictions = lab.predictions.map(({ id }) =>
+    resolveQuizQuestion(lesson, lab, { kind: 'run', id, prediction: id }),
+  )
   return [...predictions, ...lesson.quiz]
 })
 const questions = [...inLessons, ...Object.values(bundledCourse.trackQuizzes()).flat()]

@@ -3,21 +3,17 @@ import { allLessons, questionSets } from '../../../src/course/catalogue/course.t
 import { GENERATED_QUESTION_KINDS } from '../../../src/course/generated/kinds.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { StoredEvent } from '../../../src/course/learner/progress-event.ts'
-import {
-  findTopic,
-  type HandWrittenQuestionSource,
-  remainingTopicQuestions,
-} from '../../../src/course/quiz/quiz-topic.ts'
+import { findTopic, type HandWrittenQuestionRef, remainingTopicQuestions } from '../../../src/course/quiz/quiz-topic.ts'
 import { currentRound, pickQuizRound } from '../../../src/course/quiz/round.ts'
 import { teachingLessonOf } from '../../../src/course/quiz/scores.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 const { index } = bundledCourse
 const topic = (id: string) => findTopic(index, id)!
-const nameOf = ({ lesson, item }: HandWrittenQuestionSource) => `${lesson} ${item}`
-const lessonOf = (source: HandWrittenQuestionSource) => teachingLessonOf(index, source).id
+const nameOf = ({ lesson, item }: HandWrittenQuestionRef) => `${lesson} ${item}`
+const lessonOf = (source: HandWrittenQuestionRef) => teachingLessonOf(index, source).id
 const standalone = bundledCourse.trackQuizzes().fallacies
-const asksWhichFallacy = ({ lesson, item }: HandWrittenQuestionSource) =>
+const asksWhichFallacy = ({ lesson, item }: HandWrittenQuestionRef) =>
   lesson === 'fallacies' && /Which fallacy/.test(standalone.find(({ id }) => id === item)?.stem ?? '')
 const EIGHT = 'reliable latency bandwidth secure topology administrator transport-cost homogeneous'
   .split(' ')
@@ -28,7 +24,7 @@ class Learner {
   round(id: string) {
     return currentRound(index, topic(id), foldProgress(this.events))
   }
-  answer({ lesson, item }: HandWrittenQuestionSource, right: boolean, quiz: string) {
+  answer({ lesson, item }: HandWrittenQuestionRef, right: boolean, quiz: string) {
     const count = this.events.length
     const stamp = { id: `${count}`, at: new Date(1000 * count).toISOString(), v: 1 }
     const answer = { kind: 'choices', choices: [0] }
@@ -118,13 +114,13 @@ describe('a round on the fallacies', () => {
         .map(lessonOf)
       for (const lesson of EIGHT) expect(answers.filter(one => one === lesson).length).toBeLessThan(answers.length / 3)
     }
-    const repeatsAnAnswer = (round: readonly HandWrittenQuestionSource[]) =>
+    const repeatsAnAnswer = (round: readonly HandWrittenQuestionRef[]) =>
       new Set(round.filter(asksWhichFallacy).map(lessonOf)).size < 5
     expect(rounds.filter(repeatsAnAnswer).length).toBeGreaterThan(20)
   })
 
   test('nor does the full set, in which neighbours seldom share a lesson', () => {
-    const all = remainingTopicQuestions(topic('fallacies'), foldProgress([])) as readonly HandWrittenQuestionSource[]
+    const all = remainingTopicQuestions(topic('fallacies'), foldProgress([])) as readonly HandWrittenQuestionRef[]
     const hinted = all.filter((one, at) => at > 0 && asksWhichFallacy(one) && lessonOf(all[at - 1]) === lessonOf(one))
     expect(hinted.length).toBeLessThanOrEqual(all.filter(asksWhichFallacy).length / 4)
   })
@@ -136,8 +132,8 @@ describe('the page that teaches a question', () => {
       const { quiz } = bundledCourse.lesson(id)
       expect(quiz.filter(({ page }) => page === undefined).map(item => `${id} ${item.id}`)).toEqual([])
     }
-    for (const { id: lesson, quizItems } of questionSets(index.tracks))
-      for (const item of quizItems) {
+    for (const { id: lesson, questionIds } of questionSets(index.tracks))
+      for (const item of questionIds) {
         const { page } = teachingLessonOf(index, { kind: 'hand-written', lesson, item })
         const found = bundledCourse.lesson(page!.lesson).pages[page!.position - 1]
         expect(found).toMatchObject({ id: page!.id, task: { kind: expect.stringMatching(/^(read|goal|predict)$/) } })

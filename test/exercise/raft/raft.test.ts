@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { Realm } from '../../../src/exercise/code/realm.ts'
+import { checkJudge } from '../../../src/exercise/judge/check-judge.ts'
 import { judge } from '../../../src/exercise/judge/judge.ts'
-import { validateJudge } from '../../../src/exercise/judge/validate-judge.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
 import { summaryRowsOf } from '../../../src/exercise/replay/summary-rows.ts'
 import { firstFailure, runnerOf, STAGES, stageOf } from './trial.ts'
@@ -14,7 +14,7 @@ const withBug = name => ours('fast', BUGS.find(bug => bug.name.includes(name)).e
 
 it.each(STAGES)('our solution of %s passes, and what it starts from does not', async id => {
   const exercise = { ...stageOf(id), runs: FEW_RUNS }
-  expect(await validateJudge(new Realm(new Int32Array(2)), exercise, [], { seed: 1, minFailingRuns: 1 })).toEqual([])
+  expect(await checkJudge(new Realm(new Int32Array(2)), exercise, [], { seed: 1, minFailingRuns: 1 })).toEqual([])
 })
 
 it.each(rightRafts())('$file passes raft-kv and the earlier stages', async source => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { messageId, nodeId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import { OPERATION_KINDS } from '../../../src/kernel/operation.ts'
-import { ROLES_AND_STATES } from '../../../src/kernel/view.ts'
+import { SELECTABLE_ROLES_AND_STATES } from '../../../src/kernel/view.ts'
 import type { Command, CommandTiming, RunPosition, ScheduledCommand } from '../../../src/lab/language/command.ts'
 import type { Condition } from '../../../src/lab/language/condition.ts'
 import { formatCondition, parseCondition } from '../../../src/lab/language/condition-text.ts'
@@ -210,7 +210,7 @@ describe('the text of commands', () => {
     ])
   })
 
-  it.each(ROLES_AND_STATES)('knows the role %s', role => {
+  it.each(SELECTABLE_ROLES_AND_STATES)('knows the role %s', role => {
     const names = { servers: [nodeId('n1')], clients: [], groups: {}, keys: [], knobs: {}, prices: [] }
     expect(parseScript(`pause(${role} 600)`, names)).toMatchObject([{ do: { verb: 'pause', nodes: [role] } }])
   })

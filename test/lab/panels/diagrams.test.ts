@@ -6,7 +6,7 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { picturePanel } from '../../../src/tui/stage/picture-panel.ts'
-import { createRunningLab } from '../../../src/tui/stage/running-lab.ts'
+import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { registry } from '../mini-labs.ts'
@@ -17,7 +17,7 @@ const shopWith = (panel: PanelDefinition) => resolveLab({ ...shop.definition, pa
 
 /** Moves one run forward or back, and reads the panel aloud. */
 const watch = (lab: Lab, panel: string, setup: string) => {
-  let { session } = createRunningLab(lab, parseKnobsAndScript(setup, lab.names))
+  let { session } = createStageRun(lab, parseKnobsAndScript(setup, lab.names))
   return (ms: number): string => {
     session = ms * 1000 < session.nowUs ? session.seek({ us: ms * 1000 }) : session.advanceTo(ms * 1000)
     const picture = session.picture(panel, { setupEndUs: 0, colourOf: () => undefined })!

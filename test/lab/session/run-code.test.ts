@@ -4,11 +4,11 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import {
-  checkRunCodeFitsLab,
   formatRunCode,
   labChangedNotice,
   parseRunCode,
   RunCodeError,
+  validateRunCodeForLab,
 } from '../../../src/lab/session/run-code.ts'
 import { Session } from '../../../src/lab/session/session.ts'
 import { fnv1a64 } from '../../../src/sim/fnv.ts'
@@ -69,7 +69,7 @@ describe('a run code', () => {
       .press('b')
       .advanceTo(6_000_000)
     const code = parseRunCode(session.runCode())
-    checkRunCodeFitsLab(code, raftLab)
+    validateRunCodeForLab(code, raftLab)
     const again = runLab(raftLab, { ...code, untilUs: code.endUs }, { trace: true })
     expect(traceHash(again.trace)).toBe(traceHash(session.trace))
     expect(again.nowUs).toBe(session.nowUs)
@@ -100,7 +100,7 @@ describe('a run code', () => {
   it('of another version of the lab runs, with a notice', () => {
     const code = parseRunCode(formatRunCode(raftLab, { seed: 1, settings: {}, commands: [], endUs: null }))
     const changed = resolveLab({ ...raftDefinition, network: { latencyMs: 1 }, deadlineMs: 77 }, registry)
-    expect(() => checkRunCodeFitsLab(code, changed)).not.toThrow()
+    expect(() => validateRunCodeForLab(code, changed)).not.toThrow()
     expect(labChangedNotice(code, changed)).toContain('has changed since')
     expect(labChangedNotice(code, raftLab)).toBeNull()
   })
@@ -126,10 +126,10 @@ describe('a run code', () => {
 
   it('that asks for what the lab does not have is refused in one sentence', () => {
     const code = parseRunCode(formatRunCode(raftLab, { seed: 1, settings: {}, commands: [], endUs: null }))
-    expect(failing(() => checkRunCodeFitsLab({ ...code, commands: parseScript('crash(n8)') }, raftLab))).toContain(
+    expect(failing(() => validateRunCodeForLab({ ...code, commands: parseScript('crash(n8)') }, raftLab))).toContain(
       'there is no node "n8"',
     )
-    expect(failing(() => checkRunCodeFitsLab({ ...code, settings: { reads: 'no' } }, raftLab))).toContain(
+    expect(failing(() => validateRunCodeForLab({ ...code, settings: { reads: 'no' } }, raftLab))).toContain(
       '"no" is not a value of the knob reads',
     )
   })

@@ -3,7 +3,7 @@ import { PHONE_OWNERS, writePairsOf } from '../../../src/course/generated/conver
 import { runForQuestion } from '../../../src/course/generated/run-for-question.ts'
 import { SeededRandom } from '../../../src/course/generated/seeded-random.ts'
 import { labOf } from '../../../src/course/loading/lab-validator.ts'
-import { type LaneEvent, laneEvents } from '../../../src/lab/story/lane-events.ts'
+import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../../src/lab/story/space-time-events.ts'
 
 const phones = (clock: string, network = {}) =>
   labOf({
@@ -23,7 +23,7 @@ it.each([
 ])('the %s clock stamps a write, a send, a receipt and two more writes', (clock, stamps) => {
   const commands = 'write(alice x)@1000 write(alice to bob)@2000 write(bob x)@4000 write(bob x)@12000'
   const { trace } = runForQuestion(phones(clock), commands, 1, true)
-  expect(laneEvents(trace).map(({ stamp }) => stamp)).toEqual(stamps.split(' '))
+  expect(spaceTimeEventsOf(trace).map(({ stamp }) => stamp)).toEqual(stamps.split(' '))
 })
 
 it('both sides break a tie the same way', () => {
@@ -46,12 +46,15 @@ describe('when messages are lost, doubled and reordered, and a clock jumps back'
         return `write(${who} ${what})@${500 * (at + 1)}`
       })
       return writePairsOf(
-        laneEvents(runForQuestion(lab, `${commands.join(' ')} clock(alice stepMs=-8000)@4100`, seed, true).trace),
+        spaceTimeEventsOf(
+          runForQuestion(lab, `${commands.join(' ')} clock(alice stepMs=-8000)@4100`, seed, true).trace,
+        ),
       )
     }).flat()
   }
-  const numbers = ({ stamp }: LaneEvent) => stamp.match(/\d+/g)?.map(Number) ?? []
-  const growth = (from: LaneEvent, to: LaneEvent) => numbers(to).map((count, at) => count - (numbers(from)[at] ?? 0))
+  const numbers = ({ stamp }: SpaceTimeEvent) => stamp.match(/\d+/g)?.map(Number) ?? []
+  const growth = (from: SpaceTimeEvent, to: SpaceTimeEvent) =>
+    numbers(to).map((count, at) => count - (numbers(from)[at] ?? 0))
 
   it.each(['lamport', 'hybrid'])('a cause has a lower %s stamp than its effect', clock => {
     const ordered = pairs(clock).filter(({ path }) => path.length > 0)

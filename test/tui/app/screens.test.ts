@@ -10,8 +10,8 @@ import { openIncident } from '../../../src/tui/app/open.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import type { Size } from '../../../src/tui/screen/layout.ts'
 import { drawMap } from '../../../src/tui/stage/map.ts'
-import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { createRunningLab } from '../../../src/tui/stage/running-lab.ts'
+import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
+import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../src/tui/theme.ts'
 import { stringWidth } from '../../../src/tui/width.ts'
 import { Choices } from '../../support/choices.ts'
@@ -199,7 +199,7 @@ test('seven machines stand whole beside the words at 80x24', () => {
   const file = join('test', 'trial-course', 'labs', 'raft.yaml')
   const text = readFileSync(file, 'utf8').replaceAll('n1..n5', 'n1..n7')
   const lab = labOf(loadLab({ file, text }, { id: 'seven', title: 'Seven' }, createLabValidator()))
-  const map = drawMap(mapOfRun(createRunningLab(lab)), 46, 11, plainTheme)
+  const map = drawMap(buildMapViewOfRun(createStageRun(lab)), 46, 11, plainTheme)
     .map(plainText)
     .join('\n')
   for (const part of ['╭ n', '╯', 'empty']) expect(map.split(part).length - 1, `${part}\n${map}`).toBe(7)

@@ -23,7 +23,7 @@ import type { SandboxState } from '../../../src/tui/sandbox/sandbox-state.ts'
 import type { AppEffect } from '../../../src/tui/screen/effect.ts'
 import type { Size } from '../../../src/tui/screen/layout.ts'
 import { createTheme, type Theme } from '../../../src/tui/theme.ts'
-import { loadTrackRecap, resolveQuestion } from '../../../src/tutor/resolve-question.ts'
+import { loadQuestion, loadTrackRecap } from '../../../src/tutor/load-question.ts'
 import { screenText } from './screen-text.ts'
 
 export const plainTheme = createTheme({ colour: false, unicode: true })
@@ -181,7 +181,7 @@ export class Trial {
         return
       }
       case 'load-question':
-        this.send({ type: 'question-loaded', source: effect.source, item: resolveQuestion(this.course, effect.source) })
+        this.send({ type: 'question-loaded', source: effect.source, item: loadQuestion(this.course, effect.source) })
         return
       case 'schedule-review':
         this.send({

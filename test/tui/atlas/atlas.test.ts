@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
-import { linkTargetsOf } from '../../../src/course/lesson/prose.ts'
+import { proseLinkTargetsOf } from '../../../src/course/lesson/prose.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { wrapText } from '../../../src/tui/wrap-text.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
@@ -51,7 +51,7 @@ test('the search finds a system', () => {
 
 test('a page that names a system links to it, and escape leads back to the lesson', () => {
   const { pages } = course.lesson('pacelc/four-quadrants')
-  expect(linkTargetsOf(pages[0]?.blocks ?? [], 'system')).toEqual(['cassandra'])
+  expect(proseLinkTargetsOf(pages[0]?.blocks ?? [], 'system')).toEqual(['cassandra'])
   const trial = new Trial(course).openLesson('pacelc/four-quadrants').press('?')
   expect(shown(trial)).toContain('About Cassandra')
   expect(trial.choose('system cassandra').screen.kind).toBe('atlas-system')

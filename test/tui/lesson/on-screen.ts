@@ -3,8 +3,8 @@ import { takesWholeWidth } from '../../../src/course/lesson/summary-page.ts'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { labKeyHints } from '../../../src/tui/lesson/lesson-footer.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
-import { currentQuizItem } from '../../../src/tui/quiz/quiz-state.ts'
-import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
+import { currentQuizQuestion } from '../../../src/tui/quiz/quiz-state.ts'
+import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { stringWidth } from '../../../src/tui/width.ts'
 import type { Trial } from '../app/trial.ts'
 
@@ -26,7 +26,7 @@ export const missing = (trial: Trial, said: readonly string[]): readonly string[
   const { rows } = trial
   const { columns } = trial.model.size
   const { task } = trial.lesson
-  const isPlainQuestion = task.kind === 'questions' && task.quiz !== null && !('code' in currentQuizItem(task.quiz))
+  const isPlainQuestion = task.kind === 'questions' && task.quiz !== null && !('code' in currentQuizQuestion(task.quiz))
   const text = leftOf(
     rows,
     isPlainQuestion || takesWholeWidth(currentPageOf(trial.lesson)) ? columns : columns < 110 ? 32 : 44,
@@ -47,7 +47,7 @@ export const saidBy = (trial: Trial): readonly string[] => {
   const page = currentPageOf(lesson)
   if (task.kind === 'questions') {
     if (task.quiz === null) return [page.title]
-    const item = currentQuizItem(task.quiz)
+    const item = currentQuizQuestion(task.quiz)
     return [item.stem, ...(task.quiz.feedback === null && item.kind !== 'line' ? optionTexts(item) : [])]
   }
   if (task.kind === 'puzzle') {
@@ -73,18 +73,18 @@ export const saidBy = (trial: Trial): readonly string[] => {
 export const overfull = (trial: Trial): readonly string[] => {
   const { running, task } = trial.lesson
   if (takesWholeWidth(currentPageOf(trial.lesson))) return []
-  const { keys, views } = currentPageOf(trial.lesson)
+  const { offeredKeys, showList } = currentPageOf(trial.lesson)
   const { rows } = trial
   const { settings, lab } = running.session
   const footer = rows.slice(-3, -1).join('\n')
-  const labels = labKeyHints(lab, keys, settings).flatMap(({ key, label, current }) => [
+  const labels = labKeyHints(lab, offeredKeys, settings).flatMap(({ key, label, current }) => [
     `${key} ${label}`,
     ...(current ? [`[${current}]`] : []),
   ])
-  const cards = mapOfRun(running, undefined, views).cards.flatMap(({ lines }) => lines.slice(0, 1))
+  const cards = buildMapViewOfRun(running, undefined, showList).cards.flatMap(({ lines }) => lines.slice(0, 1))
   return [
     ...(['goal', 'read', 'puzzle'].includes(task.kind) ? labels : []).filter(label => !footer.includes(label)),
-    ...(views.includes('map') && task.kind !== 'questions' ? cards : []).filter(
+    ...(showList.includes('map') && task.kind !== 'questions' ? cards : []).filter(
       text => !rows.some(row => row.includes(text)),
     ),
   ]

@@ -35,8 +35,8 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
     for (let steps = 0; steps < 120 && isHere(); steps++) {
       const { task, page } = trial.lesson
       seen.add(page)
-      const { keys, title } = currentPageOf(trial.lesson)
-      expect(keys.length, title).toBeLessThanOrEqual(5)
+      const { offeredKeys, title } = currentPageOf(trial.lesson)
+      expect(offeredKeys.length, title).toBeLessThanOrEqual(5)
       inEverySize(() => [...missing(trial, saidBy(trial)), ...overfull(trial)])
       if (task.kind === 'goal')
         for (const tip of task.goals[0]?.tips ?? []) {

@@ -46,13 +46,13 @@ it('once nothing moves any more the screen says by itself whether the goal can s
 
 it('does not suggest a restart when pressing the advised switch restarts the run anyway', () => {
   const trial = atGoal('failures/timing')
-  while (!currentPageOf(trial.lesson).keys.includes('e')) next(trial)
+  while (!currentPageOf(trial.lesson).offeredKeys.includes('e')) next(trial)
   expect(trial.press('x w b space').play().model.notice).toMatch(/Try another setting, or press t for a tip\.$/)
 })
 
 it('a wrong attempt does not explain a run that has the same keys but avoids its dead end', () => {
   const trial = atGoal('cap/the-ca-myth')
-  while (!currentPageOf(trial.lesson).keys.includes('h')) next(trial)
+  while (!currentPageOf(trial.lesson).offeredKeys.includes('h')) next(trial)
   const words = () => {
     const { session } = trial.lesson.running
     return unreachedGoalNotice(session.lab.goals.find(({ id }) => id === 'mended') as Goal, session, [])
@@ -78,7 +78,7 @@ describe('whoever follows the steps reaches every goal', () => {
       const { task } = trial.lesson
       for (const goal of task.kind === 'goal' ? task.goals : []) {
         for (let steps = 0; steps < 15 && !isReached(trial, goal); steps++) {
-          const advice = adviceForGoal(goal, trial.lesson.running.session, currentPageOf(trial.lesson).keys)
+          const advice = adviceForGoal(goal, trial.lesson.running.session, currentPageOf(trial.lesson).offeredKeys)
           if (advice === null) break
           follow(trial, advice)
         }

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { expect, it } from 'vitest'
 import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
 import { openPage, upcomingPredictionCommands } from '../../../src/tui/lesson/lesson-state.ts'
-import { currentQuizItem } from '../../../src/tui/quiz/quiz-state.ts'
+import { currentQuizQuestion } from '../../../src/tui/quiz/quiz-state.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -57,11 +57,11 @@ it('before a prediction the stage shows what has happened already, and the story
 
 it('the questions wait for somebody who goes back to read again', () => {
   const trial = atPage(9).press('1 3 enter')
-  const item = currentQuizItem(questionsOf(trial).quiz ?? never())
+  const item = currentQuizQuestion(questionsOf(trial).quiz ?? never())
   trial.press('backspace')
   expect(trial.lesson.page).toBe(7)
   trial.press('enter')
-  expect(currentQuizItem(questionsOf(trial).quiz ?? never())).toBe(item)
+  expect(currentQuizQuestion(questionsOf(trial).quiz ?? never())).toBe(item)
 })
 
 it('the questions that went wrong are named, and can be tried again', () => {

@@ -1,4 +1,4 @@
-import { currentQuizItem, type QuizState } from '../../../src/tui/quiz/quiz-state.ts'
+import { currentQuizQuestion, type QuizState } from '../../../src/tui/quiz/quiz-state.ts'
 import type { Trial } from '../app/trial.ts'
 
 export const quizOf = ({ screen }: Trial): QuizState | null => {
@@ -8,7 +8,7 @@ export const quizOf = ({ screen }: Trial): QuizState | null => {
 
 /** The keys of a right or a wrong answer. The wrong one to a multiple choice marks every wrong option and no other. */
 export const keysFor = (quiz: QuizState, isRight: boolean): string => {
-  const item = currentQuizItem(quiz)
+  const item = currentQuizQuestion(quiz)
   const { displayOrder } = quiz.question
   if (item.kind === 'estimate') return [...`${isRight ? item.answer : item.answer * 100}`, 'enter'].join(' ')
   if (item.kind === 'order') {

@@ -3,7 +3,7 @@ import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { predictionQuestionId } from '../../../src/course/review/question-history.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
 import { REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
-import { resolveQuestion } from '../../../src/tutor/resolve-question.ts'
+import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -11,14 +11,14 @@ const squeezed = (text: string) => text.replace(/\s/g, '')
 
 test.each(course.index.tracks)('the questions of $id that are on no page fit at 80x24', track => {
   const questions = [
-    ...(track.quizItems ?? []).map(item => ({ lesson: track.id, item })),
+    ...(track.questionIds ?? []).map(item => ({ lesson: track.id, item })),
     ...track.lessons.flatMap(({ id, predictionIds }) =>
       predictionIds.map(one => ({ lesson: id, item: predictionQuestionId(one) })),
     ),
   ]
   const cutOff = questions.filter(question => {
     const source = { kind: 'hand-written', ...question } as const
-    const item = resolveQuestion(course, source)
+    const item = loadQuestion(course, source)
     const trial = new Trial(course)
     trial.model = openQuiz(trial.model, REVIEW_TOPIC, [source])[0]
     const { rows } = trial.send({ type: 'question-loaded', source, item })

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { questionSets } from '../../../src/course/catalogue/course.ts'
-import { findTopic, type HandWrittenQuestionSource, type QuizTopic } from '../../../src/course/quiz/quiz-topic.ts'
+import { findTopic, type HandWrittenQuestionRef, type QuizTopic } from '../../../src/course/quiz/quiz-topic.ts'
 import { teachingLessonOf } from '../../../src/course/quiz/scores.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
 import { REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
-import { resolveQuestion } from '../../../src/tutor/resolve-question.ts'
+import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { plainTheme, Trial } from '../app/trial.ts'
 import { keysFor, quizOf } from './answering.ts'
@@ -20,7 +20,7 @@ const FRAME = wordsOf(`Quiz Review Everything question of answer sure guess esc 
 
 const ask = (
   topic: QuizTopic,
-  source: HandWrittenQuestionSource,
+  source: HandWrittenQuestionRef,
   item,
   theme = plainTheme,
   size = { columns: 80, rows: 24 },
@@ -31,10 +31,10 @@ const ask = (
 }
 
 describe.each(course.index.tracks)('the questions of $id', track => {
-  const questions = questionSets([track]).flatMap(({ id: lesson, quizItems }) =>
-    quizItems.map(id => {
+  const questions = questionSets([track]).flatMap(({ id: lesson, questionIds }) =>
+    questionIds.map(id => {
       const source = { kind: 'hand-written', lesson, item: id } as const
-      return { source, item: resolveQuestion(course, source) }
+      return { source, item: loadQuestion(course, source) }
     }),
   )
 

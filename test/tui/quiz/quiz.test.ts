@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
-import { currentQuizItem, optionOrderOf } from '../../../src/tui/quiz/quiz-state.ts'
+import { currentQuizQuestion, optionOrderOf } from '../../../src/tui/quiz/quiz-state.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -82,8 +82,8 @@ test.each([
   const trial = new Trial(course)
   trial.model = withWorkshopRole(trial.model, role)
   const quiz = quizOf(answer(trial.openLesson(LESSON, 9)).press('!'))!
-  expect(optionOrderOf(currentQuizItem(quiz), 1)).not.toEqual(optionOrderOf(currentQuizItem(quiz)))
-  expect(quiz.question.displayOrder).toEqual(optionOrderOf(currentQuizItem(quiz), repeats))
+  expect(optionOrderOf(currentQuizQuestion(quiz), 1)).not.toEqual(optionOrderOf(currentQuizQuestion(quiz)))
+  expect(quiz.question.displayOrder).toEqual(optionOrderOf(currentQuizQuestion(quiz), repeats))
 })
 
 test('a question outside its lesson names the lesson once it is answered', () => {

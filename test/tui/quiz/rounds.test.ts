@@ -3,8 +3,8 @@ import { lessonProgress } from '../../../src/course/learner/progress.ts'
 import { findTopic } from '../../../src/course/quiz/quiz-topic.ts'
 import { openFullQuiz } from '../../../src/tui/app/open.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
-import { currentQuizItem } from '../../../src/tui/quiz/quiz-state.ts'
-import { resolveQuestion } from '../../../src/tutor/resolve-question.ts'
+import { currentQuizQuestion } from '../../../src/tui/quiz/quiz-state.ts'
+import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 import { answer, quizOf } from './answering.ts'
@@ -18,15 +18,15 @@ const restarted = (trial: Trial) => {
 const beginAll = (id: string, trial = new Trial(course)) => {
   const [model, [{ source }]] = openFullQuiz(trial.model, findTopic(course.index, id)!)
   trial.model = model
-  return trial.send({ type: 'question-loaded', source, item: resolveQuestion(course, source) })
+  return trial.send({ type: 'question-loaded', source, item: loadQuestion(course, source) })
 }
 const [right, wrong] = [() => true, () => false]
 
 test('a round resumes at the question that was open, and counts the earlier answers', () => {
   const trial = answer(begin('fallacies'), wrong, 3)
-  const { id } = currentQuizItem(quizOf(trial)!)
+  const { id } = currentQuizQuestion(quizOf(trial)!)
   expect(textOf(begin('fallacies', restarted(trial)))).toContain('question 4 of 10')
-  expect(currentQuizItem(quizOf(trial)!).id).toBe(id)
+  expect(currentQuizQuestion(quizOf(trial)!).id).toBe(id)
   expect(textOf(answer(trial, right))).toContain('7 of 10 right')
   expect(textOf(trial.press('!'))).toContain('question 1 of 3')
 })

@@ -64,8 +64,8 @@ test('a right answer stays away longer if it was sure, or if it came after a mis
 })
 
 test('after a month away a review still has five questions, from five tracks, and starts with a sure mistake', () => {
-  const journal = allLessons(course.index).flatMap(({ id, quizItems }) =>
-    quizItems.map(item => answer(0, false, id === 'cap/cp-or-ap' ? 3 : 2, id, item)),
+  const journal = allLessons(course.index).flatMap(({ id, questionIds }) =>
+    questionIds.map(item => answer(0, false, id === 'cap/cp-or-ap' ? 3 : 2, id, item)),
   )
   const lessons = pickReviewQuestions(reviewScheduleOf(course.index, foldProgress(journal)), noonOf(30)).map(
     lessonIdForAnswer,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { routePages } from '../../../src/course/route/route.ts'
-import { routeStatus } from '../../../src/course/route/route-progress.ts'
+import { pagesOfRoute } from '../../../src/course/route/route.ts'
+import { statusOfRoute } from '../../../src/course/route/route-progress.ts'
 import { adviceForGoal } from '../../../src/lab/tasks/advice.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
@@ -19,7 +19,7 @@ const reachGoals = (trial: Trial): readonly string[] => {
   }
   for (let steps = 0; steps < MAX_STEPS; steps++) {
     const [goal] = open()
-    const advice = goal && adviceForGoal(goal, trial.lesson.running.session, currentPageOf(trial.lesson).keys)
+    const advice = goal && adviceForGoal(goal, trial.lesson.running.session, currentPageOf(trial.lesson).offeredKeys)
     if (advice) follow(trial, advice)
   }
   return open().map(({ id }) => `${id} is not reached`)
@@ -45,7 +45,7 @@ describe.each(course.index.routes)('the route $id', route => {
     const opening = [...route.stops.map(({ title }) => title), `${route.minutes} minutes`]
     expect(opening.filter(text => !trial.rows.join().includes(text))).toEqual([])
     trial.press('enter')
-    const pages = routePages(route)
+    const pages = pagesOfRoute(route)
     const troubles: string[] = []
     let acts = 0
     for (const [at, expected] of pages.entries()) {
@@ -57,7 +57,7 @@ describe.each(course.index.routes)('the route $id', route => {
       const found = [...missing(trial, saidBy(trial)), ...overfull(trial), ...reachGoals(trial)]
       if (task.kind === 'goal') found.push(...missing(trial, saidBy(trial)))
       troubles.push(...found.map(what => `${page.id}: ${what}`))
-      if (task.kind === 'goal' || task.kind === 'predict' || page.keys.length > 0) acts++
+      if (task.kind === 'goal' || task.kind === 'predict' || page.offeredKeys.length > 0) acts++
       trial.press(task.kind === 'predict' ? `${longestAnswer(trial)} enter` : 'enter')
     }
     expect(troubles).toEqual([])
@@ -71,7 +71,7 @@ describe.each(course.index.routes)('the route $id', route => {
     trial.press('enter')
     expect(trial.rows.join()).toContain('Where to go next')
     for (const { title } of route.next) expect(trial.rows.join()).toContain(title)
-    expect(routeStatus(route, trial.model.progress)).toBe('finished')
+    expect(statusOfRoute(route, trial.model.progress)).toBe('finished')
     expect(trial.events.filter(({ kind }) => kind === 'lesson-finished')).toEqual([])
   })
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { resolveLearnTarget } from '../../../src/cli/commands/learn.ts'
 import { recommendationsOf } from '../../../src/cli/commands/progress/recommendations.ts'
 import { lessonProgress } from '../../../src/course/learner/progress.ts'
-import { routePages } from '../../../src/course/route/route.ts'
+import { pagesOfRoute } from '../../../src/course/route/route.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { loadContinuePage } from '../../../src/tui/app/load-continue-page.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
@@ -11,7 +11,7 @@ import { Trial } from '../app/trial.ts'
 import { answerQuiz } from './answer-quiz.ts'
 
 const route = course.index.routes[0]!
-const pages = routePages(route)
+const pages = pagesOfRoute(route)
 const place = ({ lesson }: Trial) => ({ lesson: lesson.lesson.id, page: currentPageOf(lesson).id })
 const text = (trial: Trial): string => trial.rows.join('\n')
 
@@ -76,7 +76,7 @@ it('keeps its quiz for later, and then offers choices that open', () => {
 
 it('ends with a remedy for each fallacy, which a small screen scrolls, and turns back from there', () => {
   const tour = course.index.routes.find(({ id }) => id === 'eight-fallacies')!
-  const last = routePages(tour).at(-1)!
+  const last = pagesOfRoute(tour).at(-1)!
   const trial = new Trial(course, { columns: 60, rows: 18 }).openRoute(tour, last)
   for (let steps = 0; steps < 3 && trial.screen.kind === 'lesson'; steps++) trial.press('enter')
   expect(tour.stops.filter(({ remedy }) => remedy)).toHaveLength(8)

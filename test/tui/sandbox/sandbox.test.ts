@@ -208,7 +208,7 @@ test('% tells broken promises from allowed behaviour, and warns of a command tha
 
 test('% shows how many of a thousand runs like this one have each finding, and any key goes back', () => {
   const trial = atRaft().press('p w %')
-  const task = backgroundWork(trial.model)?.task
+  const task = backgroundWork(trial.model)?.job
   expect(trial.rows.join('\n')).toContain('0 of 1,000 runs')
   expect(task?.inputs.commands).toHaveLength(2)
   if (task === null) return never()
@@ -216,7 +216,7 @@ test('% shows how many of a thousand runs like this one have each finding, and a
   const shown = stripVTControlCharacters(trial.rows.join('\n'))
   expect(shown).toMatch(/3 of 1,000 runs[\s\S]*a live machine does not serve +44 to 100 %/)
   // Reading the help does not stop it.
-  expect(backgroundWork(trial.press('?').model)?.task).toBe(task)
+  expect(backgroundWork(trial.press('?').model)?.job).toBe(task)
   trial.press('escape b')
   expect(backgroundWork(trial.model)).toBeUndefined()
   expect(trial.rows.join('\n')).toContain('Bob asks n4')
@@ -225,7 +225,7 @@ test('% shows how many of a thousand runs like this one have each finding, and a
 test('* looks for the nearest run with a finding, which takes the place of the one on the stage', () => {
   const trial = atRaft().press('p w *')
   expect(trial.rows.join('\n')).toContain('1 somebody reads an old value')
-  const task = backgroundWork(trial.press('1').model)?.task
+  const task = backgroundWork(trial.press('1').model)?.job
   expect(task).toMatchObject({ finding: 'stale-read', requests: [], seedSweep: { inputs: { commands: [{}, {}] } } })
   trial.send({ type: 'search-progress', soFar: { kind: 'searching', status: '1,234 states so far' } })
   expect(trial.rows.join('\n')).toContain('1,234 states so far')

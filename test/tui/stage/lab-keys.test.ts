@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { onLabKey, onRunControlKey } from '../../../src/tui/stage/lab-keys.ts'
-import { createRunningLab, type RunningLab, stepToVisibleEvent } from '../../../src/tui/stage/running-lab.ts'
+import { createStageRun, type StageRun, stepToVisibleEvent } from '../../../src/tui/stage/stage-run.ts'
 import { quietLab, raftLab, registry } from '../../lab/mini-labs.ts'
 
 /** Alice's write, step by step until she has her answer. */
-const answered = (): RunningLab => {
+const answered = (): StageRun => {
   let lab = onLabKey(withLeader(), 'w').running
   while (lab.session.history[0]?.returnedUs === null) lab = stepToVisibleEvent(lab, 1)
   return lab
 }
 
-const withLeader = (): RunningLab => {
-  const lab = createRunningLab(raftLab)
+const withLeader = (): StageRun => {
+  const lab = createStageRun(raftLab)
   return { ...lab, session: lab.session.advanceTo(1_000_000) }
 }
 
@@ -37,14 +37,14 @@ it('tells in the story what a switch was turned to', () => {
 
 it('tells nothing of a key whose sentence is empty', () => {
   const keys = { x: { do: 'heal', label: 'repair', tells: '' } }
-  const lab = createRunningLab(resolveLab({ ...quietLab.definition, id: 'test/silent', keys }, registry))
+  const lab = createStageRun(resolveLab({ ...quietLab.definition, id: 'test/silent', keys }, registry))
   expect(onLabKey(lab, 'x').running.story).toEqual(lab.story)
 })
 
 it('starts again with the switches of the learner, and not with those that the run turned by itself', () => {
   const knobs = { mine: { key: 'm', values: { a: {}, b: {} } }, hidden: { values: { a: {}, b: {} } } }
   const { definition } = quietLab
-  const lab = createRunningLab(
+  const lab = createStageRun(
     resolveLab({ ...definition, id: 'test/switches', knobs, script: 'set(hidden=b)@100' }, registry),
   )
   const later = onLabKey({ ...lab, session: lab.session.advanceTo(200_000) }, 'm').running

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
-import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { createRunningLab, type RunningLab, withSession } from '../../../src/tui/stage/running-lab.ts'
+import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
+import { createStageRun, type StageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
 import { raftDefinition, raftLab, registry } from '../../lab/mini-labs.ts'
 
 /** What the map says under Alice. */
-const underAlice = (running: RunningLab): string | undefined =>
-  mapOfRun(running).clients.find(({ id }) => id === 'alice')?.statusText
+const underAlice = (running: StageRun): string | undefined =>
+  buildMapViewOfRun(running).clients.find(({ id }) => id === 'alice')?.statusText
 
-const atMs = (running: RunningLab, ms: number): RunningLab => withSession(running, running.session.advanceTo(ms * 1000))
+const atMs = (running: StageRun, ms: number): StageRun => withSession(running, running.session.advanceTo(ms * 1000))
 
 test('what was answered before the learner came is not shown', () => {
-  const running = createRunningLab(
+  const running = createStageRun(
     resolveLab({ ...raftDefinition, script: 'write(alice x)@600', openAtMs: 1000 }, registry),
   )
   expect(running.session.history).toMatchObject([{ outcome: 'ok' }])
@@ -22,7 +22,7 @@ test('what was answered before the learner came is not shown', () => {
 
 test('whoever still waits for one of several answers is shown waiting', () => {
   const choice = parseKnobsAndScript('drop(reply to alice)@when(sent reply to alice) w@1000 w@1100', raftLab.names)
-  const running = atMs(createRunningLab(raftLab, choice), 1250)
+  const running = atMs(createStageRun(raftLab, choice), 1250)
   expect(running.session.history).toMatchObject([{ returnedUs: null }, { outcome: 'ok' }])
   expect(underAlice(running)).toBe('waits')
 })
@@ -30,7 +30,7 @@ test('whoever still waits for one of several answers is shown waiting', () => {
 test('a card leaves out a line about something that the machine does not have yet, if the lab has no words for it', () => {
   const cards = { store: ['{role}', 'x is {x}'] }
   const linesOfN1 = (words: Record<string, string>) =>
-    mapOfRun(createRunningLab(resolveLab({ ...raftDefinition, cards, words }, registry))).cards.find(
+    buildMapViewOfRun(createStageRun(resolveLab({ ...raftDefinition, cards, words }, registry))).cards.find(
       ({ id }) => id === 'n1',
     )?.lines
   expect(linesOfN1({ 'no x': '' })).toHaveLength(1)
@@ -41,11 +41,11 @@ test('a card leaves out a line about something that the machine does not have ye
 test('a lab can say in its own words that a card is empty', () => {
   const words = { nothing: '', up: 'no posts' }
   const lab = resolveLab({ ...raftDefinition, cards: { store: ['{x}'] }, words }, registry)
-  expect(mapOfRun(createRunningLab(lab)).cards.find(({ id }) => id === 'n1')?.lines).toEqual(['no posts'])
+  expect(buildMapViewOfRun(createStageRun(lab)).cards.find(({ id }) => id === 'n1')?.lines).toEqual(['no posts'])
 })
 
 test('a lab can say in its own words what somebody has read', () => {
   const lab = resolveLab({ ...raftDefinition, words: { reads: 'gets' } }, registry)
   const choice = parseKnobsAndScript('write(alice x 5)@600 read(alice x)@1000', lab.names)
-  expect(underAlice(atMs(createRunningLab(lab, choice), 1300))).toBe('gets 5')
+  expect(underAlice(atMs(createStageRun(lab, choice), 1300))).toBe('gets 5')
 })

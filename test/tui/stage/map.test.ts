@@ -5,10 +5,10 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { drawMap, drawMapWithPositions } from '../../../src/tui/stage/map.ts'
-import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
+import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { mapPanel } from '../../../src/tui/stage/map-panel.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
-import { createRunningLab, withSession } from '../../../src/tui/stage/running-lab.ts'
+import { createStageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme, tonesOf } from '../../../src/tui/theme.ts'
 import { registry } from '../../lab/mini-labs.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -29,8 +29,8 @@ const mesh = (count: number, changes: Partial<LabDefinition> = {}): LabDefinitio
 
 const viewOf = (definition: LabDefinition, setup = '', ms = 20, lit: readonly string[] = []): MapView => {
   const lab = resolveLab(definition, registry)
-  const running = createRunningLab(lab, parseKnobsAndScript(setup, lab.names))
-  return mapOfRun(withSession(running, running.session.advanceTo(ms * 1000)), undefined, [], lit)
+  const running = createStageRun(lab, parseKnobsAndScript(setup, lab.names))
+  return buildMapViewOfRun(withSession(running, running.session.advanceTo(ms * 1000)), undefined, [], lit)
 }
 
 const textOf = (view: MapView, width = SIZE.width, look = theme): string =>
@@ -54,14 +54,14 @@ const LABS = [
 
 test.each(LABS)('the map of $id is whole, and keeps its height', definition => {
   const lab = resolveLab(definition, registry)
-  const start = createRunningLab(lab, lab.goals[0]?.solution ?? lab.puzzle?.scenarios[0]?.run)
-  const view = mapOfRun(withSession(start, start.session.advanceTo(lab.untilUs, { events: 60 })))
+  const start = createStageRun(lab, lab.goals[0]?.solution ?? lab.puzzle?.scenarios[0]?.run)
+  const view = buildMapViewOfRun(withSession(start, start.session.advanceTo(lab.untilUs, { events: 60 })))
   for (const [width, maxRows] of [
     [46, 11],
     [74, 21],
   ] as const) {
     const room = mapPanel(view, maxRows).heightRange(width)
-    expect(room).toEqual(mapPanel(mapOfRun(start), maxRows).heightRange(width))
+    expect(room).toEqual(mapPanel(buildMapViewOfRun(start), maxRows).heightRange(width))
     expect(mapFaults(view, { width, height: room.max })).toEqual([])
   }
 })

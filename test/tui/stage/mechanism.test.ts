@@ -7,9 +7,9 @@ import { plainText } from '../../../src/tui/line.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
 import { chartsOfRun, describeCharts } from '../../../src/tui/stage/charts.ts'
 import { drawMap } from '../../../src/tui/stage/map.ts'
-import { mapOfRun } from '../../../src/tui/stage/map-of-run.ts'
-import { createRunningLab, type RunningLab, withSession } from '../../../src/tui/stage/running-lab.ts'
+import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { drawStage, hitTestStage } from '../../../src/tui/stage/stage.ts'
+import { createStageRun, type StageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { registry } from '../../lab/mini-labs.ts'
 
@@ -26,13 +26,13 @@ const three: LabDefinition = {
 const loners = { roles: { store: { protocol: 'register' }, client } }
 
 const runOf = (changes: Partial<LabDefinition>, ms = 100) => {
-  const running = createRunningLab(resolveLab({ ...three, ...changes }, registry))
+  const running = createStageRun(resolveLab({ ...three, ...changes }, registry))
   return withSession(running, running.session.advanceTo(ms * 1000))
 }
 
-const picture = (running: RunningLab, show = 'map', columns = 80, rows = 24) => {
+const picture = (running: StageRun, show = 'map', columns = 80, rows = 24) => {
   const [page] = parsePages(`## Page\nshow: ${show}\n\nWords.`, 'lesson.md', 1)
-  return drawStage(running, layoutOf({ columns, rows }), theme, page && { views: page.views })
+  return drawStage(running, layoutOf({ columns, rows }), theme, page && { showList: page.showList })
     .map(plainText)
     .join('\n')
 }
@@ -45,7 +45,7 @@ test('a partition does not cut through the name of a place', () => {
 })
 
 describe('links', () => {
-  const wiresOf = (running: RunningLab) => mapOfRun(running).workingLinks.map(({ from, to }) => `${from}-${to}`)
+  const wiresOf = (running: StageRun) => buildMapViewOfRun(running).workingLinks.map(({ from, to }) => `${from}-${to}`)
 
   test('join those who talk, unless they are cut', () => {
     expect(wiresOf(runOf({}, 0))).toEqual(['n1-n2', 'n1-n3', 'n2-n3', 'alice-n1'])
@@ -71,7 +71,7 @@ describe('links', () => {
 })
 
 test('a message covers no card, status or cut anywhere on its way', () => {
-  const view = mapOfRun(runOf({ script: 'cut(n2>n3)@10 write(alice x)@99' }, 99))
+  const view = buildMapViewOfRun(runOf({ script: 'cut(n2>n3)@10 write(alice x)@99' }, 99))
   const draw = (messages: typeof view.messages) =>
     drawMap({ ...view, messages }, 46, 11, theme)
       .map(plainText)
@@ -99,7 +99,7 @@ describe('cards', () => {
   test('are hit where the chosen set draws them', () => {
     const running = runOf({ cards: { store: ['usual'] }, cardSets: { tall: { store: ['one', 'two', 'three'] } } })
     const layout = layoutOf({ columns: 120, rows: 40 })
-    const options = { views: ['map', 'cards=tall'] } as const
+    const options = { showList: ['map', 'cards=tall'] } as const
     const rows = drawStage(running, layout, theme, options).map(plainText)
     const hits = rows.flatMap((row, y) =>
       [...row.matchAll(/one|three/g)].map(({ index }) => hitTestStage(running, layout, index, y, options)),

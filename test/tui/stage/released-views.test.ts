@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest'
-import { parsePages, type ViewName } from '../../../src/course/lesson/page.ts'
+import { parsePages, type ShowEntry } from '../../../src/course/lesson/page.ts'
 import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { layoutOf } from '../../../src/tui/screen/layout.ts'
-import { createRunningLab } from '../../../src/tui/stage/running-lab.ts'
 import { layOutStage } from '../../../src/tui/stage/stage.ts'
+import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { parseTiny, tinyLesson } from '../../course/tiny-lesson.ts'
 
 const WORDS = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes']
 const CHART = 'charts: [{ title: waiting, unit: ms, bars: [{ say: Alice, value: 3 }] }]\n'
-const running = createRunningLab(labOf(parseTiny({ lab: tinyLesson.lab + CHART }).lab))
+const running = createStageRun(labOf(parseTiny({ lab: tinyLesson.lab + CHART }).lab))
 
 /** The views of the last of some pages, each with this `show:`. */
-const viewsOf = (...shows: string[]): readonly ViewName[] =>
+const viewsOf = (...shows: string[]): readonly ShowEntry[] =>
   parsePages(shows.map((show, at) => `## Page ${at}\nshow: ${show}\n\nWords.\n`).join('\n'), 'lesson.md', 1).at(-1)!
-    .views
+    .showList
 
 /** What the release fb10aa24 drew for these words. */
 const released = (views: readonly string[]): readonly string[] => {
@@ -30,12 +30,12 @@ test.each([
   [120, 40],
 ])('at %ix%i, every combination of released views shows what it did, once', (columns, rows) => {
   for (let bits = 0; bits < 2 ** WORDS.length; bits++) {
-    const views = viewsOf(WORDS.filter((_, at) => (bits >> at) & 1).join(' '))
-    const shown = layOutStage(running, layoutOf({ columns, rows }), { views }).map(({ panel }) => panel.section)
+    const showList = viewsOf(WORDS.filter((_, at) => (bits >> at) & 1).join(' '))
+    const shown = layOutStage(running, layoutOf({ columns, rows }), { showList }).map(({ panel }) => panel.section)
     expect(
-      shown.filter(name => released(views).includes(name)),
-      views.join(' '),
-    ).toEqual(released(views))
+      shown.filter(name => released(showList).includes(name)),
+      showList.join(' '),
+    ).toEqual(released(showList))
   }
 })
 

@@ -2,15 +2,15 @@ import { expect, it } from 'vitest'
 import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { spaceTimeViewOfRun } from '../../../src/tui/stage/lanes-of-run.ts'
-import { createRunningLab } from '../../../src/tui/stage/running-lab.ts'
+import { spaceTimeViewOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
 import { drawSpaceTimeDiagram } from '../../../src/tui/stage/space-time-diagram.ts'
+import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { plainTheme } from '../app/trial.ts'
 
 const lab = labOf(bundledCourse.lesson('challenges/logical-clocks').lab)
 const run = 'clock=lamport a@1000 A@2000 cut(bob|carol)@2400 B@2500 C@9500'
-const view = spaceTimeViewOfRun(createRunningLab(lab, parseKnobsAndScript(run, lab.names)))
+const view = spaceTimeViewOfRun(createStageRun(lab, parseKnobsAndScript(run, lab.names)))
 
 const picture = (height: number, theme = plainTheme): string =>
   ['', ...drawSpaceTimeDiagram(view, 46, height, theme).map(row => plainText(row).trimEnd()), ''].join('\n')
@@ -65,7 +65,7 @@ it('a screen reader hears the same events', () => {
 
 it('a value is shown with the vector of its write, not that of the message', () => {
   const { lanes } = spaceTimeViewOfRun(
-    createRunningLab(lab, parseKnobsAndScript('clock=vector a@1000 b@1000 A@2000', lab.names)),
+    createStageRun(lab, parseKnobsAndScript('clock=vector a@1000 b@1000 A@2000', lab.names)),
   )
   expect(lanes.map(({ storedValues }) => storedValues)).toEqual([
     ['pizza[1,0,0]'],

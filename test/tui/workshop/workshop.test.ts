@@ -6,7 +6,7 @@ import { resolveLearnTarget } from '../../../src/cli/commands/learn.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
 import { withWorkshopRole } from '../../../src/tui/app/model.ts'
-import { instructorHint } from '../../../src/tui/workshop/projector.ts'
+import { instructorNotice } from '../../../src/tui/workshop/projector.ts'
 import type { WorkshopRole } from '../../../src/tui/workshop/workshop.ts'
 import { netsplit } from '../../cli/session.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -112,9 +112,9 @@ describe('in the room', () => {
   })
 
   it('the projector says which key runs the simulation', () => {
-    expect(instructorHint(at(2).press('d w').lesson, 'stage')).toBe('Next: Press space to run, and watch.')
+    expect(instructorNotice(at(2).press('d w').lesson, 'stage')).toBe('Next: Press space to run, and watch.')
     const { lesson } = new Trial(bundledCourse).openLesson('base/soft-state', 5).press('b')
-    expect(instructorHint(lesson, 'stage')).toBe(
+    expect(instructorNotice(lesson, 'stage')).toBe(
       `Next: Press → until you read "Bob's booking is confirmed". Then press n.`,
     )
   })

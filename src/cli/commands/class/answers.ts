@@ -3,10 +3,14 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { labOf } from '../../../course/loading/lab-validator.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
-import { type ResolvedQuizItem, resolveQuizItem, resolveQuizItems } from '../../../tui/quiz/resolved-items.ts'
+import {
+  type ResolvedQuestion,
+  resolveQuizQuestion,
+  resolveQuizQuestions,
+} from '../../../tui/quiz/resolved-questions.ts'
 
 /** The questions and predictions of some lessons. A key has the form "LESSON-ID ITEM-ID". */
-export type QuestionIndex = ReadonlyMap<string, ResolvedQuizItem>
+export type QuestionIndex = ReadonlyMap<string, ResolvedQuestion>
 
 /**
  * Indexes the lessons' questions and predictions. A prediction becomes a single-choice question, and its run is
@@ -17,16 +21,23 @@ export const indexQuestions = (lessons: readonly Lesson[]): QuestionIndex =>
     lessons.flatMap(lesson => {
       const lab = labOf(lesson.lab)
       const predictions = lab.predictions.map(({ id }) =>
-        resolveQuizItem(lesson, lab, { kind: 'run', id: predictionQuestionId(id), prediction: id, misconceptions: [] }),
+        resolveQuizQuestion(lesson, lab, {
+          kind: 'run',
+          id: predictionQuestionId(id),
+          prediction: id,
+          misconceptions: [],
+        }),
       )
-      return [...predictions, ...resolveQuizItems(lesson, lab)].map(item => [`${lesson.id} ${item.id}`, item] as const)
+      return [...predictions, ...resolveQuizQuestions(lesson, lab)].map(
+        item => [`${lesson.id} ${item.id}`, item] as const,
+      )
     }),
   )
 
 /** One answer by one person to a question or prediction. `lesson` is the lesson's id. */
-export interface GradedAnswer {
+export interface ParticipantAnswer {
   readonly lesson: string
-  readonly item: ResolvedQuizItem
+  readonly item: ResolvedQuestion
   readonly right: boolean
   /** The indexes of the chosen options. Empty if the answer is not a choice, such as an estimate. */
   readonly choices: readonly number[]
@@ -38,12 +49,12 @@ export interface GradedAnswer {
  * One person's answers to `questions`, in the order of `events`. A prediction does not count if the person made it
  * after watching the predicted run (an `observed` event).
  */
-export const gradedAnswersOf = (
+export const participantAnswersOf = (
   events: readonly ProgressEvent[],
   questions: QuestionIndex,
-): readonly GradedAnswer[] => {
-  const seen = new Set<ResolvedQuizItem>()
-  return events.flatMap((event): GradedAnswer | [] => {
+): readonly ParticipantAnswer[] => {
+  const seen = new Set<ResolvedQuestion>()
+  return events.flatMap((event): ParticipantAnswer | [] => {
     if (!('lesson' in event)) return []
     const { lesson } = event
     if (event.kind === 'answered') {
@@ -75,7 +86,9 @@ export const gradedAnswersOf = (
 type MisconceptionStatus = 'held' | 'corrected'
 
 /** The misconceptions that a person's wrong answers have revealed. `answers` must be oldest first. */
-export const misconceptionStatusById = (answers: readonly GradedAnswer[]): ReadonlyMap<string, MisconceptionStatus> => {
+export const misconceptionStatusById = (
+  answers: readonly ParticipantAnswer[],
+): ReadonlyMap<string, MisconceptionStatus> => {
   const statuses = new Map<string, MisconceptionStatus>()
   for (const { item, right, choices } of answers) {
     const optionMisconceptions =

@@ -12,16 +12,16 @@ import { selfStudyMinutes } from '../../../course/workshop/page-times.ts'
 import { median, minutesOnPages } from '../../../course/workshop/times.ts'
 import { sum } from '../../../kernel/sum.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
-import { type GradedAnswer, gradedAnswersOf, indexQuestions, misconceptionStatusById } from './answers.ts'
+import { indexQuestions, misconceptionStatusById, type ParticipantAnswer, participantAnswersOf } from './answers.ts'
 import type { PeopleCounter } from './headcount.ts'
-import { exerciseReports, incidentReports, puzzleReports } from './problem-reports.ts'
+import { exerciseReports, incidentReports, puzzleReports } from './task-reports.ts'
 
-type PersonWithAnswers = WorkshopParticipant & { readonly answers: readonly GradedAnswer[] }
+type PersonWithAnswers = WorkshopParticipant & { readonly answers: readonly ParticipantAnswer[] }
 
 const roundToTenth = (minutes: number | null): number | null =>
   minutes === null ? null : Math.round(minutes * 10) / 10
 
-const tally = (answers: readonly GradedAnswer[]) => ({
+const tally = (answers: readonly ParticipantAnswer[]) => ({
   right: answers.filter(({ right }) => right).length,
   of: answers.length,
 })
@@ -30,7 +30,7 @@ const tally = (answers: readonly GradedAnswer[]) => ({
  * The wrong option that was chosen by the most people, counting each person once. `answersByPerson` has each person's
  * answers to one question.
  */
-const commonestMistake = (answersByPerson: readonly (readonly GradedAnswer[])[]) => {
+const commonestMistake = (answersByPerson: readonly (readonly ParticipantAnswer[])[]) => {
   const item = answersByPerson.flat()[0]?.item
   if (item === undefined || !('options' in item)) return null
   const wrong = gradeAnswer(item, { kind: 'choices', choices: [] }).options.flatMap(({ say, why, right }, index) => {
@@ -151,7 +151,7 @@ export const buildClassReport = (course: Course, people: readonly WorkshopPartic
   )
   const questions = indexQuestions(lessons)
   const group = people.map(person => {
-    const answers = gradedAnswersOf(person.events, questions)
+    const answers = participantAnswersOf(person.events, questions)
     return { ...person, answers, statuses: misconceptionStatusById(answers) }
   })
   const misconceptions = Object.entries(course.index.misconceptions)

@@ -10,7 +10,7 @@ import { runJudgeJob } from '../../../exercise/process/run-job.ts'
 import { isFolder, UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import type { CommandContext } from '../../context.ts'
-import { requireKnownName, requireLearnTarget, trackAndLessonIds } from '../../names.ts'
+import { idsOfTracksAndLessons, requireKnownName, requireLearnTarget } from '../../names.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../../usage-error.ts'
 import { formatProgressBar } from '../sweep/format-sweep.ts'
@@ -45,7 +45,7 @@ const selectExercises = (name: string, course: Course): readonly Exercise[] => {
     requireLearnTarget('track or lesson', name, course)
   } catch (error) {
     if (/[.:]/.test(name)) throw error
-    const ids = [...known.map(({ id }) => id), ...trackAndLessonIds(course)]
+    const ids = [...known.map(({ id }) => id), ...idsOfTracksAndLessons(course)]
     requireKnownName('exercise or track', name, ids, 'netsplit exercise --list')
   }
   const chosen = resolveChosenCourse(name, course)

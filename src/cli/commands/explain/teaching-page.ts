@@ -2,7 +2,7 @@ import { allLessons } from '../../../course/catalogue/course.ts'
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
-import { linkTargetsOf } from '../../../course/lesson/prose.ts'
+import { proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { isSameTerm } from './find-entries.ts'
 
@@ -38,8 +38,8 @@ export const findTeachingPage = (
   entry: GlossaryEntry,
   pages: readonly PageWithLesson[],
 ): PageWithLesson | undefined => {
-  const linking = pages.filter(({ page }) => linkTargetsOf([...page.blocks, ...page.more]).includes(entry.id))
-  const linkingInProse = linking.filter(({ page }) => linkTargetsOf(page.blocks).includes(entry.id))
+  const linking = pages.filter(({ page }) => proseLinkTargetsOf([...page.blocks, ...page.more]).includes(entry.id))
+  const linkingInProse = linking.filter(({ page }) => proseLinkTargetsOf(page.blocks).includes(entry.id))
   const hasTermAsTitle = ({ page }: PageWithLesson): boolean =>
     isSameTerm(page.title, entry.term.replace(/ \(.*\)/, ''))
   return (

@@ -5,7 +5,7 @@ import { formatSuggestion } from '../../../kernel/suggestion.ts'
 import type { Trace } from '../../../kernel/trace.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import type { InterleavingCounts } from '../../../lab/explore/count-interleavings.ts'
-import { countLabInterleavings, explore, shortenCounterexample } from '../../../lab/explore/explore.ts'
+import { countLabInterleavings, explore, shrinkCounterexample } from '../../../lab/explore/explore.ts'
 import { describeMissingRequests } from '../../../lab/explore/missing-requests.ts'
 import { requestsToInterleave, searchStartUs } from '../../../lab/explore/requests.ts'
 import { INJECTABLE_FAULTS, type InjectableFault } from '../../../lab/explore/transitions.ts'
@@ -144,7 +144,7 @@ export const exploreLab = (
   const { lab, inputs, requests } = explorationInputOf(resolvedRun, options.isRunCode)
   const faults = options.faults.map(fault => requireOneOf<InjectableFault>(fault, INJECTABLE_FAULTS, 'kind of fault'))
   if (requests === null)
-    return mapInterruptibleWork(shortenCounterexample(lab, inputs, finding), ({ found, complete }) => ({
+    return mapInterruptibleWork(shrinkCounterexample(lab, inputs, finding), ({ found, complete }) => ({
       kind: 'shrunk',
       found: found && replayCounterexample(lab, found, finding),
       hasFinished: complete,

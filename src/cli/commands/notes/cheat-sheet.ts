@@ -1,6 +1,6 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { type Block, type Inline, linkTargetsOf, paragraphBlock } from '../../../course/lesson/prose.ts'
+import { type Block, type Inline, paragraphBlock, proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
 import { isSummaryPage } from '../../../course/lesson/summary-page.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
@@ -12,7 +12,7 @@ const summaryOf = ({ pages, recap }: Lesson): readonly Block[] => {
 }
 
 const termsOf = ({ pages }: Lesson, glossary: readonly GlossaryEntry[]): readonly string[] => {
-  const items = linkTargetsOf(pages.flatMap(({ blocks, more }) => [...blocks, ...more]))
+  const items = proseLinkTargetsOf(pages.flatMap(({ blocks, more }) => [...blocks, ...more]))
     .flatMap(id => glossary.find(entry => entry.id === id) ?? [])
     .map(({ term, says }): Inline[] => [{ text: term, style: 'strong' }, { text: `: ${says}` }])
   return items.length === 0

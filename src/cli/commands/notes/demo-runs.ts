@@ -9,18 +9,18 @@ import { isGoalReached } from '../../../lab/tasks/goal-parts.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { onLabKey } from '../../../tui/stage/lab-keys.ts'
 import {
-  createRunningLab,
+  createStageRun,
   pauseLab,
   playLab,
-  type RunningLab,
   restartLab,
+  type StageRun,
   tickLab,
   withSession,
-} from '../../../tui/stage/running-lab.ts'
+} from '../../../tui/stage/stage-run.ts'
 
 /** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
 export interface DemoRun {
-  readonly running: RunningLab
+  readonly running: StageRun
   /** The actions that produced the run, as phrases for the printed caption, such as "let time run". */
   readonly actionPhrases: readonly string[]
 }
@@ -34,8 +34,8 @@ const FRAME_MS = 200
  */
 const MAX_PLAYBACK_MS = 30_000
 
-const playUntil = (from: RunningLab, untilUs: number): RunningLab => {
-  let running: RunningLab = playLab(from)
+const playUntil = (from: StageRun, untilUs: number): StageRun => {
+  let running: StageRun = playLab(from)
   for (let ms = 0; ms < MAX_PLAYBACK_MS && running.playing && running.session.nowUs < untilUs; ms += FRAME_MS)
     running = tickLab(running, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
   return pauseLab(running)
@@ -76,15 +76,15 @@ const describeActions = (
  * Runs a goal's solution until the goal is reached, and describes the knob changes and key presses that a learner would
  * make. The knob changes are relative to `pageRun`, the run with which the page opens.
  */
-export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: RunningLab): DemoRun => {
+export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): DemoRun => {
   const { settings, seed, commands, untilUs } = goal.solution
-  const opening = createRunningLab(lab, { settings, seed, commands }, page.showsBackgroundTraffic)
+  const opening = createStageRun(lab, { settings, seed, commands }, page.showsBackgroundTraffic)
   const session = opening.session.advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
   const changedKnobLetters = lab.knobs.flatMap(({ key, name }) =>
     session.settings[name] === pageRun.session.settings[name] ? [] : (key ?? []),
   )
   const presses = session.commandLog.flatMap(({ command: { do: command }, state, atUs }) =>
-    command.verb === 'key' && state === 'done' && page.keys.includes(command.key)
+    command.verb === 'key' && state === 'done' && page.offeredKeys.includes(command.key)
       ? { letter: command.key, atUs: atUs ?? 0 }
       : [],
   )
@@ -103,11 +103,11 @@ export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Runni
  * The keys that a page's prose tells the learner to press, in order. They are recognised as bold text that is "space",
  * "u" (undo) or one of the page's `keys`. A key followed by "twice" is listed twice.
  */
-const keysNamedBy = ({ blocks, keys }: Page): readonly string[] =>
+const keysNamedBy = ({ blocks, offeredKeys }: Page): readonly string[] =>
   blocks.flatMap(blockTexts).flatMap(inlines =>
     inlines.flatMap(({ text, style }, index) => {
       const key = text === 'Space' ? 'space' : text
-      if (style !== 'strong' || ![...keys, 'space', 'u'].includes(key)) return []
+      if (style !== 'strong' || ![...offeredKeys, 'space', 'u'].includes(key)) return []
       return /^,? twice/.test(inlines[index + 1]?.text ?? '') ? [key, key] : key
     }),
   )
@@ -132,7 +132,7 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
   )
 }
 
-const playKeys = (keys: readonly string[], from: RunningLab): DemoRun => {
+const playKeys = (keys: readonly string[], from: StageRun): DemoRun => {
   const presses: KeyPress[] = []
   let running = from
   for (const key of keys.slice(0, keys.findLastIndex(candidate => candidate !== 'space') + 1)) {
@@ -157,7 +157,7 @@ const playKeys = (keys: readonly string[], from: RunningLab): DemoRun => {
  * Returns the runs to draw. There is normally one, but several if the prose plays a run and then changes a knob that
  * restarts it. If the prose names no keys, the only run is `opening`.
  */
-export const runPageInstructions = (page: Page, opening: RunningLab): readonly DemoRun[] => {
+export const runPageInstructions = (page: Page, opening: StageRun): readonly DemoRun[] => {
   const runs: DemoRun[] = []
   for (const keys of splitKeysByRun(keysNamedBy(page), opening.session.lab))
     runs.push(playKeys(keys, runs.at(-1)?.running ?? opening))

@@ -1,8 +1,8 @@
 import { foldProgress } from '../../../course/learner/progress.ts'
-import { shownNames } from '../../../course/lesson/lab-view.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import type { Page, ViewName } from '../../../course/lesson/page.ts'
+import type { Page, ShowEntry } from '../../../course/lesson/page.ts'
 import { type Block, type Inline, paragraphBlock } from '../../../course/lesson/prose.ts'
+import { shownNames } from '../../../course/lesson/show-list.ts'
 import { takesWholeWidth } from '../../../course/lesson/summary-page.ts'
 import { labOf } from '../../../course/loading/lab-validator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
@@ -17,7 +17,7 @@ import {
   upcomingPredictionCommands,
 } from '../../../tui/lesson/lesson-state.ts'
 import { showsRun } from '../../../tui/stage/requested-sections.ts'
-import type { RunningLab } from '../../../tui/stage/running-lab.ts'
+import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
 import { learnCommandLine } from '../../command-lines.ts'
 import { type DemoRun, runGoalSolution, runPageInstructions } from './demo-runs.ts'
@@ -61,7 +61,7 @@ const withoutTimeInHeading = (text: string): string => text.replace(/ [\u2500-]+
 const pictureBlocks = (
   { running, actionPhrases }: DemoRun,
   { state, theme, printedPanels }: PageContext,
-  views = currentPageOf(state).views,
+  views = currentPageOf(state).showList,
 ): readonly Block[] => {
   const panels = renderPanelsAsText(running, views, theme)
   const newPanels = panels.filter(text => !printedPanels.has(withoutTimeInHeading(text)))
@@ -73,7 +73,7 @@ const pictureBlocks = (
   return [...(actionPhrases.length > 0 ? [caption] : []), ...(newPanels.length > 0 ? [picture] : [])]
 }
 
-const initialPictureBlocks = (context: PageContext, views?: readonly ViewName[]): readonly Block[] =>
+const initialPictureBlocks = (context: PageContext, views?: readonly ShowEntry[]): readonly Block[] =>
   pictureBlocks({ running: context.state.running, actionPhrases: [] }, context, views)
 
 /**
@@ -81,17 +81,17 @@ const initialPictureBlocks = (context: PageContext, views?: readonly ViewName[])
  * that show the run are empty, so only static diagrams are included.
  */
 const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context: PageContext): readonly Block[] => {
-  const { views } = currentPageOf(context.state)
+  const { showList } = currentPageOf(context.state)
   const { prediction } = task
   // The learner answers a page with the `logs` view from those logs, so it opens with the finished run.
-  const hasFinishedRun = views.includes('logs')
+  const hasFinishedRun = showList.includes('logs')
   const hasRunSomeCommands =
     upcomingPredictionCommands(context.state.lab, prediction).length < prediction.run.commands.length
-  const fixedDiagrams = views.filter(view => view.startsWith('panel=') && !showsRun([view], context.state.lab))
+  const fixedDiagrams = showList.filter(view => view.startsWith('panel=') && !showsRun([view], context.state.lab))
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
     ...listBlockUnlessEmpty(task.order.flatMap(option => prediction.options[option]?.say ?? [])),
-    ...initialPictureBlocks(context, hasFinishedRun || hasRunSomeCommands ? views : fixedDiagrams),
+    ...initialPictureBlocks(context, hasFinishedRun || hasRunSomeCommands ? showList : fixedDiagrams),
   ]
 }
 
@@ -105,7 +105,7 @@ const runsToShow = (state: LessonState): readonly DemoRun[] => {
 /** Everything between a page's title and its "More" section (its further reading). */
 const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[] => {
   const { task } = context.state
-  const { blocks, keys } = currentPageOf(context.state)
+  const { blocks, offeredKeys } = currentPageOf(context.state)
   const pictures = runs.map(run => pictureBlocks(run, context))
   switch (task.kind) {
     case 'read':
@@ -132,7 +132,7 @@ const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[
       return [
         ...blocks,
         ...initialPictureBlocks(context),
-        ...puzzleBlocks(task, keys),
+        ...puzzleBlocks(task, offeredKeys),
         paragraphBlock('Try it with ', commandFor(context), '.'),
       ]
     case 'incidents':
@@ -157,7 +157,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
   const shownPanels = lesson.pages
     .slice(index, end < 0 ? undefined : end)
-    .flatMap(({ views }) => shownNames(views, 'panel'))
+    .flatMap(({ showList }) => shownNames(showList, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
   // A prediction page needs the goals too, because `describeRelevantKnobs` reads the knob settings of their solutions.
   const needsGoals = ['goal', 'predict'].includes(pageAt(lesson, index).task.kind)
@@ -167,7 +167,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
 const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string[] => {
   const [lab, progress, printedPanels] = [labOf(lesson.lab), foldProgress([]), new Map<string, string>()]
   const theme = createTheme({ colour: false, unicode: options.unicode })
-  let previousRun: RunningLab | null = null
+  let previousRun: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
     const state = openPage(lesson, trimLabForPage(lesson, index, lab), index, progress, previousRun)
     const runs = runsToShow(state)

@@ -1,9 +1,9 @@
-import type { ViewName } from '../../../course/lesson/page.ts'
+import type { ShowEntry } from '../../../course/lesson/page.ts'
 import { type Line, plainText } from '../../../tui/line.ts'
 import { layoutOf } from '../../../tui/screen/layout.ts'
-import { storyForViews } from '../../../tui/stage/logs.ts'
-import type { RunningLab } from '../../../tui/stage/running-lab.ts'
+import { storyForShowList } from '../../../tui/stage/logs.ts'
 import { layOutStage, storyViewOf } from '../../../tui/stage/stage.ts'
+import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { storyRows } from '../../../tui/stage/story-rows.ts'
 import type { Theme } from '../../../tui/theme.ts'
 
@@ -29,18 +29,18 @@ const textOf = (lines: readonly Line[], theme: Theme): string =>
  * list. The story is left out if nothing has happened yet, and is titled as an excerpt if it does not fit.
  */
 export const renderPanelsAsText = (
-  running: RunningLab,
-  views: readonly ViewName[],
+  running: StageRun,
+  showList: readonly ShowEntry[],
   theme: Theme,
 ): readonly string[] => {
-  if (views.length === 0) return []
+  if (showList.length === 0) return []
   const width = LAYOUT.stageColumns
-  const fullStory = storyForViews(views, storyViewOf(running), running.session, theme)
+  const fullStory = storyForShowList(showList, storyViewOf(running), running.session, theme)
   const isLong =
     storyRows(fullStory, width, STORY_ROWS + 1, theme).filter(({ storyLine }) => storyLine).length <
     fullStory.lines.length
   const story = isLong ? { ...fullStory, title: `${fullStory.title} (excerpt)` } : fullStory
-  return layOutStage(running, LAYOUT, { views, story })
+  return layOutStage(running, LAYOUT, { showList, story })
     .filter(({ panel }) => panel.section !== 'story' || story.lines.length > 0)
     .map(({ panel, height }) =>
       textOf(panel.draw(width, panel.section === 'story' ? STORY_ROWS + 2 : height, theme), theme),

@@ -3,7 +3,7 @@ import type { Goal } from '../../../lab/definition/lab.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import type { PuzzleTask } from '../../../tui/lesson/puzzle-state.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
-import type { ResolvedQuizItem } from '../../../tui/quiz/resolved-items.ts'
+import type { ResolvedQuestion } from '../../../tui/quiz/resolved-questions.ts'
 
 export const inlineCode = (text: string): Inline => ({ text, style: 'code' })
 
@@ -40,7 +40,7 @@ export const puzzleBlocks = ({ lab, puzzle }: PuzzleTask, keyLetters: readonly s
   ]
 }
 
-const codeOf = (item: ResolvedQuizItem): readonly Block[] => {
+const codeOf = (item: ResolvedQuestion): readonly Block[] => {
   if (!('code' in item) || item.code === undefined) return []
   const lines = item.code.trimEnd().split('\n')
   if (item.kind !== 'line') return [{ kind: 'code', language: '', lines }]
@@ -49,7 +49,7 @@ const codeOf = (item: ResolvedQuizItem): readonly Block[] => {
 }
 
 /** A question's options, shuffled as on the screen, because their order in the file can give the answer away. */
-const choicesOf = (item: ResolvedQuizItem): readonly Block[] => {
+const choicesOf = (item: ResolvedQuestion): readonly Block[] => {
   if (item.kind === 'estimate') return []
   if (item.kind === 'line')
     return [
@@ -63,14 +63,14 @@ const choicesOf = (item: ResolvedQuizItem): readonly Block[] => {
   return listBlockUnlessEmpty(optionOrderOf(item).flatMap(index => options[index]?.say ?? []))
 }
 
-const instructionOf = (item: ResolvedQuizItem): string => {
+const instructionOf = (item: ResolvedQuestion): string => {
   if (item.kind === 'estimate') return item.unit === '' ? '(Give a number.)' : `(Give a number: ${item.unit}.)`
   if (item.kind === 'multiple') return '(Choose all that apply.)'
   return item.kind === 'order' ? '(The steps are shuffled.)' : ''
 }
 
 /** A quiz question as blocks for the printed notes, without its answer. It is numbered `index + 1`. */
-export const questionBlocks = (item: ResolvedQuizItem, index: number): readonly Block[] => [
+export const questionBlocks = (item: ResolvedQuestion, index: number): readonly Block[] => [
   labelledParagraph(`Question ${index + 1}.`, `${item.stem} ${instructionOf(item)}`),
   ...codeOf(item),
   ...choicesOf(item),

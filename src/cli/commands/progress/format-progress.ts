@@ -5,7 +5,7 @@ import { formatTable } from '../../format-table.ts'
 import type { TrackRow } from '../../tracks.ts'
 import type { Recommendations } from './recommendations.ts'
 
-export interface ProgressSummary {
+export interface ProgressReport {
   readonly progress: Progress
   readonly recommendations: Recommendations
   readonly tracks: readonly TrackRow[]
@@ -41,7 +41,7 @@ export const formatProgress = ({
   tracks,
   progressFile,
   eventCount,
-}: ProgressSummary): string => {
+}: ProgressReport): string => {
   const tracksTable = tracks.map(({ title, lessons: rows }) => [
     sanitizeLine(title),
     `${rows.filter(row => row.status === 'finished').length} of ${rows.length} finished`,

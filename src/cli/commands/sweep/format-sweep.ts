@@ -1,7 +1,7 @@
 import { formatWithCommas } from '../../../kernel/format-number.ts'
 import type { PublishedLatencyName } from '../../../lab/staleness/published-latencies.ts'
 import type { StalenessReport } from '../../../lab/staleness/trials.ts'
-import { FINDING_SUMMARIES } from '../../../lab/story/default-sentences.ts'
+import { FINDING_PHRASES } from '../../../lab/story/default-sentences.ts'
 import type {
   FindingProportion,
   LatencyPercentiles,
@@ -85,7 +85,7 @@ const findingLines = ({ findings, notLinearizable, trials }: LabSweepReport, uni
   const rowsOf = (isViolation: boolean): readonly (readonly string[])[] =>
     seen
       .filter(share => share.breaksPromise === isViolation)
-      .map(share => row(share, share.finding, FINDING_SUMMARIES[share.finding]))
+      .map(share => row(share, share.finding, FINDING_PHRASES[share.finding]))
   const broken = [
     ...(notLinearizable?.runs ? [row(notLinearizable, 'not linearizable', 'no order explains the answers')] : []),
     ...rowsOf(true),

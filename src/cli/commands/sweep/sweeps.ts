@@ -1,7 +1,7 @@
 import { warsModelOfProfile } from '../../../lab/staleness/published-latencies.ts'
 import { stalenessReport } from '../../../lab/staleness/trials.ts'
 import { findingProportions, latencyPercentilesOf, nonLinearizableProportion } from '../../../lab/sweep/lab-runs.ts'
-import { sweepRuns, sweepStalenessTrials } from '../../../tutor/parallel-sweep.ts'
+import { sweepLabInParallel, sweepStalenessInParallel } from '../../../tutor/parallel-sweep.ts'
 import type { CommandContext } from '../../context.ts'
 import type { Io } from '../../io.ts'
 import { isRunCode } from '../../names.ts'
@@ -50,14 +50,18 @@ const runWithProgress = async <Result extends { readonly count: number }>(
  * Runs `netsplit sweep staleness`, a Monte Carlo estimate of how soon reads see a write in a quorum store. Returns
  * undefined if ctrl+c came before any result.
  */
-export const sweepStaleness = async (
+export const runStalenessSweep = async (
   options: QuorumStoreOptions,
   seed: number,
   trials: number,
   io: Io,
 ): Promise<FormattedReport | undefined> => {
   const store = warsModelOfProfile(options.latency, options.n, options.r, options.w)
-  const last = await runWithProgress(signal => sweepStalenessTrials(store, { seed, count: trials }, signal), trials, io)
+  const last = await runWithProgress(
+    signal => sweepStalenessInParallel(store, { seed, count: trials }, signal),
+    trials,
+    io,
+  )
   if (last === undefined) return undefined
   const report = stalenessReport(last)
   return {
@@ -68,7 +72,7 @@ export const sweepStaleness = async (
 }
 
 /** Runs `netsplit sweep LAB`: `trials` runs with consecutive seeds. Undefined if ctrl+c came before any result. */
-export const sweepLab = async (
+export const runLabSweep = async (
   args: RunArguments,
   trials: number,
   context: CommandContext,
@@ -78,7 +82,11 @@ export const sweepLab = async (
     throw new UsageError('the last run would need too large a seed; give a smaller --seed')
   const inputs = { seed, settings, commands, untilUs: endUs }
   if (!isRunCode(args.what)) requireClientActivity(lab, inputs)
-  const last = await runWithProgress(signal => sweepRuns({ lab, inputs, count: trials }, signal), trials, context)
+  const last = await runWithProgress(
+    signal => sweepLabInParallel({ lab, inputs, count: trials }, signal),
+    trials,
+    context,
+  )
   if (last === undefined) return undefined
   const report: LabSweepReport = {
     lab: lab.id,

@@ -14,7 +14,7 @@ const keyOf = ({ do: command }: ScheduledCommand): string => (command.verb === '
 
 const pressesOf = (page: Page, { commands }: DeclaredRun): readonly ScheduledCommand[] =>
   commands
-    .filter(scheduled => page.keys.includes(keyOf(scheduled)))
+    .filter(scheduled => page.offeredKeys.includes(keyOf(scheduled)))
     .sort(({ when: a }, { when: b }) => (a.type === 'at' && b.type === 'at' ? a.atUs - b.atUs : 0))
 
 /**
@@ -22,7 +22,7 @@ const pressesOf = (page: Page, { commands }: DeclaredRun): readonly ScheduledCom
  * simulated time between them. For example, "p (partition), 500 ms later w (write)".
  */
 export const describeHowToReproduce = (lab: Lab, page: Page, run: DeclaredRun): string => {
-  const hints = labKeyHints(lab, page.keys, completeKnobSettings(lab, run.settings))
+  const hints = labKeyHints(lab, page.offeredKeys, completeKnobSettings(lab, run.settings))
   const knobs = hints.flatMap(({ key, label, current: value }) =>
     value === undefined ? [] : `${key} set to "${label}: ${value}"`,
   )
@@ -42,7 +42,7 @@ const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution
   wrongAttempts.filter(({ settings }) =>
     lab.knobs.every(
       ({ key, name, initial }) =>
-        page.keys.includes(key ?? '') || (settings[name] ?? initial) === (solution.settings[name] ?? initial),
+        page.offeredKeys.includes(key ?? '') || (settings[name] ?? initial) === (solution.settings[name] ?? initial),
     ),
   )
 
@@ -55,7 +55,7 @@ export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly str
   const inputsWithoutTiming = (run: DeclaredRun): string =>
     JSON.stringify([completeKnobSettings(lab, run.settings), pressesOf(page, run).map(keyOf)])
   const otherCommands = ({ commands }: DeclaredRun): readonly string[] =>
-    commands.flatMap(scheduled => (page.keys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
+    commands.flatMap(scheduled => (page.offeredKeys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
   const setup = otherCommands(goal.solution)
   return wrongAttemptsPossibleOn(lab, page, goal).map(wrong => {
     // A learner cannot reproduce an attempt that needs another seed, or an extra command that no key on this page

@@ -122,7 +122,7 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
     wrapParagraph(
       `If you are late or lost, press @ and type where the group is: ${example.place} and enter takes you to ${example.meaning}. If you have quit, paste the line again first. Your votes are saved.`,
     ),
-    ...plan.slots.flatMap(slot => {
+    ...plan.schedule.flatMap(slot => {
       const place = goToInputFor(slot)
       return slot.kind === 'break'
         ? []

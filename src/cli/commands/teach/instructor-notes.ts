@@ -1,10 +1,10 @@
 import { labOf } from '../../../course/loading/lab-validator.ts'
 import { type PagesActivity, totalMinutes } from '../../../course/workshop/activities.ts'
-import type { WorkshopSlot } from '../../../course/workshop/plan.ts'
+import type { ScheduledActivity } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
 import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import { instructorNotesForPage } from './page-notes.ts'
-import { instructorNotesForExercise, instructorNotesForIncident } from './problem-notes.ts'
+import { instructorNotesForExercise, instructorNotesForIncident } from './task-notes.ts'
 import {
   activityTitle,
   exampleGoToInput,
@@ -51,7 +51,7 @@ const ACTIVITY_BY_TASK = {
 const formatNote = ([label, text]: readonly [string, string]): string => wrapParagraph(text, `  ${label.padEnd(10)}`)
 
 const notesOnPages = (
-  { lesson, number, pages, at }: PagesActivity & WorkshopSlot,
+  { lesson, number, pages, at }: PagesActivity & ScheduledActivity,
   { misconceptions }: WorkshopContext,
 ): readonly string[] =>
   pages.map(({ page, displayedNumber, minutes }, index) =>
@@ -72,7 +72,7 @@ const notesOnPages = (
     ].join('\n'),
   )
 
-const slotNotes = (slot: WorkshopSlot, workshop: WorkshopContext): readonly string[] => {
+const slotNotes = (slot: ScheduledActivity, workshop: WorkshopContext): readonly string[] => {
   switch (slot.kind) {
     case 'lesson':
       return [
@@ -113,7 +113,7 @@ const aboutCopies = ({ handedOutFiles }: WorkshopContext): string => {
  */
 export const renderInstructorNotes = (workshop: WorkshopContext): readonly string[] => {
   const { learnArgument, plan } = workshop
-  const kinds = plan.slots.flatMap((slot): string[] =>
+  const kinds = plan.schedule.flatMap((slot): string[] =>
     'pages' in slot ? slot.pages.map(({ page }) => ACTIVITY_BY_TASK[page.task.kind]) : [slot.kind],
   )
   return [
@@ -140,13 +140,13 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       'Do',
       'Seat people in twos or threes. Everybody pastes the line from the handout. Go through its keys: a letter does something to the cluster, but time only passes after space. Have everybody press # to show DONE, and enter to get back.',
     ]),
-    ...plan.slots.flatMap(slot => [
+    ...plan.schedule.flatMap(slot => [
       underlinedHeading(`${formatWorkshopTime(slot.at)}  ${activityTitle(slot)} (${slot.minutes} min)`),
       ...slotNotes(slot, workshop),
     ]),
     underlinedHeading(`${formatWorkshopTime(plan.minutes - ACTIVITY_MINUTES.closing)}  Closing`),
     formatNote(['Ask', 'What surprised you? What will you check in your own system?']),
-    ...plan.slots.flatMap(slot =>
+    ...plan.schedule.flatMap(slot =>
       slot.kind === 'lesson' && !slot.isPartialLesson ? formatNote(['Say', slot.lesson.recap]) : [],
     ),
     formatNote([

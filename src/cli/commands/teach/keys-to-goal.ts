@@ -7,13 +7,13 @@ import { runWithEarlierGoalsSolved } from '../../../tui/lesson/expected-run.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { openPage } from '../../../tui/lesson/lesson-state.ts'
 import { onLabKey, onRunControlKey } from '../../../tui/stage/lab-keys.ts'
-import type { RunningLab } from '../../../tui/stage/running-lab.ts'
+import type { StageRun } from '../../../tui/stage/stage-run.ts'
 
 /** The iteration limit for the loops that simulate key presses, in case a loop's exit condition is never met. */
 const MAX_STEPS = 40
 
-const stepUntil = (from: RunningLab, storyText: string): RunningLab => {
-  const hasAppeared = ({ session }: RunningLab): boolean =>
+const stepUntil = (from: StageRun, storyText: string): StageRun => {
+  const hasAppeared = ({ session }: StageRun): boolean =>
     session.story.some(({ index, text }) => index >= from.session.eventCount && text === storyText)
   let running = from
   for (let step = 0; step < MAX_STEPS && !hasAppeared(running); step++)
@@ -37,7 +37,7 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
   )
   const steps: string[] = []
   for (let step = 0; step < MAX_STEPS; step++) {
-    const advice = adviceForGoal(goal, running.session, page.keys)
+    const advice = adviceForGoal(goal, running.session, page.offeredKeys)
     if (advice === null || advice.do === 'restart') break
     if (advice.do === 'wait') return `Press ${[...steps, 'space'].join(', then ')}.`
     const when = advice.do === 'press' ? advice.when : 'now'

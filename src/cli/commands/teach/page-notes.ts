@@ -10,12 +10,12 @@ import { formatCount } from '../../../kernel/plural.ts'
 import type { Goal, Lab, Prediction } from '../../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
-import { type ResolvedQuizItem, resolveQuizItems } from '../../../tui/quiz/resolved-items.ts'
+import { type ResolvedQuestion, resolveQuizQuestions } from '../../../tui/quiz/resolved-questions.ts'
 import { withFullStop } from '../notes/task-blocks.ts'
 import { describeHowToReproduce, describeMistakes } from './describe-attempt.ts'
 import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.ts'
 import { describeKeysToGoal } from './keys-to-goal.ts'
-import { instructorNotesForIncident } from './problem-notes.ts'
+import { instructorNotesForIncident } from './task-notes.ts'
 
 /** The blocks as plain text: one string for each paragraph, list item, table cell or line of code. */
 export const plainParagraphsOf = (blocks: readonly Block[]): readonly string[] =>
@@ -76,7 +76,7 @@ const optionNote = ({ say, why }: { say: string; why: string }, position: number
   `${withFullStop(say)} Why: ${why}`,
 ]
 
-const answerNotes = (item: ResolvedQuizItem): readonly InstructorNote[] => {
+const answerNotes = (item: ResolvedQuestion): readonly InstructorNote[] => {
   if (item.kind === 'estimate') return [['Answer', `${`${item.answer} ${item.unit}`.trim()}. Why: ${item.why}`]]
   const order = optionOrderOf(item)
   if (item.kind === 'order')
@@ -119,7 +119,7 @@ export const instructorNotesForPage = (
     case 'incidents':
       return [...say, ...task.incidents.flatMap(instructorNotesForIncident)]
     case 'questions':
-      return resolveQuizItems(lesson, lab, questionsOn(page, lesson.quiz)).flatMap(
+      return resolveQuizQuestions(lesson, lab, questionsOn(page, lesson.quiz)).flatMap(
         (item, index): readonly InstructorNote[] => [[`No. ${index + 1}`, item.stem], ...answerNotes(item)],
       )
   }

@@ -1,11 +1,11 @@
 import { numberedPages } from '../../../course/workshop/counted-pages.ts'
-import type { WorkshopPlan, WorkshopSlot } from '../../../course/workshop/plan.ts'
+import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import { activityTitle, goToInputFor, pasteableCommand, type WorkshopContext } from './workshop-context.ts'
 
-const remarksOn = (slot: WorkshopSlot): readonly string[] => {
+const remarksOn = (slot: ScheduledActivity): readonly string[] => {
   if (!('pages' in slot)) return slot.isOptional ? ['extra'] : []
   const { pages } = slot
   const votes = pages.filter(({ page }) => page.task.kind === 'predict').length
@@ -19,7 +19,7 @@ const remarksOn = (slot: WorkshopSlot): readonly string[] => {
 }
 
 const describeTimeSources = ({ plan, pastProgressFileCount }: WorkshopContext): string => {
-  if (plan.slots.some(slot => 'pages' in slot && slot.pages.some(({ isMeasured }) => isMeasured)))
+  if (plan.schedule.some(slot => 'pages' in slot && slot.pages.some(({ isMeasured }) => isMeasured)))
     return `Measured times are the median of each page in ${formatCount(pastProgressFileCount, 'export')}, so half of that group needed longer. All other times are estimates.`
   const remedy =
     pastProgressFileCount > 0
@@ -28,7 +28,7 @@ const describeTimeSources = ({ plan, pastProgressFileCount }: WorkshopContext): 
   return `These times are estimates, and a group may well need longer. ${remedy}`
 }
 
-const describeSelection = ({ slots, leftOut, minutesToCoverAllLessons }: WorkshopPlan): readonly string[] => {
+const describeSelection = ({ schedule, leftOut, minutesToCoverAllLessons }: WorkshopPlan): readonly string[] => {
   const lessons = leftOut.flatMap(activity => (activity.kind === 'lesson' ? `"${activity.lesson.title}"` : []))
   const exercises = leftOut.flatMap(activity => (activity.kind === 'exercise' ? `"${activity.exercise.title}"` : []))
   const puzzles = leftOut.filter(({ kind }) => kind === 'puzzle').length
@@ -38,7 +38,7 @@ const describeSelection = ({ slots, leftOut, minutesToCoverAllLessons }: Worksho
     ...(puzzles > 0 ? [formatCount(puzzles, 'puzzle')] : []),
   ]
   const sentences = [
-    ...(slots.some(slot => 'pages' in slot && slot.lesson.isExcerpt)
+    ...(schedule.some(slot => 'pages' in slot && slot.lesson.isExcerpt)
       ? ['A shortened lesson does not count as finished, so people can take it in full later.']
       : []),
     ...(missing.length > 0 ? [`There is no time for ${missing.join('; ')}.`] : []),
@@ -65,8 +65,8 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
   return [wrapParagraph(`There is no time for: ${tooLong.join('; ')}.${rest}`)]
 }
 
-const describeOptionalPages = ({ slots }: WorkshopPlan): readonly string[] => {
-  const places = slots.flatMap(slot => {
+const describeOptionalPages = ({ schedule }: WorkshopPlan): readonly string[] => {
+  const places = schedule.flatMap(slot => {
     if (slot.kind !== 'lesson') return []
     const first = numberedPages(slot.lesson).findIndex(({ optional, skipped }) => optional && !skipped)
     return first < 0 ? [] : `${slot.number}.${first + 1}`
@@ -82,20 +82,20 @@ const row = (startMinute: number, minutes: number, activity: string, place = '')
 /** The workshop's one-page timetable for the instructor, as paragraphs of plain text. */
 export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[] => {
   const { title, learnArgument, plan } = workshop
-  const { minutes, slots, spareMinutes } = plan
+  const { minutes, schedule, spareMinutes } = plan
   const closing = minutes - ACTIVITY_MINUTES.closing
   const rows = [
     '  start  length @     activity',
     row(0, ACTIVITY_MINUTES.welcome, 'Welcome'),
-    ...slots.map(slot => {
+    ...schedule.map(slot => {
       const remarks = remarksOn(slot).join(', ')
       return row(slot.at, slot.minutes, activityTitle(slot) + (remarks && ` (${remarks})`), goToInputFor(slot))
     }),
     ...(spareMinutes > 0 ? [row(closing - spareMinutes, spareMinutes, 'Spare time, open questions')] : []),
     row(closing, ACTIVITY_MINUTES.closing, 'Closing'),
   ]
-  const incidents = slots.some(({ kind }) => kind === 'incident') ? ' Incidents have a command in the handout.' : ''
-  const extras = slots.some(({ isOptional }) => isOptional)
+  const incidents = schedule.some(({ kind }) => kind === 'incident') ? ' Incidents have a command in the handout.' : ''
+  const extras = schedule.some(({ isOptional }) => isOptional)
     ? ' An extra is an added problem that nothing else builds on.'
     : ''
   return [

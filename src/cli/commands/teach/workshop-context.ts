@@ -1,7 +1,7 @@
 import { labOf } from '../../../course/loading/lab-validator.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import type { Activity, PagesActivity } from '../../../course/workshop/activities.ts'
-import type { WorkshopPlan, WorkshopSlot } from '../../../course/workshop/plan.ts'
+import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
 import type { WorkshopMaterials } from './materials.ts'
 
 /** Everything that is needed to print a workshop's timetable, instructor's notes and handout. */
@@ -44,8 +44,8 @@ export const goToInputFor = (activity: Activity): string =>
  * An example of what to type after the @ ("go to") key. `place` is the input, such as "2.5", and `meaning` explains it,
  * as in "lesson 2, page 5".
  */
-export const exampleGoToInput = ({ slots }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
-  const lesson = slots.find((slot): slot is PagesActivity & WorkshopSlot => 'pages' in slot)
+export const exampleGoToInput = ({ schedule }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
+  const lesson = schedule.find((slot): slot is PagesActivity & ScheduledActivity => 'pages' in slot)
   if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }
   const page = lesson.pages.slice(0, 5).at(-1)?.displayedNumber
   return { place: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }

@@ -1,6 +1,6 @@
 import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
 import { mapValues } from '../map-values.ts'
-import { MigrationLog, type MigrationNote } from '../migration-log.ts'
+import { MigrationLog, type MigrationNotice } from '../migration-log.ts'
 import { type LegacyLab, legacyLabSchema } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
 import { expandNodePatterns, legacyNodesOf, migratedRoleName, migrateNodesAndControls } from './nodes-and-controls.ts'
@@ -13,7 +13,7 @@ import type { UnsupportedInputs } from './unsupported-inputs.ts'
 export interface MigrationReport {
   /** The knob values and key bindings that were dropped. */
   readonly unsupportedInputs: UnsupportedInputs
-  readonly notes: readonly MigrationNote[]
+  readonly notes: readonly MigrationNotice[]
 }
 
 /** The YAML of a lab in the current format, after any migration. */

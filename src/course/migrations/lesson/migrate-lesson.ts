@@ -7,10 +7,10 @@ import type { Page } from '../../lesson/page.ts'
 import { paragraphBlock } from '../../lesson/prose.ts'
 import type { LabValidator } from '../../loading/lab-validator.ts'
 import { labOf } from '../../loading/lab-validator.ts'
-import type { LessonSource } from '../../loading/lesson-source.ts'
+import type { LessonAdapter } from '../../loading/lesson-adapter.ts'
 import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
 import { type MigratedLab, migrateLab } from '../lab/migrate-lab.ts'
-import { MigrationLog, type MigrationNote } from '../migration-log.ts'
+import { MigrationLog, type MigrationNotice } from '../migration-log.ts'
 import { migrateMisconceptions } from './misconceptions.ts'
 import { migratePages } from './pages.ts'
 
@@ -89,7 +89,7 @@ const measureClaimOrPlaceholder =
     }
   }
 
-const remarksOn = (file: string, notes: readonly MigrationNote[]): readonly string[] =>
+const remarksOn = (file: string, notes: readonly MigrationNotice[]): readonly string[] =>
   notes.map(({ line, message }) => `${file}:${line}: ${message}.`)
 
 const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
@@ -102,7 +102,7 @@ const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
 
 /**
  * Migrates a lesson in the legacy format. The lab and quiz are converted immediately. The pages are converted later,
- * when `loadLesson` calls the methods of the returned `LessonSource`. Whatever cannot be migrated is listed in the
+ * when `loadLesson` calls the methods of the returned `LessonAdapter`. Whatever cannot be migrated is listed in the
  * first page's "More" section.
  */
 export const migrateLesson = (
@@ -110,7 +110,7 @@ export const migrateLesson = (
   labFile: YamlFile,
   quiz: YamlFile,
   labValidator: LabValidator,
-): LessonSource => {
+): LessonAdapter => {
   const { covers, ...written } = validateYaml(frontMatterYaml, legacyFrontMatterSchema)
   const frontMatter: FrontMatter = { ...written, teaches: [] }
   const lab = migrateLab(labFile)

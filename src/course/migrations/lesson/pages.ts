@@ -1,6 +1,6 @@
 import { sum } from '../../../kernel/sum.ts'
 import { parseMarkdown } from '../../lesson/markdown.ts'
-import type { Page, PageTask, ViewName } from '../../lesson/page.ts'
+import type { Page, PageTask, ShowEntry } from '../../lesson/page.ts'
 import { type Block, paragraphBlock } from '../../lesson/prose.ts'
 import { ContentError } from '../../loading/content-error.ts'
 import type { LegacyLab } from '../lab/lab-schema.ts'
@@ -182,7 +182,7 @@ const keyboardKeysToOffer = (
   return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, 5) : wanted
 }
 
-const viewsOf = ({ views, charts }: LegacyLab, { legacyView = views?.[0] }: MigratedTask): readonly ViewName[] =>
+const viewsOf = ({ views, charts }: LegacyLab, { legacyView = views?.[0] }: MigratedTask): readonly ShowEntry[] =>
   legacyView === 'numbers' && charts.length > 0 ? ['map', 'bars'] : ['map', 'story']
 
 const isWide = (block: Block): boolean =>
@@ -197,7 +197,7 @@ const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'n
     parseLegacyScript(setup?.replace(SETTING, 'set($1=$2)') ?? ''),
   )
   const setupWarning = why === undefined ? [] : [paragraphBlock(`The lab cannot be set up for this page: ${why}.`)]
-  const keys = keyboardKeysToOffer(page, migrated, lab)
+  const offeredKeys = keyboardKeysToOffer(page, migrated, lab)
   const taskOn = migrated.task.kind === 'answer' || migrated.task.kind === 'read' ? 'first' : 'last'
   const blocks = [...page.blocks, ...setupWarning, ...(migrated.blocks ?? [])]
   const parts = paginateBlocks(blocks, PROSE_PANE_ROWS - wrappedRowCount(page.title), migrated.screenRows ?? 0, taskOn)
@@ -207,8 +207,8 @@ const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'n
       id: at === main ? idOf(page) : `${idOf(page)}-part-${at + 1}`,
       title: page.title,
       task: at === main ? migrated.task : READ,
-      views: viewsOf(lab.legacyLab, migrated),
-      keys,
+      showList: viewsOf(lab.legacyLab, migrated),
+      offeredKeys,
       startScript: at === 0 && why === undefined ? setup : null,
       jumpToCondition: null,
       showsBackgroundTraffic: false,

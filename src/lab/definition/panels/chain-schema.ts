@@ -1,6 +1,6 @@
 import * as z from 'zod'
 
-export const blockchainPanelSchema = z.strictObject({
+export const chainPanelSchema = z.strictObject({
   kind: z
     .literal('chain')
     .describe('The blocks of the `chain` protocol: forks, payments, and who follows which branch.'),

@@ -9,7 +9,7 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Shape } from '../picture.ts'
 import { requireServiceNode } from '../require-service-node.ts'
 import type { StateBox } from '../shapes/states.ts'
-import { markLatestTransition, type StateChange, trackStateChange } from '../state-change.ts'
+import { latestStateChange, markLatestArrow, type StateChange } from '../state-change.ts'
 
 const statusOf = ({ circuit }: BreakerDetails, nowUs: number): string => {
   if (circuit.is === 'closed') return `timeouts: ${circuit.failures}`
@@ -32,7 +32,7 @@ const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: State
       box('open', 0, 1, 'calls blocked', '──● / ●──'),
       box('half-open', 1, 1, 'one test call'),
     ],
-    transitions: markLatestTransition(
+    transitions: markLatestArrow(
       [
         { from: 'closed', to: 'open', label: formatCount(threshold, 'timeout') },
         { from: 'open', to: 'half-open', label: `after ${openMs / 1000} s` },
@@ -59,7 +59,7 @@ export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
     run.details(node).breakers?.find(({ targets }) => targets.includes(target))
   return {
     observe: (change, { cause }, run) =>
-      cause.type === 'act' || cause.node === node ? trackStateChange(change, breakerOf(run)?.circuit.is) : change,
+      cause.type === 'act' || cause.node === node ? latestStateChange(change, breakerOf(run)?.circuit.is) : change,
     picture: (run, _, change) => {
       const [details, clock] = [breakerOf(run), run.world.nodes[node]?.clock]
       const text = run.status(node) === 'down' ? `${node} is not running.` : 'There is none, so it blocks no calls.'

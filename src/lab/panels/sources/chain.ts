@@ -2,7 +2,7 @@ import type { BlockchainDetails, BlockDetails } from '../../../kernel/details.ts
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
-import { NOTES } from '../../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -172,7 +172,7 @@ const networkLine = (ids: readonly NodeId[], run: RunView, { colourOf }: PanelPa
 }
 
 /** Creates the data source of a panel that shows a blockchain as a tree of blocks, including those mined in secret. */
-export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, TipsAtGoodsDelivery> = (
+export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'chain'>, TipsAtGoodsDelivery> = (
   definition,
   lab,
   path,
@@ -182,7 +182,7 @@ export const createBlockchainDataSource: PanelDataSourceFactory<PanelDefinitionO
   for (const node of Object.keys(names)) requireNode(node, lab.nodes, [...path, 'names', node])
   return {
     observe: (deliveries, { effects }, run) => {
-      const note = effects.find(effect => effect.type === 'note' && effect.text === NOTES.delivers)
+      const note = effects.find(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.delivers)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
       // The protocol's merchants do not check the payee (`value`), and note `delivers` for any confirmed payment. The

@@ -1,7 +1,7 @@
 import type { LogDetails, LogEntryDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
-import { NOTES } from '../../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -50,8 +50,8 @@ const observe = (
 ): readonly Vote[] | undefined => {
   if (cause.type !== 'deliver' || cause.message.info.purpose !== 'election') return before
   const notes = effects.flatMap(effect => (effect.type === 'note' ? effect.text : []))
-  const isGranted = notes.includes(NOTES.getsVote)
-  if (!isGranted && !notes.includes(NOTES.refusesVote)) return before
+  const isGranted = notes.includes(NOTE_TEXTS.getsVote)
+  if (!isGranted && !notes.includes(NOTE_TEXTS.refusesVote)) return before
   const [candidate, voter] = (isGranted ? [cause.node, cause.message.from] : [cause.message.from, cause.node]).map(
     node => {
       const { log } = run.details(node)
@@ -60,7 +60,7 @@ const observe = (
   )
   if (candidate === undefined || voter === undefined) return before
   const kept = (before ?? []).filter(vote => vote.isGranted !== isGranted)
-  return [...kept, { atUs, candidate, voter, isGranted, elects: notes.includes(NOTES.becomesLeader) }]
+  return [...kept, { atUs, candidate, voter, isGranted, elects: notes.includes(NOTE_TEXTS.becomesLeader) }]
 }
 
 const reasonOf = ({ candidate, voter, isGranted }: Vote): string => {

@@ -1,7 +1,7 @@
 import { toDisplayName } from '../../../check/format.ts'
 import type { LogEntryDetails } from '../../../kernel/details.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
-import { NOTES } from '../../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
@@ -18,7 +18,10 @@ const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, r
   if (log === undefined) return before
   const observed = before ?? NOTHING_YET
   const [commits, termColours] = [withNewCommits(observed.commits, log), withNewTermColour(observed.termColours, log)]
-  if (cause.type === 'deliver' && effects.some(effect => effect.type === 'note' && effect.text === NOTES.refusesVote))
+  if (
+    cause.type === 'deliver' &&
+    effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
+  )
     return { commits, termColours, refusedVote: { voter: cause.node, candidate: cause.message.from } }
   // A new commit shows that a leader is in place. The new state therefore omits `observed.refusedVote`, so that the
   // panel stops explaining the refused vote.

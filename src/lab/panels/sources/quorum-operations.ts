@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from '../../../kernel/ids.ts'
 import type { Json } from '../../../kernel/json.ts'
 import { isRead, type Operation } from '../../../kernel/operation.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
-import { NOTES } from '../../../kernel/trace-texts.ts'
+import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { RunView } from '../../run/run-view.ts'
 
 /** One read or write of a quorum store, and the replies that its coordinator has collected for it. */
@@ -109,7 +109,7 @@ const updateOperation = (operation: QuorumOperation, event: TraceEvent, run: Run
     const isRepair = effects.some(
       effect =>
         effect.type === 'note' &&
-        effect.text === NOTES.applied &&
+        effect.text === NOTE_TEXTS.applied &&
         (effect.data as { op?: RequestId }).op === request.id,
     )
     return isRepair ? { ...operation, repaired: [...new Set([...operation.repaired, node])] } : operation
@@ -125,7 +125,7 @@ const updateOperation = (operation: QuorumOperation, event: TraceEvent, run: Run
  * latest read, in the order in which they reached their coordinators. Returns `before` if the event affects none of the
  * operations.
  */
-export const observeQuorumOperations = (
+export const quorumOperationsAfterEvent = (
   before: readonly QuorumOperation[] | undefined,
   event: TraceEvent,
   run: RunView,

@@ -12,7 +12,7 @@ import type { Label } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { observeQuorumOperations, type QuorumOperation, unreachableReason } from './quorum-operations.ts'
+import { type QuorumOperation, quorumOperationsAfterEvent, unreachableReason } from './quorum-operations.ts'
 
 /**
  * The inputs for drawing the quorum panel: the latest write of one key and the reads after it. An undefined write or
@@ -198,7 +198,7 @@ export const createQuorumDataSource: PanelDataSourceFactory<PanelDefinitionOf<'q
 ) => {
   requireProtocolInLab('quorum', lab, path)
   return {
-    observe: observeQuorumOperations,
+    observe: quorumOperationsAfterEvent,
     picture: (run, pageContext, operations = []) => {
       const [store] = run.servers.flatMap(
         node => (run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)).quorum ?? [],

@@ -100,7 +100,7 @@ export const networkTimeUs = ({ networkUs, updatedUs, inFlight, isDone }: Reques
   networkUs + (inFlight.length > 0 && !isDone ? nowUs - updatedUs : 0)
 
 /** Returns a request's distributed trace after an event of the run, or `before` itself if the event is unrelated. */
-export const updateRequestTrace = (
+export const requestTraceAfterEvent = (
   before: RequestTrace,
   { cause, effects, atUs, index }: TraceEvent,
   maxCalls: number,

@@ -6,9 +6,9 @@ import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
-import { modelOfLab } from '../../run/history-check.ts'
+import { objectModelOfLab } from '../../run/history-check.ts'
 import type { RunView } from '../../run/run-view.ts'
-import { outcomeKeyOf } from '../../story/default-sentences.ts'
+import { outcomeNameOf } from '../../story/default-sentences.ts'
 import { displayNamesOf } from '../../story/narrate-run.ts'
 import { placeholdersIn } from '../../story/sentence.ts'
 import { toPlaceholderValues } from '../../story/story.ts'
@@ -63,7 +63,7 @@ const labelOf = (op: Operation, { definition: { labels = {} }, run, colourOf }: 
 const outcomeOf = (op: Operation): Label | undefined => {
   if (isOpen(op)) return { text: isRead(op) ? 'waiting' : 'still writing', tint: 'dim' }
   if (op.outcome === 'unknown') return { text: 'no answer', tint: 'bad' }
-  return outcomeKeyOf(op) === 'refused' ? { text: 'refused', tint: 'bad' } : undefined
+  return outcomeNameOf(op) === 'refused' ? { text: 'refused', tint: 'bad' } : undefined
 }
 
 const rowsOf = (
@@ -82,7 +82,7 @@ const rowsOf = (
  */
 const pointsOf = (run: RunView): ReadonlyMap<Operation, number> => {
   const holds = run.verdict('linearizable').answer === 'holds'
-  const order = (holds ? findExampleOrder(run.history, modelOfLab(run.lab), 'linearizable') : null) ?? []
+  const order = (holds ? findExampleOrder(run.history, objectModelOfLab(run.lab), 'linearizable') : null) ?? []
   return new Map(
     order.map((op, index) => {
       const earliestUs = Math.max(...order.slice(0, index + 1).map(earlier => earlier.invokedUs))
@@ -191,7 +191,7 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
   if (verdict.answer === 'violated') {
     return [cycleOf(verdict.evidence.ops, context) ?? caption('✗ No single order explains every answer.', 'bad')]
   }
-  const order = findExampleOrder(run.history, modelOfLab(run.lab), 'sequential')?.filter(op => ops.includes(op))
+  const order = findExampleOrder(run.history, objectModelOfLab(run.lab), 'sequential')?.filter(op => ops.includes(op))
   if (order === undefined) return [caption('There are too many requests to reorder.', 'dim')]
   if (order.length === 0) return []
   const rows = rowsOf(order, context, op => {

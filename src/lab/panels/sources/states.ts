@@ -6,7 +6,7 @@ import { conditionHolds } from '../../run/condition-holds.ts'
 import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
-import { markLatestTransition, type StateChange, trackStateChange } from '../state-change.ts'
+import { latestStateChange, markLatestArrow, type StateChange } from '../state-change.ts'
 
 /**
  * Creates the data source of a panel that shows a state machine from the lab file. The current state is the last one in
@@ -46,9 +46,9 @@ export const createStatesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
   const currentOf = (run: RunView): string | undefined =>
     (boxes.findLast(({ when }) => when && conditionHolds(when, run)) ?? boxes.find(({ when }) => !when))?.name
   return {
-    observe: (change, _, run) => trackStateChange(change, currentOf(run)),
+    observe: (change, _, run) => latestStateChange(change, currentOf(run)),
     picture: (run, pageContext, before) => {
-      const change = trackStateChange(before, currentOf(run))
+      const change = latestStateChange(before, currentOf(run))
       const states = boxes.map(({ name, row, column, notes }) => ({
         name,
         row,
@@ -56,7 +56,7 @@ export const createStatesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
         isCurrent: name === change?.to,
         notes: notes.map(note => note(run, pageContext) ?? { text: '' }),
       }))
-      return { title, shapes: [{ kind: 'states', states, transitions: markLatestTransition(arrows, change) }] }
+      return { title, shapes: [{ kind: 'states', states, transitions: markLatestArrow(arrows, change) }] }
     },
   }
 }

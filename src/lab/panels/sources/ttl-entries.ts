@@ -27,7 +27,7 @@ const MAX_FORMER_ENTRIES = 20
  * Returns what the TTL panel knows about a node's cache or name registry after an event at that node. The result holds
  * the node's current entries, and those in `before` that it has since removed, or lost in a crash.
  */
-export const trackTtlEntries = (
+export const ttlEntriesAfterEvent = (
   before: readonly TrackedTtlEntry[],
   node: NodeId,
   { cause, atUs }: TraceEvent,

@@ -13,7 +13,7 @@ import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge } from '../shapes/gauges.ts'
-import { type TrackedTtlEntry, type TtlEntriesByNode, trackTtlEntries } from './ttl-entries.ts'
+import { type TrackedTtlEntry, type TtlEntriesByNode, ttlEntriesAfterEvent } from './ttl-entries.ts'
 
 type Definition = PanelDefinitionOf<'ttl'>
 
@@ -104,7 +104,7 @@ export const createTtlDataSource: PanelDataSourceFactory<Definition, TtlEntriesB
     observe: (seen, event, run) => {
       const { cause } = event
       if (cause.type === 'act' || !holders.has(cause.node) || run.status(cause.node) === 'down') return seen
-      const entries = trackTtlEntries(seen?.get(cause.node) ?? [], cause.node, event, run)
+      const entries = ttlEntriesAfterEvent(seen?.get(cause.node) ?? [], cause.node, event, run)
       return entries.length === 0 ? seen : new Map(seen).set(cause.node, entries)
     },
     picture: (run, pageContext, seen) => {

@@ -12,7 +12,7 @@ import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { growingAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
-import { networkTimeUs, type RequestTrace, type TracedCall, updateRequestTrace } from './request-trace.ts'
+import { networkTimeUs, type RequestTrace, requestTraceAfterEvent, type TracedCall } from './request-trace.ts'
 import { requireClients } from './requests.ts'
 
 type Definition = PanelDefinitionOf<'waterfall'>
@@ -272,7 +272,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
           updatedUs: atUs,
           isDone: false,
         })
-      const after = traces.slice(-requests).map(trace => updateRequestTrace(trace, event, maxCalls))
+      const after = traces.slice(-requests).map(trace => requestTraceAfterEvent(trace, event, maxCalls))
       return after.every((trace, index) => trace === before?.[index]) ? before : after
     },
     picture: (run, pageContext, traces = []) => {

@@ -2,12 +2,12 @@ import { formatCount } from '../../../kernel/plural.ts'
 import type { Label } from '../../../lab/panels/label.ts'
 import type { BranchElement, BranchesShape, BranchRow } from '../../../lab/panels/shapes/tree.ts'
 import { Canvas } from '../../canvas.ts'
-import { type Line, type Span, truncateLine } from '../../line.ts'
+import { type Line, type TextSpan, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { type Connector, drawConnectors } from './connectors.ts'
-import { labelChip, labelSpan } from './label.ts'
+import { chipOfLabel, spanOfLabel } from './label.ts'
 
 /** Each branch takes four rows: the labels above its tree nodes, the nodes, the labels below them, and its caption. */
 const BRANCH_ROWS = 4
@@ -50,7 +50,7 @@ const fullColumns = (branches: readonly BranchRow[]): TreeColumn[] => {
       branches.some(
         branch => tipDepthOf(branch) === depth || (branch.parent !== undefined && branch.startDepth === depth + 1),
       )
-    const width = Math.max(0, ...nodes.map(({ label }) => stringWidth(labelSpan(label).text)))
+    const width = Math.max(0, ...nodes.map(({ label }) => stringWidth(spanOfLabel(label).text)))
     return depth === 0
       ? { depth, mustStayVisible, form: 'root', text: '', width: width + 1 }
       : { depth, mustStayVisible, form: 'full', text: '', width: width + 3 }
@@ -100,27 +100,27 @@ const fitColumns = (branches: readonly BranchRow[], width: number): readonly Tre
   return all()
 }
 
-const nodeSpan = ({ label, isAbandoned }: BranchElement, { form, text, width }: TreeColumn, theme: Theme): Span => {
-  if (form === 'root') return labelSpan(label)
+const nodeSpan = ({ label, isAbandoned }: BranchElement, { form, text, width }: TreeColumn, theme: Theme): TextSpan => {
+  if (form === 'root') return spanOfLabel(label)
   if (form === 'count') return { text, style: 'dim' }
-  if (!isAbandoned) return form === 'full' ? labelChip(label, theme, width - 1) : labelSpan({ ...label, text: '■' })
-  const hollow = form === 'full' ? `(${labelSpan(label).text.padEnd(width - 3)})` : theme.unicode ? '□' : 'o'
+  if (!isAbandoned) return form === 'full' ? chipOfLabel(label, theme, width - 1) : spanOfLabel({ ...label, text: '■' })
+  const hollow = form === 'full' ? `(${spanOfLabel(label).text.padEnd(width - 3)})` : theme.unicode ? '□' : 'o'
   return { text: hollow, style: [label.tint ?? 'plain', 'dim'] }
 }
 
 const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: Theme): void => {
   const columns = fitColumns(branches, canvas.width)
   const xOf = (depth: number): number => columns.reduce((x, column) => x + (column.depth < depth ? column.width : 0), 0)
-  const put = (x: number, y: number, span: Span): void => {
+  const put = (x: number, y: number, span: TextSpan): void => {
     const text = truncateLine([span], canvas.width, theme)
       .map(part => part.text)
       .join('')
     canvas.text(Math.max(0, Math.min(x, canvas.width - stringWidth(text))), y, text, span.style)
   }
   const drawPointer = (x: number, y: number, arrow: string, label: Label): void => {
-    const width = stringWidth(labelSpan(label).text)
-    if (x + 2 + width <= canvas.width) put(x, y, labelSpan({ ...label, text: `${arrow} ${label.text}` }))
-    else put(x - width - 1, y, labelSpan({ ...label, text: `${label.text} ${arrow}` }))
+    const width = stringWidth(spanOfLabel(label).text)
+    if (x + 2 + width <= canvas.width) put(x, y, spanOfLabel({ ...label, text: `${arrow} ${label.text}` }))
+    else put(x - width - 1, y, spanOfLabel({ ...label, text: `${label.text} ${arrow}` }))
   }
   drawConnectors(
     canvas,
@@ -151,7 +151,7 @@ const drawBranches = (branches: readonly BranchRow[], canvas: Canvas, theme: The
       if (node.labelAbove) drawPointer(middle, y - 1, '▼', node.labelAbove)
       if (node.labelBelow) drawPointer(middle, y + 1, '▲', node.labelBelow)
     }
-    put(lastFork, y + (elements.some(({ labelBelow }) => labelBelow) ? 2 : 1), labelSpan(caption))
+    put(lastFork, y + (elements.some(({ labelBelow }) => labelBelow) ? 2 : 1), spanOfLabel(caption))
   }
 }
 
@@ -161,7 +161,7 @@ const describeBranch = ({ elements, caption, parent }: BranchRow): readonly Line
     ...elements.flatMap(({ label, labelAbove, labelBelow }) =>
       [labelAbove, labelBelow].flatMap(annotation => (annotation ? `At ${label.text}: ${annotation.text}.` : [])),
     ),
-  ].map(text => [labelSpan({ text })])
+  ].map(text => [spanOfLabel({ text })])
 
 /**
  * Draws a tree with long branches, such as a blockchain, from left to right. Nodes that do not fit are replaced by a

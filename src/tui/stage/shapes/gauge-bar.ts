@@ -1,6 +1,6 @@
 import { sum } from '../../../kernel/sum.ts'
 import type { Gauge } from '../../../lab/panels/shapes/gauges.ts'
-import type { Line, Span } from '../../line.ts'
+import type { Line, TextSpan } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import { barText } from '../charts.ts'
 
@@ -52,7 +52,7 @@ export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, 
   const length = fillableWidth(gauge, width)
   const exact = exactCells(gauge, width)
   const counts = cellCounts(exact)
-  const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): Span[] => {
+  const filled = gauge.parts.flatMap(({ name, tint = 'plain' }, index): TextSpan[] => {
     const fill = gaugeFillOf(name === undefined ? 0 : names.indexOf(name), unicode)
     // Only the last part may use a partial block character, because the rest of that cell stays blank.
     const isLast = index === counts.findLastIndex(count => count > 0)
@@ -63,6 +63,9 @@ export const gaugeBar = (gauge: Gauge, names: readonly string[], width: number, 
   // Named parts are filled with patterns. A shaded remainder would look like one more part, so it gets dots.
   const unfilledGlyph = names.length > 0 ? glyph.dot : glyph.shade
   const end = gaugeLimitColumn(gauge, width) ?? length
-  const bar = Array.from({ length }, (_, x): Span => filled[x] ?? { text: x < end ? unfilledGlyph : ' ', style: 'dim' })
+  const bar = Array.from(
+    { length },
+    (_, x): TextSpan => filled[x] ?? { text: x < end ? unfilledGlyph : ' ', style: 'dim' },
+  )
   return gauge.limit ? bar.toSpliced(end, 0, { text: glyph.heavyVertical, style: 'strong' }) : bar
 }

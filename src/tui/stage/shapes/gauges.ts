@@ -7,13 +7,13 @@ import {
   type Line,
   line,
   lineWidth,
-  type Span,
+  type TextSpan,
   truncateLine,
 } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
 import { gaugeBar, gaugeFillOf, gaugeLimitColumn, gaugePartStartColumns } from './gauge-bar.ts'
-import { labelSpan } from './label.ts'
+import { spanOfLabel } from './label.ts'
 
 const MAX_PANEL_COLUMNS = 84
 const MIN_BAR_COLUMNS = 18
@@ -34,8 +34,8 @@ interface Layout {
 
 type NamedPart = GaugePart & { readonly name: string }
 
-const widthOf = (label: Label): number => lineWidth([labelSpan(label)])
-const blanks = (count: number): Span => ({ text: ' '.repeat(Math.max(0, count)) })
+const widthOf = (label: Label): number => lineWidth([spanOfLabel(label)])
+const blanks = (count: number): TextSpan => ({ text: ' '.repeat(Math.max(0, count)) })
 const partText = ({ name, amountText }: GaugePart): string =>
   amountText === undefined ? `${name}` : `${name}: ${amountText}`
 
@@ -65,11 +65,11 @@ const legendOf = (gauges: readonly Gauge[]): readonly NamedPart[] => {
  * legend and change its height.
  */
 const legendLines = (legend: readonly NamedPart[], width: number, unicode: boolean): readonly Line[] => {
-  const lines: Span[][] = []
+  const lines: TextSpan[][] = []
   for (const [index, part] of legend.entries()) {
     const entry = [
       ...line(gaugeFillOf(index, unicode), part.tint),
-      labelSpan({
+      spanOfLabel({
         text: ` ${partText(part)}`,
         tint: part.amountText !== undefined && part.amount === 0 ? 'dim' : part.tint,
       }),
@@ -96,22 +96,22 @@ const partCallouts = (
   const parts = gauge.parts.map((part, index) => ({ ...part, column: columns[index] }))
   const visibleParts = parts.filter(({ column }) => column !== undefined)
   const pointers = visibleParts.map((part, index): Line => {
-    const cells = Array.from({ length: part.column ?? 0 }, (_, x): Span => {
+    const cells = Array.from({ length: part.column ?? 0 }, (_, x): TextSpan => {
       const crossing = visibleParts.slice(0, index).find(({ column }) => column === x)
-      return crossing ? labelSpan({ text: glyph.vertical, tint: crossing.tint }) : blanks(1)
+      return crossing ? spanOfLabel({ text: glyph.vertical, tint: crossing.tint }) : blanks(1)
     })
-    return [blanks(barLeft), ...cells, labelSpan({ text: `${glyph.bottomLeft} ${partText(part)}`, tint: part.tint })]
+    return [blanks(barLeft), ...cells, spanOfLabel({ text: `${glyph.bottomLeft} ${partText(part)}`, tint: part.tint })]
   })
   const empty = parts
     .filter(({ column }) => column === undefined)
-    .map((part): Line => [blanks(barLeft), labelSpan({ text: partText(part), tint: 'dim' })])
+    .map((part): Line => [blanks(barLeft), spanOfLabel({ text: partText(part), tint: 'dim' })])
   const lines = [...pointers.toReversed(), ...empty]
   return lines.every(row => lineWidth(row) <= width) ? lines : undefined
 }
 
 const limitLine = (gauge: Gauge, { width, barLeft, barWidth }: Layout, { glyph }: Theme): Line => {
   const column = barLeft + (gaugeLimitColumn(gauge, barWidth) ?? 0)
-  const label = labelSpan({ text: gauge.limit?.label ?? '' })
+  const label = spanOfLabel({ text: gauge.limit?.label ?? '' })
   const length = lineWidth([label]) + 1
   return column + length < width || column < length
     ? [blanks(column), { text: `${glyph.bottomLeft} ` }, label]
@@ -151,7 +151,7 @@ const selectGauges = (gauges: readonly Gauge[], layout: Layout, rows: number): r
 }
 
 const barLines = (gauge: Gauge, names: readonly string[], layout: Layout, theme: Theme): readonly Line[] => {
-  const [label, value] = [labelSpan(gauge.label), labelSpan(gauge.value)]
+  const [label, value] = [spanOfLabel(gauge.label), spanOfLabel(gauge.value)]
   const bar = gaugeBar(gauge, names, layout.barWidth, theme)
   return layout.isStacked
     ? [alignLeftAndRight([label], [blanks(1), value], layout.width, theme), bar]
@@ -177,7 +177,7 @@ const drawGauges = (gauges: readonly Gauge[], layout: Layout, height: number, th
     lines.push(...barLines(gauge, names, layout, theme))
     if (gauge === lastNamed && pointers) lines.push(...pointers)
     if (showsLimitLabel(gauge, shown[index + 1])) lines.push(limitLine(gauge, layout, theme))
-    if (note) lines.push([blanks(Math.min(layout.barLeft, layout.width - widthOf(note))), labelSpan(note)])
+    if (note) lines.push([blanks(Math.min(layout.barLeft, layout.width - widthOf(note))), spanOfLabel(note)])
     if (gauge === lastNamed) lines.push(...(hasGaps ? [blankLine] : []), ...(pointers ? [] : legendRows))
   }
   return hidden > 0 ? [...lines, line(`and ${hidden} more`, 'dim')] : lines
@@ -205,5 +205,5 @@ export const gaugesPanel = ({ gauges }: GaugesShape): Panel => ({
     drawGauges(gauges, layoutOf(gauges, width), height, theme)
       .slice(0, Math.max(0, height))
       .map(row => truncateLine(row, width, theme)),
-  describe: () => gauges.map(gauge => [labelSpan({ text: describeGauge(gauge) })]),
+  describe: () => gauges.map(gauge => [spanOfLabel({ text: describeGauge(gauge) })]),
 })

@@ -1,9 +1,9 @@
 import { formatPercent } from '../../../kernel/format-number.ts'
 import type { PoolShape, PoolWorker } from '../../../lab/panels/shapes/pool.ts'
-import { fitToWidth, type Line, line, lineWidth, type Span, truncateLine } from '../../line.ts'
+import { fitToWidth, type Line, line, lineWidth, type TextSpan, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
-import { labelSpan } from './label.ts'
+import { spanOfLabel } from './label.ts'
 
 /** The panel is drawn no wider than this, however wide the stage is. */
 const MAX_WIDTH = 84
@@ -18,7 +18,7 @@ const LABEL_WIDTH = 'worker 10'.length
 /** The columns reserved for the count of queued requests that do not fit. */
 const OVERFLOW_WIDTH = ' +1000'.length
 
-const callerGlyph = ({ callers }: PoolShape, caller: number, { unicode }: Theme): Span => ({
+const callerGlyph = ({ callers }: PoolShape, caller: number, { unicode }: Theme): TextSpan => ({
   text: (unicode ? '●◆▲■' : 'o*^#').charAt(caller % 4),
   style: callers[caller]?.tint ?? 'plain',
 })
@@ -33,7 +33,7 @@ const workerLine = (shape: PoolShape, worker: PoolWorker, index: number, barWidt
     { ...marker, text: `${marker.text} ${(theme.unicode ? '▆' : '#').repeat(filled)}` },
     { text: theme.glyph.dot.repeat(barWidth - filled), style: 'dim' },
     { text: `${theme.glyph.heavyVertical} `, style: 'strong' },
-    labelSpan(status),
+    spanOfLabel(status),
   ]
 }
 
@@ -64,7 +64,7 @@ const callerTexts = ({ callers, queuedCallerIndexes }: PoolShape): readonly stri
 const legendLine = (shape: PoolShape, width: number, theme: Theme): Line => {
   const legend = callerTexts(shape).flatMap((text, index) => [
     callerGlyph(shape, index, theme),
-    labelSpan({ ...shape.callers[index], text: ` ${text}${index < shape.callers.length - 1 ? '  ' : ''}` }),
+    spanOfLabel({ ...shape.callers[index], text: ` ${text}${index < shape.callers.length - 1 ? '  ' : ''}` }),
   ])
   return [{ text: ' '.repeat(Math.max(0, Math.min(LABEL_WIDTH, width - lineWidth(legend)))) }, ...legend]
 }
@@ -72,7 +72,7 @@ const legendLine = (shape: PoolShape, width: number, theme: Theme): Line => {
 const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme): readonly Line[] => {
   const { workers, bulkhead, timeoutLabel } = shape
   const statusWidth = Math.max(
-    ...[{ text: timeoutLabel }, ...workers.map(({ status }) => status)].map(label => lineWidth([labelSpan(label)])),
+    ...[{ text: timeoutLabel }, ...workers.map(({ status }) => status)].map(label => lineWidth([spanOfLabel(label)])),
   )
   const barWidth = Math.max(1, width - LABEL_WIDTH - statusWidth - 4)
   const room = height - FIXED_ROWS - (bulkhead ? 1 : 0)
@@ -82,11 +82,11 @@ const drawPool = (shape: PoolShape, width: number, height: number, theme: Theme)
       { text: ' '.repeat(LABEL_WIDTH + 2) },
       ...fitToWidth(line('time waited', 'dim'), barWidth, theme),
       { text: `${theme.glyph.heavyVertical} `, style: 'strong' },
-      labelSpan({ text: timeoutLabel, tint: 'strong' }),
+      spanOfLabel({ text: timeoutLabel, tint: 'strong' }),
     ],
     ...shown.flatMap((worker, index) => [
       workerLine(shape, worker, index, barWidth, theme),
-      ...(bulkhead?.limit === index + 1 ? [[labelSpan(bulkhead.label)]] : []),
+      ...(bulkhead?.limit === index + 1 ? [[spanOfLabel(bulkhead.label)]] : []),
     ]),
     ...(shown.length < workers.length ? [line(`and ${workers.length - shown.length} more`, 'dim')] : []),
     ...(workers.length < room ? [[]] : []),
@@ -118,5 +118,5 @@ export const poolPanel = (shape: PoolShape): Panel => ({
         ...(shape.bulkhead?.limit === index + 1 ? [shape.bulkhead.label.text] : []),
       ]),
       `queue: ${shape.queuedCallerIndexes.length === 0 ? 'empty' : callerTexts(shape).join('; ')}.`,
-    ].map(text => [labelSpan({ text })]),
+    ].map(text => [spanOfLabel({ text })]),
 })

@@ -4,7 +4,7 @@ import { Canvas } from '../../canvas.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import type { Style, Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
-import { labelChip } from './label.ts'
+import { chipOfLabel } from './label.ts'
 import { type BarBox, maxTextWidth, type SpansScale } from './spans-scale.ts'
 
 /**
@@ -85,7 +85,7 @@ const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void 
     } else if (width < 2) {
       plot.put(left, y, ' ', [tint, 'filled'])
     } else {
-      const filled = labelChip({ text, tint }, theme, width)
+      const filled = chipOfLabel({ text, tint }, theme, width)
       const touches = width > 2 && bar.text !== '' && !plot.isFree(left - 1, y)
       plot.put(left, y, touches ? filled.text.replace(/^ /, theme.unicode ? '▏' : '|') : filled.text, filled.style)
     }

@@ -13,7 +13,7 @@ import { sanitizeLine } from '../../sanitize.ts'
 import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
-import { labelSpan } from './label.ts'
+import { spanOfLabel } from './label.ts'
 import { drawSpanSubrow, type SpanSubrow, SpansPlot } from './spans-plot.ts'
 import { type BarBox, maxTextWidth, ordinalScale, type SpansScale, tieBrokenEndUs, timeScale } from './spans-scale.ts'
 
@@ -187,7 +187,7 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   const labels: Line[] = []
   for (const [index, subrow] of subrows.entries()) {
     const top = headerRows(shape) + index * subrowHeight
-    labels[top] = [labelSpan(subrow.label)]
+    labels[top] = [spanOfLabel(subrow.label)]
     drawSpanSubrow(plot, subrow, scale, top, subrowHeight, theme)
   }
   const y = headerRows(shape) + bodyHeight

@@ -5,7 +5,7 @@ import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { type CellPosition, drawConnectors } from './connectors.ts'
-import { labelSpan } from './label.ts'
+import { spanOfLabel } from './label.ts'
 import { drawTextFallback } from './text-fallback.ts'
 
 const ROW_GAP = 2
@@ -131,7 +131,7 @@ const drawBox = (canvas: Canvas, { left, right, top, bottom, name, notes, isCurr
     ` ${isCurrent ? CURRENT_PREFIX : ''}${sanitizeLine(name)} `,
     isCurrent ? 'highlight' : 'plain',
   )
-  for (const [row, note] of notes.map(labelSpan).entries())
+  for (const [row, note] of notes.map(spanOfLabel).entries())
     canvas.text(left + 2, top + 1 + row, note.text, isCurrent ? note.style : 'dim')
 }
 
@@ -154,7 +154,7 @@ const outline = ({ states, transitions }: StatesShape): readonly Line[] =>
     .toSorted((a, b) => Number(b.isCurrent) - Number(a.isCurrent))
     .flatMap(state => [
       [
-        labelSpan(
+        spanOfLabel(
           state.isCurrent
             ? { text: CURRENT_PREFIX + describeState(state), tint: 'highlight' }
             : { text: describeState(state) },
@@ -163,7 +163,7 @@ const outline = ({ states, transitions }: StatesShape): readonly Line[] =>
       ...transitions
         .filter(({ from }) => from === state.name)
         .map(({ label, to, isLatest }) => [
-          labelSpan({ text: `  ${label} → ${to}`, tint: isLatest ? 'highlight' : 'dim' }),
+          spanOfLabel({ text: `  ${label} → ${to}`, tint: isLatest ? 'highlight' : 'dim' }),
         ]),
     ])
 
@@ -188,5 +188,5 @@ export const statesPanel = (shape: StatesShape): Panel => ({
         ({ from, to, label, isLatest }) =>
           `It ${isLatest ? 'last went' : 'can go'} from ${from} to ${to}${label && `: ${label}`}.`,
       ),
-    ].map(text => [labelSpan({ text })]),
+    ].map(text => [spanOfLabel({ text })]),
 })

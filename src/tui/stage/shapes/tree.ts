@@ -1,13 +1,13 @@
 import type { Label } from '../../../lab/panels/label.ts'
 import type { TreeNode, TreeShape } from '../../../lab/panels/shapes/tree.ts'
 import { Canvas } from '../../canvas.ts'
-import { type Line, plainText, type Span } from '../../line.ts'
+import { type Line, plainText, type TextSpan } from '../../line.ts'
 import type { Theme, Tone } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import { wrapText } from '../../wrap-text.ts'
 import type { Panel } from '../panel.ts'
 import { type Connector, drawConnectors } from './connectors.ts'
-import { labelChip, labelSpan } from './label.ts'
+import { chipOfLabel, spanOfLabel } from './label.ts'
 import { drawTextFallback } from './text-fallback.ts'
 
 const MIN_NODE_WIDTH = 7
@@ -29,7 +29,7 @@ interface PlacedNode {
 }
 
 const wrapLabel = (label: Label | undefined, width: number): readonly Label[] =>
-  label ? wrapText([labelSpan(label)], Math.max(2, width)).map(row => ({ ...label, text: plainText(row) })) : []
+  label ? wrapText([spanOfLabel(label)], Math.max(2, width)).map(row => ({ ...label, text: plainText(row) })) : []
 
 /**
  * Divides the width among the nodes. Siblings share the width below their parents, in proportion to the number of
@@ -129,9 +129,9 @@ const drawTree = (placed: readonly PlacedNode[], levels: readonly Level[], canva
   for (const placedNode of placed) {
     const chipWidth = Math.max(...placedNode.label.map(({ text }) => stringWidth(text))) + 2
     const rows = [
-      ...placedNode.edge.map(labelSpan),
-      ...placedNode.label.map(row => labelChip(row, theme, chipWidth)),
-      ...placedNode.notes.map(labelSpan),
+      ...placedNode.edge.map(spanOfLabel),
+      ...placedNode.label.map(row => chipOfLabel(row, theme, chipWidth)),
+      ...placedNode.notes.map(spanOfLabel),
     ]
     const top = levels[placedNode.level]!.labelRow - placedNode.edge.length
     for (const [y, { text, style }] of rows.entries())
@@ -141,13 +141,13 @@ const drawTree = (placed: readonly PlacedNode[], levels: readonly Level[], canva
 }
 
 const describe = ({ edge, label, notes }: TreeNode): Line => [
-  ...(edge?.text ? [labelSpan({ ...edge, text: `${edge.text}: ` })] : []),
-  labelSpan(label),
-  ...notes.filter(({ text }) => text !== '').flatMap((note): Span[] => [{ text: ', ' }, labelSpan(note)]),
+  ...(edge?.text ? [spanOfLabel({ ...edge, text: `${edge.text}: ` })] : []),
+  spanOfLabel(label),
+  ...notes.filter(({ text }) => text !== '').flatMap((note): TextSpan[] => [{ text: ', ' }, spanOfLabel(note)]),
 ]
 
 const sentenceOf = ({ node, parents }: PlacedNode): Line => [
-  labelSpan({
+  spanOfLabel({
     text:
       parents.length === 0
         ? 'It starts with '

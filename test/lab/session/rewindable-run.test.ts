@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest'
 import { startRun } from '../../../src/lab/run/start-run.ts'
-import { seekRecording, startRunRecording } from '../../../src/lab/session/recording.ts'
+import { createRewindableRun, seekRun } from '../../../src/lab/session/rewindable-run.ts'
 import { raftLab } from '../mini-labs.ts'
 
 it('keeps no more snapshots and events of a long run than of a short one', () => {
-  let recording = startRunRecording(startRun(raftLab, {}, { findings: [], tracksGoalsAndLinearizability: false }))
+  let recording = createRewindableRun(startRun(raftLab, {}, { findings: [], tracksGoalsAndLinearizability: false }))
   const sizes: number[] = []
   for (const minutes of [1, 3, 5]) {
-    recording = seekRecording(recording, [], { us: minutes * 60e6 })
+    recording = seekRun(recording, [], { us: minutes * 60e6 })
     sizes.push(recording.snapshots.length)
     expect(recording.events.length).toBe(4096)
   }
   expect(recording.run.world.nextIndex).toBeGreaterThan(40_000)
   expect(Math.max(...sizes)).toBeLessThan(100)
-  const middle = seekRecording(recording, [], { us: 60e6 })
+  const middle = seekRun(recording, [], { us: 60e6 })
   expect(middle.snapshots.length).toBeLessThan(120)
   expect(middle.events.length).toBeGreaterThanOrEqual(256)
 })

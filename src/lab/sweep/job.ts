@@ -10,7 +10,7 @@ import { runSeedBatch, type SeedSweepResults } from './lab-runs.ts'
  * The work that a sweep repeats, as plain data that can be sent to a worker thread. It is either Monte Carlo `trials`
  * of a quorum store's staleness, or `runs` of a lab whose seeds count up from `inputs.seed`.
  */
-export type SweepTask =
+export type SweepJob =
   | { readonly kind: 'trials'; readonly model: WarsModel; readonly seed: number }
   | { readonly kind: 'runs'; readonly lab: LabDefinition; readonly inputs: RunInputs & { readonly seed: number } }
 
@@ -22,7 +22,7 @@ export type SweepTask =
 export type SweepBatchRunner = (first: number, count: number) => StalenessTrials | SeedSweepResults
 
 /** Returns a function that runs batches of this sweep. A lab is resolved only once, for all batches. */
-export const createBatchRunner = (task: SweepTask): SweepBatchRunner => {
+export const createBatchRunner = (task: SweepJob): SweepBatchRunner => {
   if (task.kind === 'trials') return (first, count) => runStalenessTrials(task.model, task.seed, first, count)
   const lab = resolveLab(task.lab, protocolsByName)
   return (first, count) => runSeedBatch(lab, task.inputs, first, count)

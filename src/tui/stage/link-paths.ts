@@ -2,13 +2,13 @@ import { createKeyedCache, type KeyedCache } from '../keyed-cache.ts'
 import { stringWidth } from '../width.ts'
 import { type Box, expandBox, type Point } from './free-space.ts'
 import { DOWN, LEFT, type LineAnchor, LineRouter, RIGHT, ROUTING_COST, UP } from './line-router.ts'
-import { bundleConnections, type MapConnection, mapConnectionsOf, pairKey } from './link-bundles.ts'
+import { bundleLinks, linkIdOf, linksOnMap, type MapLink } from './link-bundles.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
 
-/** A `MapConnection` whose line has been routed. */
-export interface DrawnLink extends MapConnection {
+/** A `MapLink` whose line has been routed. */
+export interface DrawnLink extends MapLink {
   /**
    * The cells from the edge of `from` to the edge of `to`, inclusive. Empty if a caption replaces the line
    * (`isCaptionOnly`), or if no path exists.
@@ -16,7 +16,7 @@ export interface DrawnLink extends MapConnection {
   readonly path: readonly Point[]
 }
 
-/** The links on the map, keyed by `pairKey`. */
+/** The links on the map, keyed by `linkIdOf`. */
 export type DrawnLinks = ReadonlyMap<string, DrawnLink>
 
 /**
@@ -71,7 +71,7 @@ const createRouter = (placement: MapPlacement, wall: PartitionWall | null, textB
 const SECOND_ANCHOR_COST = 90
 
 const routeInOrder = (
-  links: readonly MapConnection[],
+  links: readonly MapLink[],
   view: MapView,
   placement: MapPlacement,
   router: LineRouter,
@@ -89,14 +89,13 @@ const routeInOrder = (
         : anchor,
     )
   }
-  const lengthOf = ({ from, to }: MapConnection): number => {
+  const lengthOf = ({ from, to }: MapLink): number => {
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
   // Within a bundle, the lowest rank is routed first. The longest working link of a bus becomes its trunk, and its cut
   // links follow the working ones, so that none of its working links branches off a cut one.
-  const rank = (link: MapConnection): number =>
-    link.isBus && link.state === 'works' ? -lengthOf(link) : lengthOf(link)
+  const rank = (link: MapLink): number => (link.isBus && link.state === 'works' ? -lengthOf(link) : lengthOf(link))
   const drawnLinks = new Map<string, DrawnLink>()
   for (const bundle of new Set(links.map(link => link.bundle)))
     for (const link of links.filter(candidate => candidate.bundle === bundle).sort((a, b) => rank(a) - rank(b))) {
@@ -104,7 +103,7 @@ const routeInOrder = (
         ? []
         : router.connect(anchorsOf(link.from, bundle), anchorsOf(link.to, bundle), bundle)
       joined.set(`${link.from} ${bundle}`, path[0]).set(`${link.to} ${bundle}`, path.at(-1))
-      drawnLinks.set(pairKey(link), { ...link, path })
+      drawnLinks.set(linkIdOf(link), { ...link, path })
     }
   return drawnLinks
 }
@@ -117,7 +116,7 @@ const MAX_ATTEMPTS = 4
  * previous attempt.
  */
 const untangle = (
-  links: readonly MapConnection[],
+  links: readonly MapLink[],
   view: MapView,
   placement: MapPlacement,
   newRouter: () => LineRouter,
@@ -150,11 +149,11 @@ export const findLinkPaths = (
   wall: PartitionWall | null,
   textBoxes: readonly Box[],
 ): DrawnLinks => {
-  const links = mapConnectionsOf(view, wall)
+  const links = linksOnMap(view, wall)
   const key = JSON.stringify([links, wall?.box, textBoxes])
   const cache = caches.get(placement) ?? createKeyedCache<DrawnLinks>()
   caches.set(placement, cache)
   return cache(key, () =>
-    untangle(bundleConnections(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),
+    untangle(bundleLinks(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),
   )
 }

@@ -38,10 +38,10 @@ interface DisplayedRun {
 }
 
 /** A run of a lab on the stage, whether playing or paused. `playLab`, `tickLab` and the like act on this. */
-export type RunningLab = Playback<DisplayedRun>
+export type StageRun = Playback<DisplayedRun>
 
-/** What is needed to draw a `RunningLab`. The `PlaybackTimers` are left out, because they change with every frame. */
-export type DrawableLab = Omit<DisplayedRun, 'script'> & { readonly playing: boolean }
+/** What is needed to draw a `StageRun`. The `PlaybackTimers` are left out, because they change with every frame. */
+export type DrawableRun = Omit<DisplayedRun, 'script'> & { readonly playing: boolean }
 
 const withoutPlaybackState = ({
   session,
@@ -64,11 +64,11 @@ export const playLab = (run: DisplayedRun, spaceKeepsPlaying = false): PlayingRu
 export const pauseLab = (run: DisplayedRun): PausedRun<DisplayedRun> => pausePlayback(labPlaybackDriver, run)
 
 /** Unlike `pauseLab`, this keeps the `autoPaused` flag of a run that is already paused. */
-export const pauseLabIfPlaying = (running: RunningLab): PausedRun<DisplayedRun> =>
+export const pauseLabIfPlaying = (running: StageRun): PausedRun<DisplayedRun> =>
   running.playing ? pauseLab(running) : running
 
 /** Whether playback paused by itself because there was nothing more to see. */
-export const isAutoPaused = (running: RunningLab): boolean => !running.playing && running.autoPaused
+export const isAutoPaused = (running: StageRun): boolean => !running.playing && running.autoPaused
 
 /**
  * The simulated time at which the learner starts watching the run. A lab sets it later than 0 to skip its set-up, such
@@ -83,21 +83,21 @@ const storyAfterSetup = ({ story }: Session, setupEndUs: number): readonly Story
  * Opens a lab on the stage. The run is simulated up to `setupEndUs`, where the learner starts watching, and is paused
  * there. `inputs.commands` are scheduled now, and again whenever `restartLab` restarts the run.
  */
-export const createRunningLab = (
+export const createStageRun = (
   lab: Lab,
   inputs: RunInputs = {},
   showsBackgroundTraffic = false,
   setupEndUs = setupEndUsOf(lab),
-): RunningLab => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
+): StageRun => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
  * Restarts the run, paused where the learner first started watching. Ignores the settings of knobs that have no key,
  * because only the script sets those, and the restart replays the script.
  */
 export const restartLab = (
-  { session, script, showsBackgroundTraffic, setupEndUs }: RunningLab,
+  { session, script, showsBackgroundTraffic, setupEndUs }: StageRun,
   settings: KnobSettings,
-): RunningLab => {
+): StageRun => {
   const learnerSettings = session.lab.knobs.filter(({ key }) => key !== null).map(({ name }) => [name, settings[name]])
   return openSession(
     session.reset({ settings: Object.fromEntries(learnerSettings), commands: script }),
@@ -109,10 +109,10 @@ export const restartLab = (
 
 const openSession = (
   start: Session,
-  script: RunningLab['script'],
+  script: StageRun['script'],
   showsBackgroundTraffic: boolean,
   setupEndUs: number,
-): RunningLab => {
+): StageRun => {
   const session = start.advanceTo(setupEndUs)
   return pauseLab({ session, script, showsBackgroundTraffic, setupEndUs, story: storyAfterSetup(session, setupEndUs) })
 }
@@ -177,7 +177,7 @@ const shouldAutoPause = ({ session, quietMs }: PlayingRun<DisplayedRun>): boolea
 }
 
 /** Whether a workload, a pending request or a scheduled command will give the learner something to watch. */
-export const willActWithoutInput = ({ session }: RunningLab): boolean =>
+export const willActWithoutInput = ({ session }: StageRun): boolean =>
   workloadPaceUsPerS(session) > 0 ||
   session.history.some(isOpen) ||
   session.commandLog.some(({ state }) => state === 'waiting')
@@ -208,7 +208,7 @@ export const tickLabWithoutAutoPause = (
 ): PlayingRun<DisplayedRun> => tickPlaybackWithoutAutoPause(labPlaybackDriver, running, elapsedMs)
 
 /** Advances a playing lab by `elapsedMs` of real time, and pauses it once there is nothing more to see. */
-export const tickLab = (running: RunningLab, elapsedMs: number, shouldEndTick?: TickEndCondition): RunningLab =>
+export const tickLab = (running: StageRun, elapsedMs: number, shouldEndTick?: TickEndCondition): StageRun =>
   tickPlayback<DisplayedRun>(
     { ...labPlaybackDriver, advance: (run, request) => advance(run, request, shouldEndTick) },
     running,
@@ -225,7 +225,7 @@ const MAX_EVENTS_PER_ARROW_PRESS = 5000
  * only in the story, so it does not always undo a step forwards. A step forwards leaves the run where it is if neither
  * a visible event nor the end of the run comes within `MAX_EVENTS_PER_ARROW_PRESS` events.
  */
-export const stepToVisibleEvent = (run: DisplayedRun, direction: 1 | -1): RunningLab => {
+export const stepToVisibleEvent = (run: DisplayedRun, direction: 1 | -1): StageRun => {
   const isVisible = (event: TraceEvent): boolean => isVisibleEvent(event, run.showsBackgroundTraffic)
   if (direction === 1) {
     const next = run.session.advanceTo(Number.POSITIVE_INFINITY, {
@@ -249,7 +249,7 @@ export const stepToVisibleEvent = (run: DisplayedRun, direction: 1 | -1): Runnin
  * A line about a knob change has no event of its own, and shares its `index` with the next event. Its time then decides
  * whether it has happened.
  */
-export const currentStoryLineIndex = ({ story, session }: Pick<RunningLab, 'story' | 'session'>): number =>
+export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story' | 'session'>): number =>
   story.findLastIndex(
     ({ index, atUs }) => index < session.eventCount || (index === session.eventCount && atUs < session.nowUs),
   )

@@ -1,13 +1,12 @@
-import { shownNames } from '../../course/lesson/lab-view.ts'
-import type { ViewName } from '../../course/lesson/page.ts'
+import type { ShowEntry } from '../../course/lesson/page.ts'
+import { shownNames } from '../../course/lesson/show-list.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { PanelPageContext } from '../../lab/panels/data-source.ts'
 import type { Layout } from '../screen/layout.ts'
 import { chartsOfRun, chartsPanel } from './charts.ts'
-import { minLanesWidth } from './lanes.ts'
-import { lanesOfRun, spaceTimeViewOfRun } from './lanes-of-run.ts'
-import { type MapSelectionState, mapOfRun } from './map-of-run.ts'
+import { sequenceDiagramOfRun, spaceTimeViewOfRun } from './diagrams-of-run.ts'
+import { buildMapViewOfRun, type MapSelectionState } from './map-of-run.ts'
 import { mapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
@@ -19,19 +18,20 @@ import {
   type StageSection,
   showsRun,
 } from './requested-sections.ts'
-import type { DrawableLab } from './running-lab.ts'
+import { minSequenceDiagramWidth } from './sequence-diagram.ts'
 import { spaceTimePanel } from './space-time-diagram.ts'
+import type { DrawableRun } from './stage-run.ts'
 import { storyPanel } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
-import { stalenessTradeoffPanel, stalenessTradeoffPoints } from './tradeoff.ts'
+import { shownTradeoffPoints, tradeoffPanel } from './tradeoff.ts'
 
 /** What the stage's panels are built from: a run, and the options for showing it. */
 export interface StageContext {
-  readonly running: DrawableLab
+  readonly running: DrawableRun
   readonly layout: Layout
   readonly story: StoryView
   /** The entries of the page's `show:`, such as `map` or `panel=log`. */
-  readonly views: readonly ViewName[]
+  readonly showList: readonly ShowEntry[]
   /** The names of nodes and values that the page's text highlights. The panels highlight them too. */
   readonly highlightedNames: readonly string[]
   /** What the learner has selected on the map, and the letters that they can type to select something else. */
@@ -50,8 +50,8 @@ export interface SectionPanel extends Panel {
   readonly section: StageSection
 }
 
-const asksFor = ({ views }: StageContext, kind: StageSection): boolean => requestedSections(views).includes(kind)
-const hasDiagramOrChart = ({ views }: StageContext): boolean => requestedSections(views).some(isDiagramOrChart)
+const asksFor = ({ showList }: StageContext, kind: StageSection): boolean => requestedSections(showList).includes(kind)
+const hasDiagramOrChart = ({ showList }: StageContext): boolean => requestedSections(showList).some(isDiagramOrChart)
 
 /** The height of the map in an 80x24 terminal. The texts on the machines' cards are written to fit this height. */
 const DEFAULT_MAP_ROWS = 11
@@ -102,28 +102,29 @@ const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
  */
 const SECTION_BUILDERS: { readonly [name in StageSection]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
-    const view = mapOfRun(context.running, context.selectionState, context.views, context.highlightedNames)
+    const view = buildMapViewOfRun(context.running, context.selectionState, context.showList, context.highlightedNames)
     // A map that only fills spare rows is worth showing only if two lines of text fit on each card.
     const minCardLines = asksFor(context, 'map') ? 1 : 2
     return [mapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: mapMinHeightOverride(context) })]
   },
   panel: context =>
-    shownNames(context.views, 'panel')
+    shownNames(context.showList, 'panel')
       .flatMap(name => context.running.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, picturePanel(picture))),
   lanes: ({ running }) => [spaceTimePanel(spaceTimeViewOfRun(running))],
-  tradeoff: ({ running }) => [stalenessTradeoffPanel(stalenessTradeoffPoints(running.session))],
+  tradeoff: ({ running }) => [tradeoffPanel(shownTradeoffPoints(running.session))],
   bars: context => {
     const { session } = context.running
-    const charts = chartsOfRun(session, shownNames(context.views, 'chart'))
+    const charts = chartsOfRun(session, shownNames(context.showList, 'chart'))
     return [silentWhilePlaying(context, chartsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
   },
   story: context => {
     const { running, story, layout } = context
-    if (context.views.includes('logs')) return [storyPanel(story, null)]
-    const lanes = lanesOfRun(running)
+    if (context.showList.includes('logs')) return [storyPanel(story, null)]
+    const lanes = sequenceDiagramOfRun(running)
     const isAlone = SECTION_KINDS.every(kind => kind === 'story' || !asksFor(context, kind))
-    const hasRoom = layout.isWide && minLanesWidth(lanes.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')
+    const hasRoom =
+      layout.isWide && minSequenceDiagramWidth(lanes.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')
     return [storyPanel(story, isAlone || hasRoom ? lanes : null, context.minStoryRows)]
   },
 }
@@ -137,8 +138,8 @@ const SECTION_KINDS = Object.keys(SECTION_BUILDERS) as readonly StageSection[]
  * the events. For other users, see `StageContext.fillsSpareRows`.
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
-  const { views, running, layout, fillsSpareRows = layout.isTall } = context
-  if (!showsRun(views, running.session.lab)) return []
+  const { showList, running, layout, fillsSpareRows = layout.isTall } = context
+  if (!showsRun(showList, running.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
   return hasDiagramOrChart(context) ? ['map', 'story'] : ['story']
@@ -161,8 +162,8 @@ const allocationOrderOf = (context: StageContext, kind: StageSection): number =>
  * screen reader may add more, and each section has one or more panels. `layOutStack` decides which of them fit.
  */
 export const createStagePanels = (context: StageContext, screenReader: boolean): readonly SectionPanel[] => {
-  const required = requiredSections(context.views)
-  const wanted = [...requestedSections(context.views), ...addedSectionsOf(context, screenReader)]
+  const required = requiredSections(context.showList)
+  const wanted = [...requestedSections(context.showList), ...addedSectionsOf(context, screenReader)]
   return SECTION_KINDS.filter(kind => wanted.includes(kind)).flatMap(section =>
     SECTION_BUILDERS[section](context).map(
       (panel): SectionPanel => ({

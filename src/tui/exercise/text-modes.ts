@@ -1,5 +1,5 @@
 import { protectCodeSpaces, restoreCodeSpaces, splitInlineCode } from '../../course/exercises/code-marks.ts'
-import { type Exercise, type ExerciseSummary, nextProjectStage } from '../../course/exercises/exercise.ts'
+import { type Exercise, type ExerciseSummary, nextExerciseInProject } from '../../course/exercises/exercise.ts'
 import { blankLine, type Line, line, plainText } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -54,7 +54,7 @@ const codeLines = (code: string, columns: number): Line[] =>
 const stuckHint = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>
   [
     continues && ' To start from our solution to the previous stage, press ! twice; a copy of your file is kept.',
-    nextProjectStage(exercises, id) &&
+    nextExerciseInProject(exercises, id) &&
       ' If you are stuck here, press > for the next stage, which can start from our solution to this one.',
   ].join('')
 
@@ -62,13 +62,13 @@ const stuckHint = ({ id, continues }: Exercise, exercises: readonly ExerciseSumm
  * The lines of the full-width text that the exercise screen is showing. This is the instructions, a replay step's
  * details, or the reference solution with its explanation.
  */
-export const textViewLines = (
-  { judgingSetup: { exercise, file }, view, playback }: ExerciseState,
+export const textModeLines = (
+  { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,
   { size, course }: ScreenContext,
 ): Line[] => {
   const columns = size.columns - 2
-  if (view === 'step' && playback !== null) return stepDetailLines(exercise, playback, columns)
-  if (view === 'task')
+  if (mode === 'step' && playback !== null) return stepDetailLines(exercise, playback, columns)
+  if (mode === 'task')
     return proseLines(`${exercise.task}\n\nYour code is in ${file}.${stuckHint(exercise, course.exercises)}`, columns)
   return [...proseLines(exercise.reasons, columns), blankLine, ...codeLines(exercise.files.solution.text, columns)]
 }

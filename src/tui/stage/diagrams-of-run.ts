@@ -1,12 +1,12 @@
 import { toDisplayName } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { laneEvents } from '../../lab/story/lane-events.ts'
+import { spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
 import type { CutLinks } from '../../lab/story/story.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { computeLaneCuts, type Lane, type LanesView } from './lanes.ts'
-import type { DrawableLab } from './running-lab.ts'
+import { computeLaneCuts, type Lane, type SequenceDiagramView } from './sequence-diagram.ts'
 import type { SpaceTimeView } from './space-time-diagram.ts'
+import type { DrawableRun } from './stage-run.ts'
 
 /**
  * Orders the lanes from left to right. The servers go in the middle, and each client goes on the side nearer the server
@@ -23,7 +23,7 @@ const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly Nod
   return [...clients.filter(atLeft), ...servers, ...clients.filter(client => !atLeft(client))]
 }
 
-const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): LanesView => {
+const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): SequenceDiagramView => {
   const lanes = laneOrderOf(lab, servers, clients).map(
     (id): Lane => ({ id, name: clients.includes(id) ? toDisplayName(id) : id }),
   )
@@ -36,17 +36,17 @@ const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: read
 })
 
 /** The lanes that are drawn beside the story: a vertical line for each server and client of the run. */
-export const lanesOfRun = ({ session }: DrawableLab): LanesView =>
+export const sequenceDiagramOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
   lanesOf(session.lab, session.servers, session.clients)
 
 /**
  * The space-time diagram of the run so far. It includes the events from before the learner started watching, because a
  * prediction can ask about them.
  */
-export const spaceTimeViewOfRun = (running: DrawableLab): SpaceTimeView => ({
-  lanes: lanesOfRun(running).lanes.map(lane => {
+export const spaceTimeViewOfRun = (running: DrawableRun): SpaceTimeView => ({
+  lanes: sequenceDiagramOfRun(running).lanes.map(lane => {
     const { siblings } = running.session.details(lane.id as NodeId)
     return siblings === undefined ? lane : { ...lane, storedValues: siblings.length === 0 ? ['nothing'] : siblings }
   }),
-  events: laneEvents(running.session.trace, running.showsBackgroundTraffic),
+  events: spaceTimeEventsOf(running.session.trace, running.showsBackgroundTraffic),
 })

@@ -3,14 +3,14 @@ import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import { labOf } from '../course/loading/lab-validator.ts'
 import type { Course } from '../course/loading/load.ts'
-import type { QuizItem } from '../course/quiz/quiz-item.ts'
-import type { QuestionSource } from '../course/quiz/quiz-topic.ts'
+import type { QuizQuestion } from '../course/quiz/quiz-question.ts'
+import type { QuestionRef } from '../course/quiz/quiz-topic.ts'
 import { firstAttemptMistakesIn } from '../course/review/first-mistakes.ts'
 import { predictionQuestionId } from '../course/review/question-history.ts'
 import type { AppMessage } from '../tui/app/app-message.ts'
 import { openPage, pageAt } from '../tui/lesson/lesson-state.ts'
-import { resolveQuizItem } from '../tui/quiz/resolved-items.ts'
-import type { LoadedQuizItem } from '../tui/quiz/topic-quiz.ts'
+import { resolveQuizQuestion } from '../tui/quiz/resolved-questions.ts'
+import type { LoadedQuestion } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
 /**
@@ -18,18 +18,18 @@ import type { AppEffect } from '../tui/screen/effect.ts'
  * which to show that run. It gets the lesson's page for the same prediction or, if there is none, a page created for
  * the purpose.
  */
-const loadQuizItem = (lesson: Lesson, item: QuizItem): LoadedQuizItem => {
+const loadQuizItem = (lesson: Lesson, item: QuizQuestion): LoadedQuestion => {
   if (item.kind !== 'run') return item
   const { prediction } = item
   const lab = labOf(lesson.lab)
   const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction) ?? {
     ...pageAt(lesson, 0),
     task: { kind: 'predict', prediction },
-    views: ['map', 'story'],
+    showList: ['map', 'story'],
   }
   const pages = [...lesson.pages, page]
   const predictionPage = openPage({ ...lesson, pages }, lab, pages.indexOf(page), foldProgress([]), null)
-  return { ...resolveQuizItem(lesson, lab, item), isCompact: true, predictionPage }
+  return { ...resolveQuizQuestion(lesson, lab, item), isCompact: true, predictionPage }
 }
 
 /**
@@ -37,7 +37,7 @@ const loadQuizItem = (lesson: Lesson, item: QuizItem): LoadedQuizItem => {
  * question from a track's own quiz (`source.lesson` is then the track's id), or a question generated from a new run.
  * Throws if the lesson has no such item.
  */
-export const resolveQuestion = (course: Course, source: QuestionSource): LoadedQuizItem => {
+export const loadQuestion = (course: Course, source: QuestionRef): LoadedQuestion => {
   if (source.kind === 'generated') return generateQuizQuestion(source.generatedKind, source.seed)
   const standalone = course.trackQuizzes()[source.lesson]?.find(({ id }) => id === source.item)
   if (standalone) return standalone
@@ -60,7 +60,7 @@ export const loadTrackRecap = (
 ): AppMessage => {
   const mistakes = track.lessons.flatMap(lesson =>
     firstAttemptMistakesIn(course, lesson, progress, item =>
-      resolveQuestion(course, { kind: 'hand-written', lesson: lesson.id, item }),
+      loadQuestion(course, { kind: 'hand-written', lesson: lesson.id, item }),
     ),
   )
   return { type: 'track-recap-ready', state: { track, mistakes, mistakeIndex: 0, next } }

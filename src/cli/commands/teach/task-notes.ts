@@ -1,5 +1,5 @@
 import type { Exercise } from '../../../course/exercises/exercise.ts'
-import { incidentHints, incidentOf } from '../../../course/incidents/incident.ts'
+import { incidentOf, incidentTips } from '../../../course/incidents/incident.ts'
 import { substituteDb } from '../../../course/incidents/shop.ts'
 import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.ts'
 
@@ -23,7 +23,7 @@ export const instructorNotesForIncident = (id: string): readonly InstructorNote[
   const { cause, affectedDb } = incident
   return [
     [`Cause ${id}`, substituteDb(cause.explanation, affectedDb)],
-    ...tipNotes(incidentHints(incident)),
+    ...tipNotes(incidentTips(incident)),
     ['Ask', substituteDb(cause.questions.join(' '), affectedDb)],
   ]
 }

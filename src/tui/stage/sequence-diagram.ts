@@ -33,7 +33,7 @@ interface LaneCuts {
 }
 
 /** What is needed to draw the sequence diagram beside the story, which has a vertical line (lane) for each node. */
-export interface LanesView {
+export interface SequenceDiagramView {
   /**
    * The lanes from left to right. The servers are in the middle, and each client is to their left or right, usually on
    * the side nearer the server that it is attached to.
@@ -92,7 +92,7 @@ const columnsOf = (lanes: readonly Lane[], width: number): readonly number[] => 
 }
 
 /** The fewest columns in which adjacent lanes have room for their names, and for an arrow labelled with one letter. */
-export const minLanesWidth = (lanes: readonly Lane[]): number => {
+export const minSequenceDiagramWidth = (lanes: readonly Lane[]): number => {
   const widths = lanes.map(({ name }) => stringWidth(name))
   // Names are centred above their lanes, with at least one space between them.
   const laneDistances = widths.slice(1).map((width, index) => Math.ceil((width + (widths[index] ?? 0)) / 2) + 1)
@@ -110,7 +110,7 @@ interface LaneArrow {
 
 const placeArrow = (
   arrow: StoryArrow,
-  view: LanesView,
+  view: SequenceDiagramView,
   columns: readonly number[],
   partitionColumns: readonly number[],
 ): readonly LaneArrow[] => {
@@ -199,8 +199,8 @@ const cutColumnsOf = (
  * `rows` has the story line that starts in each row, or null. The arrows of the `current` story line are bold, and
  * later ones are dimmed. A lost message's arrow always has the style `bad`.
  */
-export const drawLanes = (
-  view: LanesView,
+export const drawSequenceDiagram = (
+  view: SequenceDiagramView,
   rows: readonly (StoryLine | null)[],
   current: StoryLine | undefined,
   width: number,

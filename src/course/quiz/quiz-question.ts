@@ -110,7 +110,7 @@ const run = z.strictObject({
 })
 
 /** The schema of one question, an entry of `items` in `quiz.yaml`. The schemas above describe each kind of question. */
-export const quizItemSchema = z
+export const quizQuestionSchema = z
   .discriminatedUnion('kind', [single, multiple, order, estimate, line, run])
   .superRefine((item, context) => {
     if (!('options' in item)) return
@@ -137,13 +137,13 @@ export const quizItemSchema = z
   })
 
 /** One question of a `quiz.yaml`, of any kind. */
-export type QuizItem = z.infer<typeof quizItemSchema>
+export type QuizQuestion = z.infer<typeof quizQuestionSchema>
 
 /** The `quiz.yaml` of a lesson or a track. */
-export const quizSchema = z.strictObject({ items: z.array(quizItemSchema).min(1) })
+export const quizSchema = z.strictObject({ items: z.array(quizQuestionSchema).min(1) })
 
 /**
  * A question that holds its own text and answer. This excludes the question kind `run` ("what happens in this run?"),
  * which only refers to a prediction in the lab file.
  */
-export type SelfContainedQuestion = Exclude<QuizItem, { kind: 'run' }>
+export type SelfContainedQuestion = Exclude<QuizQuestion, { kind: 'run' }>

@@ -12,7 +12,7 @@ interface EventLabel {
 }
 
 /** An event in a space-time diagram. It takes up one row, and is drawn in the lane of `node`. */
-export type LaneEvent = EventLabel & { readonly node: NodeId } & (
+export type SpaceTimeEvent = EventLabel & { readonly node: NodeId } & (
     | { readonly kind: 'local'; readonly message?: undefined }
     | { readonly kind: 'sent' | 'received' | 'lost'; readonly message: MessageRecord }
   )
@@ -25,8 +25,11 @@ const eventLabelsOf = (effect: TraceEffect): readonly EventLabel[] => {
   return typeof mark === 'string' ? [{ name: mark, stamp: String(stamp) }] : []
 }
 
-const laneEventsOf = ({ index, cause, effects }: TraceEvent, showBackgroundTraffic: boolean): readonly LaneEvent[] => {
-  const all: LaneEvent[] = []
+const laneEventsOf = (
+  { index, cause, effects }: TraceEvent,
+  showBackgroundTraffic: boolean,
+): readonly SpaceTimeEvent[] => {
+  const all: SpaceTimeEvent[] = []
   if (cause.type === 'deliver') all.push({ ...NO_LABEL, kind: 'received', node: cause.node, message: cause.message })
   for (const effect of effects) {
     // A message that is lost at the moment of sending has no `sent` effect, so its `sent` lane event is added here.
@@ -47,7 +50,7 @@ const laneEventsOf = ({ index, cause, effects }: TraceEvent, showBackgroundTraff
   // second, and so on. A label that is left over becomes a local event.
   const labelled = effects
     .flatMap(eventLabelsOf)
-    .map((label, i): LaneEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))
+    .map((label, i): SpaceTimeEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))
   return [...labelled, ...shown.slice(labelled.length)]
 }
 
@@ -55,5 +58,5 @@ const laneEventsOf = ({ index, cause, effects }: TraceEvent, showBackgroundTraff
  * The events of a run's space-time diagram, which has a lane for each node. They are, in order of occurrence, the
  * messages sent, received or lost, changes of status such as crashes, and local events that a protocol labels.
  */
-export const laneEvents = (trace: Trace, showBackgroundTraffic = false): readonly LaneEvent[] =>
+export const spaceTimeEventsOf = (trace: Trace, showBackgroundTraffic = false): readonly SpaceTimeEvent[] =>
   trace.flatMap(event => laneEventsOf(event, showBackgroundTraffic))

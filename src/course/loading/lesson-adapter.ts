@@ -9,7 +9,7 @@ import type { YamlFile } from './yaml-file.ts'
  * Adapts a lesson's files for `loadLesson`, hiding the differences between the current and the legacy format. The
  * fields are already in the current format, and the methods are the loading steps that depend on the format.
  */
-export interface LessonSource {
+export interface LessonAdapter {
   readonly frontMatter: FrontMatter
   readonly lab: UnvalidatedLab
   readonly quiz: YamlFile

@@ -5,7 +5,7 @@ import type { Realm } from '../code/realm.ts'
 import { findScenarioProblem, withKeyPressFault } from '../run/scenario.ts'
 import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
 
-export interface JudgeValidationOptions {
+export interface JudgeCheckOptions {
   readonly seed: number
   /** In how many of the exercise's `runs`, at least, a deliberately wrong solution must break its intended rule. */
   readonly minFailingRuns: number
@@ -18,7 +18,7 @@ export interface JudgeValidationOptions {
 const findVerdictMismatch = async (
   runner: SolutionRunner,
   breaks: string | null,
-  { seed, minFailingRuns }: JudgeValidationOptions,
+  { seed, minFailingRuns }: JudgeCheckOptions,
   runs: number,
 ): Promise<string | null> => {
   const otherBrokenRules = new Set<string>()
@@ -51,11 +51,11 @@ const findVerdictMismatch = async (
  *   must pass
  * - the starter code passes the runs without faults, unless exercise.yaml sets `starter.empty`
  */
-export const validateJudge = async (
+export const checkJudge = async (
   realm: Realm,
   exercise: Exercise,
   samples: readonly SampleSolution[],
-  options: JudgeValidationOptions,
+  options: JudgeCheckOptions,
 ): Promise<CodeError[]> => {
   const { files, starter, runs, keys } = exercise
   const problems: CodeError[] = []

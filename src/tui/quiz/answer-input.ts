@@ -5,7 +5,7 @@ import { CERTAINTY_FAIRLY_SURE, CERTAINTY_GUESS, CERTAINTY_SURE } from '../../co
 export type QuestionForm = 'single' | 'multiple' | 'order' | 'number'
 
 /** The learner's input for one question. No option is preselected. */
-export interface QuestionState {
+export interface AnswerInput {
   readonly form: QuestionForm
   /** The options in display order, as indexes into the question's options. */
   readonly displayOrder: readonly number[]
@@ -20,12 +20,12 @@ export interface QuestionState {
 }
 
 /** The question's state after a key. `answered` is null unless that key submitted the answer. */
-export interface QuestionUpdate {
-  readonly question: QuestionState
+export interface AnswerInputUpdate {
+  readonly question: AnswerInput
   readonly answered: { readonly answer: Answer; readonly certainty: Certainty } | null
 }
 
-export const createQuestionState = (form: QuestionForm, displayOrder: readonly number[]): QuestionState => ({
+export const createAnswerInput = (form: QuestionForm, displayOrder: readonly number[]): AnswerInput => ({
   form,
   displayOrder,
   picked: [],
@@ -35,19 +35,19 @@ export const createQuestionState = (form: QuestionForm, displayOrder: readonly n
 })
 
 /** Whether nothing has been chosen or typed yet. */
-export const isQuestionUntouched = ({ phase, picked, typed }: QuestionState): boolean =>
+export const isAnswerInputEmpty = ({ phase, picked, typed }: AnswerInput): boolean =>
   phase === 'answer' && picked.length === 0 && typed === ''
 
-const answerOf = ({ form, displayOrder, picked, typed }: QuestionState): Answer | null => {
+const answerOf = ({ form, displayOrder, picked, typed }: AnswerInput): Answer | null => {
   if (form === 'order') return picked.length === displayOrder.length ? { kind: 'order', order: picked } : null
   if (form === 'number')
     return /\d/.test(typed) && Number.isFinite(Number(typed)) ? { kind: 'number', value: Number(typed) } : null
   return picked.length === 0 ? null : { kind: 'choices', choices: picked.toSorted((a, b) => a - b) }
 }
 
-const withoutAnswer = (question: QuestionState): QuestionUpdate => ({ question, answered: null })
+const withoutAnswer = (question: AnswerInput): AnswerInputUpdate => ({ question, answered: null })
 
-const submit = (question: QuestionState): QuestionUpdate => {
+const submit = (question: AnswerInput): AnswerInputUpdate => {
   const answer = answerOf(question)
   if (answer === null) return withoutAnswer(question)
   return { question: { ...question, phase: 'submitted' }, answered: { answer, certainty: question.certainty } }
@@ -59,7 +59,7 @@ export const CERTAINTY_KEYS = [
   { key: 'g', label: 'a guess', certainty: CERTAINTY_GUESS },
 ] as const
 
-const pickOption = (question: QuestionState, digit: number): QuestionUpdate => {
+const pickOption = (question: AnswerInput, digit: number): AnswerInputUpdate => {
   const { form, displayOrder, picked } = question
   const option = displayOrder[digit - 1]
   if (option === undefined) return withoutAnswer(question)
@@ -76,7 +76,7 @@ const pickOption = (question: QuestionState, digit: number): QuestionUpdate => {
  * Handles a key press in a question. A single choice is submitted at once, and an ordering question as soon as every
  * option has been picked. The other forms wait for enter.
  */
-export const onQuestionKey = (question: QuestionState, key: string): QuestionUpdate => {
+export const onAnswerInputKey = (question: AnswerInput, key: string): AnswerInputUpdate => {
   const { phase, form } = question
   if (phase === 'submitted') return withoutAnswer(question)
   const mark = CERTAINTY_KEYS.find(entry => entry.key === key)?.certainty

@@ -2,17 +2,23 @@ import { expect, it } from 'vitest'
 import { findLab } from '../../../src/course/labs/labs.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { plainText } from '../../../src/tui/line.ts'
-import { drawLanes } from '../../../src/tui/stage/lanes.ts'
-import { lanesOfRun } from '../../../src/tui/stage/lanes-of-run.ts'
-import { createRunningLab } from '../../../src/tui/stage/running-lab.ts'
+import { sequenceDiagramOfRun } from '../../../src/tui/stage/diagrams-of-run.ts'
+import { drawSequenceDiagram } from '../../../src/tui/stage/sequence-diagram.ts'
+import { createStageRun } from '../../../src/tui/stage/stage-run.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 it('a lane shows for how long its machine is down or frozen', () => {
   const lab = findLab(bundledCourse, 'quorum')
   const commands = parseScript('crash(n1)@3000 pause(n2)@3010 restart(n1)@3020 resume(n2)@3030', lab.names)
-  const running = createRunningLab(lab, { commands })
+  const running = createStageRun(lab, { commands })
   const acts = running.session.advanceTo(3_040_000).story.filter(({ kind }) => kind === 'action')
-  const [, ...rows] = drawLanes(lanesOfRun(running), acts, undefined, 60, createTheme({ colour: false, unicode: true }))
+  const [, ...rows] = drawSequenceDiagram(
+    sequenceDiagramOfRun(running),
+    acts,
+    undefined,
+    60,
+    createTheme({ colour: false, unicode: true }),
+  )
   expect(rows.map(row => plainText(row).match(/\w+|[†‖]/g))).toEqual([['down'], ['†', 'frozen'], ['‖'], null])
 })

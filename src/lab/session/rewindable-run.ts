@@ -11,10 +11,10 @@ interface Snapshot {
 }
 
 /**
- * A run that can be rewound. `run` is its state at the playback position. A recording is immutable, so `seekRecording`
+ * A run that can be rewound. `run` is its state at the playback position. A recording is immutable, so `seekRun`
  * returns a new one.
  */
-export interface RunRecording extends Snapshot {
+export interface RewindableRun extends Snapshot {
   /** The events just before the playback position, oldest first; at most `MAX_RETAINED_EVENTS` of them. */
   readonly events: readonly TraceEvent[]
   /** Saved states to replay from, both before and after the playback position, and closest together near it. */
@@ -22,7 +22,7 @@ export interface RunRecording extends Snapshot {
 }
 
 /**
- * Limits on `RunRecording.events`, a sliding window of recent events. The maximum bounds memory use. The minimum
+ * Limits on `RewindableRun.events`, a sliding window of recent events. The maximum bounds memory use. The minimum
  * ensures that `Session.trace` still has a recent past to show after a rewind.
  */
 const MAX_RETAINED_EVENTS = 4096
@@ -33,7 +33,7 @@ const DENSE_SNAPSHOT_SPACING = 64
 const DENSE_SNAPSHOT_RANGE = 1024
 const MAX_SPARSE_SNAPSHOTS = 64
 
-export const startRunRecording = (run: RunState): RunRecording => {
+export const createRewindableRun = (run: RunState): RewindableRun => {
   const start = { run, lastIssued: null }
   return { ...start, events: [], snapshots: [start] }
 }
@@ -83,10 +83,10 @@ const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }
  * replay starts from an earlier snapshot and produces those events again.
  */
 const moveToReplayStart = (
-  recording: RunRecording,
+  recording: RewindableRun,
   commands: readonly IssuedCommand[],
   isBeforeTarget: (snapshot: Snapshot) => boolean,
-): RunRecording => {
+): RewindableRun => {
   const snapshots = recording.snapshots.filter(snapshot => isSnapshotValid(commands, snapshot))
   const candidates = isSnapshotValid(commands, recording) ? [...snapshots, recording] : snapshots
   // The first snapshot is the start of the run. Always keep it, so that there is a state to replay from.
@@ -102,7 +102,7 @@ const moveToReplayStart = (
 }
 
 /**
- * The point to which `seekRecording` moves the playback position. The seek stops at whichever of these limits comes
+ * The point to which `seekRun` moves the playback position. The seek stops at whichever of these limits comes
  * first.
  */
 export interface SeekTarget {
@@ -118,11 +118,11 @@ export interface SeekTarget {
  * every command that the learner has issued and not undone. Each is added to the run at the event index where it was
  * issued.
  */
-export const seekRecording = (
-  recording: RunRecording,
+export const seekRun = (
+  recording: RewindableRun,
   commands: readonly IssuedCommand[],
   { index = Number.POSITIVE_INFINITY, shouldStop = () => false, ...target }: SeekTarget,
-): RunRecording => {
+): RewindableRun => {
   const us = Math.max(0, target.us)
   const isBeforeTarget = (snapshot: Snapshot): boolean =>
     snapshot.run.world.nowUs <= us && eventCountOf(snapshot) <= index

@@ -14,7 +14,7 @@ const check = (name: string, path: DefinitionPath): void => {
  * Plain objects can therefore be indexed directly by those four kinds of name. Any other name needs `lookup`, which
  * ignores inherited properties.
  */
-export const checkReservedNames = (definition: LabDefinition): void => {
+export const validateLabNames = (definition: LabDefinition): void => {
   const path = findPrototypeKeyPath(definition)
   if (path !== null) throw new LabError(path, reservedNameMessage())
   for (const list of Object.keys(definition.nodes))

@@ -2,9 +2,9 @@
  * An entry of a page's `show:` setting that selects a view defined by the lab: a panel (`panel=queue`), a chart, or an
  * alternative set of texts for the nodes' cards.
  */
-export type LabViewName = `${'cards' | 'chart' | 'panel'}=${string}`
+export type LabShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
 
-export const isLabViewName = (showEntry: string): showEntry is LabViewName => /^(cards|chart|panel)=/.test(showEntry)
+export const isLabShowEntry = (showEntry: string): showEntry is LabShowEntry => /^(cards|chart|panel)=/.test(showEntry)
 
 /**
  * The names that a page's `show:` entries give for one `kind`. For example, with the entries `map` and `panel=queue`,
@@ -17,4 +17,4 @@ export const shownNames = (showEntries: readonly string[], kind: 'cards' | 'char
  * What the stage shows on a page without a `show:` setting. The exception is a page with only prose or questions, which
  * keeps the previous page's stage.
  */
-export const DEFAULT_VIEWS = ['map', 'story'] as const
+export const DEFAULT_SHOW_LIST = ['map', 'story'] as const

@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest'
+import { type AnswerInput, createAnswerInput, onAnswerInputKey } from '../../../src/tui/quiz/answer-input.ts'
+
+const pressed = (question: AnswerInput, keys: string): ReturnType<typeof onAnswerInputKey> =>
+  keys
+    .split(' ')
+    .reduce((asked, key) => onAnswerInputKey(asked.question, key), { question, answered: null } as ReturnType<
+      typeof onAnswerInputKey
+    >)
+
+describe('a question', () => {
+  it.each([
+    ['1', 2],
+    ['s 1', 3],
+    ['g 1', 1],
+    ['s g 1', 1],
+    ['s s 1', 2],
+  ])('is answered by the keys %s with the certainty %i', (keys, certainty) => {
+    expect(pressed(createAnswerInput('single', [2, 0, 1]), keys).answered).toEqual({
+      answer: { kind: 'choices', choices: [2] },
+      certainty,
+    })
+  })
+
+  it('takes nothing that was not chosen, and no second answer', () => {
+    expect(pressed(createAnswerInput('single', [0, 1, 2]), 's down 4 enter').question.phase).toBe('answer')
+    expect(pressed(createAnswerInput('single', [0, 1, 2]), '1 2')).toMatchObject({
+      answered: null,
+      question: { picked: [0] },
+    })
+  })
+
+  it('with several answers is done with enter', () => {
+    expect(pressed(createAnswerInput('multiple', [0, 1, 2]), '3 1 2 1 enter').answered?.answer).toEqual({
+      kind: 'choices',
+      choices: [1, 2],
+    })
+  })
+
+  it('about an order is complete when every step has its place', () => {
+    expect(pressed(createAnswerInput('order', [1, 0, 2]), '2 2 1 3').answered?.answer).toEqual({
+      kind: 'order',
+      order: [0, 1, 2],
+    })
+  })
+
+  it('about a number takes one', () => {
+    expect(pressed(createAnswerInput('number', []), 'enter').question.phase).toBe('answer')
+    expect(pressed(createAnswerInput('number', []), '1 2 backspace 5 enter').answered?.answer).toEqual({
+      kind: 'number',
+      value: 15,
+    })
+  })
+})
