@@ -20,7 +20,7 @@ import {
   type VersionedItem,
   visibleValue,
 } from '../shared/versioned-item.ts'
-import { BACKGROUND_REPAIR_ID, type FetchReply, type StoreReply } from './messages.ts'
+import { BACKGROUND_REPAIR_ID, type ReplicaReadReply, type ReplicaWriteReply } from './messages.ts'
 import { isRecoveringFromDiskLoss } from './rejoin.ts'
 import { readForReplica, storeForReplica, storeHint } from './replica.ts'
 import {
@@ -28,11 +28,11 @@ import {
   isSuspectedDown,
   type PendingRequest,
   preferenceList,
+  preferenceListOf,
   type QuorumMemory,
   type QuorumOutbox,
   type QuorumState,
   type ReplicaProgress,
-  ringOrderFor,
 } from './state.ts'
 import { markSuspect } from './suspicion.ts'
 
@@ -106,7 +106,7 @@ const startWrite = (state: QuorumState, from: NodeId, call: Call, now: number, o
   const version: ItemVersion = { value: input, op, dot, atUs: now }
   const item = itemForWrite(memory.config.conflict, version, clientContextOf(call))
   const pending = startRequest(state, 'write', `write ${op}/${call.attempt} ${formatDot(dot)}`, from, call, item, out)
-  for (const progress of pending.replicas) sendStore(state, pending, progress, out)
+  for (const progress of pending.replicas) sendReplicaWrite(state, pending, progress, out)
   advanceRequest(state, pending, out)
 }
 
@@ -126,7 +126,7 @@ const startRead = (state: QuorumState, from: NodeId, call: Call, out: QuorumOutb
     out,
   )
   for (const progress of pending.replicas)
-    if (progress.contactedNode === memory.self) sendFetch(state, pending, progress, out)
+    if (progress.contactedNode === memory.self) sendReplicaRead(state, pending, progress, out)
   advanceRequest(state, pending, out)
   // If the local copy was enough for the reply and read repair is off, there is no need to contact other replicas.
   if (pending.phase === 'answered' && memory.config.readRepair === 'off') {
@@ -134,7 +134,7 @@ const startRead = (state: QuorumState, from: NodeId, call: Call, out: QuorumOutb
     return
   }
   for (const progress of pending.replicas)
-    if (progress.contactedNode !== memory.self) sendFetch(state, pending, progress, out)
+    if (progress.contactedNode !== memory.self) sendReplicaRead(state, pending, progress, out)
 }
 
 const startRequest = (
@@ -172,7 +172,7 @@ const removeRequest = ({ memory }: QuorumState, { id }: PendingRequest, out: Quo
  * request. If there is no such node, the coordinator itself stands in.
  */
 const chooseFallbackNode = (memory: QuorumMemory, key: string, replicas: readonly ReplicaProgress[]): NodeId => {
-  const candidates = ringOrderFor(memory, key).slice(memory.config.n)
+  const candidates = preferenceListOf(memory, key).slice(memory.config.n)
   return (
     candidates.find(
       node => !isSuspectedDown(memory, node) && !replicas.some(progress => progress.contactedNode === node),
@@ -180,7 +180,7 @@ const chooseFallbackNode = (memory: QuorumMemory, key: string, replicas: readonl
   )
 }
 
-const sendStore = (
+const sendReplicaWrite = (
   state: QuorumState,
   { id, item, call }: PendingRequest,
   progress: ReplicaProgress,
@@ -197,7 +197,7 @@ const sendStore = (
   progress.stored = true
 }
 
-const sendFetch = (
+const sendReplicaRead = (
   state: QuorumState,
   { id, call }: PendingRequest,
   progress: ReplicaProgress,
@@ -211,7 +211,11 @@ const sendFetch = (
 }
 
 /** Handles a replica's acknowledgement of a write, or its reply to a read. */
-export const receiveReplicaReply = (state: QuorumState, m: StoreReply | FetchReply, out: QuorumOutbox): void => {
+export const receiveReplicaReply = (
+  state: QuorumState,
+  m: ReplicaWriteReply | ReplicaReadReply,
+  out: QuorumOutbox,
+): void => {
   const { id, slot: intendedReplica } = m
   const pending = state.memory.pending[id]
   const progress = pending?.replicas.find(candidate => candidate.intendedReplica === intendedReplica)
@@ -271,7 +275,7 @@ const resolveRead = (state: QuorumState, pending: PendingRequest, out: QuorumOut
   pending.phase = 'writing-back'
   for (const progress of pending.replicas) {
     progress.stored = progress.replied && itemDigest(progress.item) === itemDigest(newest)
-    if (!progress.stored) sendStore(state, pending, progress, out)
+    if (!progress.stored) sendReplicaWrite(state, pending, progress, out)
   }
 }
 
@@ -344,8 +348,8 @@ const standInForReplica = (
   const isClientWaiting = phase !== 'answered'
   if (sloppy && (isClientWaiting || needsHint)) {
     progress.contactedNode = chooseFallbackNode(memory, call.key, replicas)
-    if (kind === 'write' || phase === 'writing-back') sendStore(state, pending, progress, out)
-    else sendFetch(state, pending, progress, out)
+    if (kind === 'write' || phase === 'writing-back') sendReplicaWrite(state, pending, progress, out)
+    else sendReplicaRead(state, pending, progress, out)
   } else if (needsHint) storeHint(state, progress.intendedReplica, call.key, item, out)
 }
 

@@ -14,13 +14,16 @@ import { describeCallOrReply, messageInfo, scalarTextOrEmpty } from '../shared/c
 import { itemDigest, type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
 type ReplicaRequest = {
-  /** The intended replica. This is the receiver, unless a fallback node stands in for it in a sloppy quorum. */
+  /**
+   * The intended replica: the receiver, unless a fallback node fills its slot in a sloppy quorum. The field keeps its
+   * name because users' traces show it.
+   */
   readonly slot: NodeId
   readonly key: string
 }
 
 /** Asks a node to store versions of a key. A fallback node keeps them as a hint for the intended replica. */
-export type StoreRequest = ReplicaRequest & {
+export type ReplicaWriteRequest = ReplicaRequest & {
   readonly t: 'store'
   /** One of: the `id` of the coordinator's `PendingRequest`, `BACKGROUND_REPAIR_ID`, or `handoffIdOf(item)`. */
   readonly id: string
@@ -28,8 +31,8 @@ export type StoreRequest = ReplicaRequest & {
   /** The client's operation; null for background repair and hinted handoff. */
   readonly op: RequestId | null
 }
-/** Acknowledges a `StoreRequest`, and echoes the fields that identify it. */
-export type StoreReply = Omit<StoreRequest, 't' | 'item'> & { readonly t: 'stored' }
+/** Acknowledges a `ReplicaWriteRequest`, and echoes the fields that identify it. */
+export type ReplicaWriteReply = Omit<ReplicaWriteRequest, 't' | 'item'> & { readonly t: 'stored' }
 
 /** The `id` of a read repair that is sent after the client has its reply. Nobody waits for its acknowledgement. */
 export const BACKGROUND_REPAIR_ID = 'repair'
@@ -39,17 +42,21 @@ const HANDOFF_ID_PREFIX = 'hint '
 /** The `id` under which a hint is handed off. The digest lets the sender tell which versions have been acknowledged. */
 export const handoffIdOf = (item: VersionedItem): string => HANDOFF_ID_PREFIX + itemDigest(item)
 
-export const isHandoff = ({ id }: StoreRequest | StoreReply): boolean => id.startsWith(HANDOFF_ID_PREFIX)
+/** Whether a write, or its acknowledgement, belongs to the delivery of a hint to its intended replica. */
+export const isHandoff = ({ id }: ReplicaWriteRequest | ReplicaWriteReply): boolean => id.startsWith(HANDOFF_ID_PREFIX)
 
 /** Asks a node for its versions of a key. */
-export type FetchRequest = ReplicaRequest & {
+export type ReplicaReadRequest = ReplicaRequest & {
   readonly t: 'fetch'
   /** The `id` of the coordinator's `PendingRequest`. Each attempt of the client's operation `op` has its own. */
   readonly id: string
   readonly op: RequestId
 }
-/** Answers a `FetchRequest`. `item` is null if the node has no version of the key. */
-export type FetchReply = Omit<FetchRequest, 't'> & { readonly t: 'fetched'; readonly item: VersionedItem | null }
+/** Answers a `ReplicaReadRequest`. `item` is null if the node has no version of the key. */
+export type ReplicaReadReply = Omit<ReplicaReadRequest, 't'> & {
+  readonly t: 'fetched'
+  readonly item: VersionedItem | null
+}
 
 /** Sent by a node that has lost its disk, to ask another node for all its data. */
 type StateTransferRequest = { readonly t: 'copy' }
@@ -64,10 +71,10 @@ type Ping = { readonly t: 'ping' | 'pong' }
 export type QuorumMessage =
   | Call
   | CallReply
-  | StoreRequest
-  | StoreReply
-  | FetchRequest
-  | FetchReply
+  | ReplicaWriteRequest
+  | ReplicaWriteReply
+  | ReplicaReadRequest
+  | ReplicaReadReply
   | DigestsMessage
   | AntiEntropyExchange
   | StateTransferRequest

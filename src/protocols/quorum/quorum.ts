@@ -58,9 +58,9 @@ import {
   handOffHints,
   receiveAntiEntropyExchange,
   receiveDigests,
-  receiveFetchRequest,
   receiveHandoffAck,
-  receiveStoreRequest,
+  receiveReplicaRead,
+  receiveReplicaWrite,
   startAntiEntropyRound,
 } from './replica.ts'
 import {
@@ -82,14 +82,14 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
       receiveQuorumCall(state, from, m, now, out)
       break
     case 'store':
-      receiveStoreRequest(state, from, m, out)
+      receiveReplicaWrite(state, from, m, out)
       break
     case 'stored':
       if (isHandoff(m)) receiveHandoffAck(state, m, out)
       else receiveReplicaReply(state, m, out)
       break
     case 'fetch':
-      if (!isRecoveringFromDiskLoss(state)) receiveFetchRequest(state, from, m, out)
+      if (!isRecoveringFromDiskLoss(state)) receiveReplicaRead(state, from, m, out)
       break
     case 'fetched':
       receiveReplicaReply(state, m, out)

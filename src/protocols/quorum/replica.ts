@@ -11,7 +11,13 @@ import {
 import { formatDot, isSameDot } from '../shared/causal-context.ts'
 import { afterMs } from '../shared/timer.ts'
 import { itemDigest, mergeVersionedItems, type VersionedItem } from '../shared/versioned-item.ts'
-import { type FetchRequest, handoffIdOf, isHandoff, type StoreReply, type StoreRequest } from './messages.ts'
+import {
+  handoffIdOf,
+  isHandoff,
+  type ReplicaReadRequest,
+  type ReplicaWriteReply,
+  type ReplicaWriteRequest,
+} from './messages.ts'
 import { isSuspectedDown, preferenceList, type QuorumOutbox, type QuorumState, storedItem } from './state.ts'
 
 const HINTED_HANDOFF_RETRY_MS = 200
@@ -74,11 +80,13 @@ export const storeForReplica = (
   else storeHint(state, replica, key, item, out)
 }
 
-/**
- * Handles a request to store a write. Acknowledges it without waiting for the disk, as Cassandra does, so a crash can
- * still lose it.
- */
-export const receiveStoreRequest = (state: QuorumState, from: NodeId, m: StoreRequest, out: QuorumOutbox): void => {
+/** Stores a write and acknowledges it without waiting for the disk, as Cassandra does, so a crash can still lose it. */
+export const receiveReplicaWrite = (
+  state: QuorumState,
+  from: NodeId,
+  m: ReplicaWriteRequest,
+  out: QuorumOutbox,
+): void => {
   const { id, slot: intendedReplica, key, item, op } = m
   storeForReplica(state, intendedReplica, key, item, out)
   if (isHandoff(m)) out.note('handed over', { from, key })
@@ -97,7 +105,12 @@ export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, k
   return mergeVersionedItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
 }
 
-export const receiveFetchRequest = (state: QuorumState, from: NodeId, m: FetchRequest, out: QuorumOutbox): void => {
+export const receiveReplicaRead = (
+  state: QuorumState,
+  from: NodeId,
+  m: ReplicaReadRequest,
+  out: QuorumOutbox,
+): void => {
   const { id, slot: intendedReplica, key, op } = m
   const item = readForReplica(state, intendedReplica, key)
   out.send(from, { t: 'fetched', id, slot: intendedReplica, key, item, op })
@@ -126,7 +139,7 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
 /** Deletes the hint that a replica has acknowledged, unless it has gained newer versions since it was sent. */
 export const receiveHandoffAck = (
   { disk }: QuorumState,
-  { id, slot: intendedReplica, key }: StoreReply,
+  { id, slot: intendedReplica, key }: ReplicaWriteReply,
   out: QuorumOutbox,
 ): void => {
   const remaining = disk.hints.filter(

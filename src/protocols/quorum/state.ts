@@ -84,6 +84,7 @@ export type QuorumMemory = {
   isHandoffTimerSet: boolean
 }
 
+/** Starts a round of pings, by which a node learns which peers are down. */
 export const PING_TIMER = 'probe'
 
 /** Timers cannot be renamed, because their names appear in traces and seed their random delays. */
@@ -131,19 +132,19 @@ export const bootQuorum = (
 })
 
 /**
- * Lists all nodes in the order in which they are chosen to hold `key`. The first `config.n` (the replication factor)
- * are its replicas. This is ring order from the key's position or, if every node is a replica, simply name order.
+ * Dynamo's preference list (section 4.3): all nodes, in the order in which they are chosen to hold `key`. The first N
+ * are its replicas, and the rest are the fallback nodes of a sloppy quorum.
  */
-export const ringOrderFor = (
+export const preferenceListOf = (
   { nodes, config }: Pick<QuorumMemory, 'nodes' | 'config'>,
   key: string,
 ): readonly NodeId[] =>
   // If every node holds every key, as in most labs, the order does not matter, so the nodes stay sorted by name.
   config.n >= nodes.length ? nodes : ringFrom(nodes, key)
 
-/** The N nodes that replicate a key, without the fallback nodes of a sloppy quorum (Dynamo, section 4.3). */
+/** The N nodes that replicate a key: the start of its preference list, without the fallback nodes. */
 export const preferenceList = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, key: string): readonly NodeId[] =>
-  ringOrderFor(memory, key).slice(0, memory.config.n)
+  preferenceListOf(memory, key).slice(0, memory.config.n)
 
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 

@@ -148,7 +148,7 @@ export const redirectPendingReads = ({ memory }: RaftState, out: RaftOutbox): vo
   for (const { to, call } of reads) redirectOrForward(memory, memory.leaderId, to, call, out)
 }
 
-/** Executes the calls that a new leader had queued for forwarding while no leader was known. */
-export const executeQueuedCalls = (state: RaftState, now: number, out: RaftOutbox): void => {
+/** Lets a new leader handle the calls that it queued while no leader was known, as if they had just arrived. */
+export const handleUnsentCalls = (state: RaftState, now: number, out: RaftOutbox): void => {
   for (const { from, call } of takeUnsentCalls(state.memory)) receiveRaftCall(state, from, call, now, out)
 }

@@ -1,17 +1,18 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { executeQueuedCalls, redirectPendingReads } from './clients.ts'
+import { handleUnsentCalls, redirectPendingReads } from './clients.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { propose, sendHeartbeats } from './leader.ts'
 import { isCandidateLogUpToDate, lastLogIndex, lastLogTerm, sendAfterSync } from './log.ts'
 import type { RequestVote, RequestVoteReply } from './messages.ts'
-import { newFollowerProgress } from './progress.ts'
+import { createFollowerProgress } from './progress.ts'
 import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
 
 // This file has leader election (section 5.2 of the Raft paper): the election timer, the transitions between roles, and
 // both sides of RequestVote.
 
+/** Starts or restarts the election timeout. The simulator picks its length from the range `electionTimeoutMs`. */
 export const armElectionTimer = ({ memory }: RaftState, out: RaftOutbox): void => {
   const [minMs, maxMs] = memory.config.electionTimeoutMs
   out.setTimer('election', { minUs: msToUs(minMs), maxUs: msToUs(maxMs) })
@@ -56,14 +57,14 @@ const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   memory.votes = []
   memory.progress = {}
   const nextIndex = lastLogIndex(disk) + 1
-  for (const peer of memory.peers) memory.progress[peer] = newFollowerProgress(nextIndex, now)
+  for (const peer of memory.peers) memory.progress[peer] = createFollowerProgress(nextIndex, now)
   memory.noOpIndex = nextIndex
   memory.heartbeatRound += 1
   out.note(NOTE_TEXTS.becomesLeader, { term: disk.currentTerm })
   out.cancelTimer('election')
   propose(state, null, now, out)
   sendHeartbeats(state, now, out)
-  executeQueuedCalls(state, now, out)
+  handleUnsentCalls(state, now, out)
 }
 
 /**

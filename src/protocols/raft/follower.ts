@@ -5,11 +5,11 @@ import { applyCommitted } from './apply.ts'
 import { armElectionTimer, becomeFollower } from './election.ts'
 import { formatEntries } from './format-log.ts'
 import {
-  abandonEntriesFrom,
   appendEntry,
   discardThrough,
   firstIndexOfTerm,
   lastLogIndex,
+  resetBookkeepingFrom,
   sendAfterSync,
   termAt,
   truncateFrom,
@@ -157,7 +157,7 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
     // Figure 13, step 7: discard the entire log. The committed entries live on in the snapshot, but the others may not.
-    abandonEntriesFrom(memory, memory.commitIndex + 1)
+    resetBookkeepingFrom(memory, memory.commitIndex + 1)
     disk.log = []
     disk.lastDiscardedIndex = lastIncludedIndex
     disk.lastDiscardedTerm = lastIncludedTerm

@@ -5,14 +5,14 @@ import { applyCommitted } from './apply.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { formatEntries } from './format-log.ts'
 import { appendEntry, durableIndex, entryAt, lastIndexOfTermAtMost, lastLogIndex, termAt } from './log.ts'
-import type { AppendEntriesReply, FollowerReply, RaftEntry } from './messages.ts'
+import type { AppendEntriesReply, RaftEntry, ReplicationReply } from './messages.ts'
 import {
   enterProbeState,
   enterReplicateState,
   enterSnapshotState,
   type FollowerProgress,
   isStaleRejection,
-  recordReply,
+  recordFollowerContact,
   recordSentEntries,
   updateMatchIndex,
 } from './progress.ts'
@@ -242,13 +242,13 @@ const handleRejection = (
 export const receiveFollowerReply = (
   state: RaftState,
   from: NodeId,
-  reply: FollowerReply,
+  reply: ReplicationReply,
   now: number,
   out: RaftOutbox,
 ): void => {
   const progress = state.memory.progress[from]
   if (progress === undefined || reply.round === 0) return
-  recordReply(progress, reply, now)
+  recordFollowerContact(progress, reply, now)
   if (reply.t === 'install-snapshot-reply') {
     if (progress.state === 'snapshot') enterProbeState(progress, reply.lastIncludedIndex + 1)
     handleMatch(state, from, reply.lastIncludedIndex, now, out)

@@ -32,11 +32,14 @@ export const isCandidateLogUpToDate = (candidate: RequestVote, disk: RaftDisk): 
 /** Deletes the entry at `index` and all that follow it. */
 export const truncateFrom = ({ disk, memory }: RaftState, index: number): void => {
   disk.log.length = Math.max(0, index - disk.lastDiscardedIndex - 1)
-  abandonEntriesFrom(memory, index)
+  resetBookkeepingFrom(memory, index)
 }
 
-/** Stops counting the entries from `index` on as durable, and forgets the clients' writes that wait for them. */
-export const abandonEntriesFrom = (memory: RaftMemory, index: number): void => {
+/**
+ * Call this when the entries from `index` on are deleted. It stops counting them as durable, and forgets the clients'
+ * writes that wait for them.
+ */
+export const resetBookkeepingFrom = (memory: RaftMemory, index: number): void => {
   const { diskSync } = memory
   diskSync.dirty = true
   diskSync.durablePosition = Math.min(diskSync.durablePosition, index - 1)
@@ -55,9 +58,8 @@ export const appendEntry = ({ disk, memory }: RaftState, entry: RaftEntry): void
 }
 
 /**
- * Sends a vote request or a reply once the state that it reports is durable (Raft paper, Figure 2: persistent state is
- * "updated on stable storage before responding to RPCs"). With `awaitSync` off, or the injected bug `ack-before-sync`,
- * sends it at once.
+ * `sendWhenDurable`, except that the injected bug `ack-before-sync` skips the wait. Vote requests and replies go
+ * through here (Raft paper, Figure 2: persistent state is "updated on stable storage before responding to RPCs").
  */
 export const sendAfterSync = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, message: RaftMessage): void => {
   if (memory.config.breakRule === 'ack-before-sync') out.send(to, message)

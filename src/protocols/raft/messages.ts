@@ -88,7 +88,7 @@ export type InstallSnapshotReply = EchoedHeartbeatFields & {
   readonly lastIncludedIndex: number
 }
 
-export type FollowerReply = AppendEntriesReply | InstallSnapshotReply
+export type ReplicationReply = AppendEntriesReply | InstallSnapshotReply
 
 export type RaftMessage =
   | RequestVote

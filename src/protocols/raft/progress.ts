@@ -1,4 +1,4 @@
-import type { FollowerReply } from './messages.ts'
+import type { ReplicationReply } from './messages.ts'
 
 /**
  * The leader's replication state for one follower: nextIndex and matchIndex (Figure 2), and one of etcd's three states
@@ -33,7 +33,7 @@ const LONG_AGO_US = Number.MIN_SAFE_INTEGER
  * Creates a new leader's record of one follower. Raft paper, Figure 2: "nextIndex: initialized to leader last log index
  * + 1; matchIndex: initialized to 0".
  */
-export const newFollowerProgress = (nextIndex: number, now: number): FollowerProgress => ({
+export const createFollowerProgress = (nextIndex: number, now: number): FollowerProgress => ({
   nextIndex,
   matchIndex: 0,
   state: 'probe',
@@ -94,7 +94,11 @@ export const isStaleRejection = ({ state, matchIndex, nextIndex }: FollowerProgr
  * Records what any reply in the current term proves: the follower is alive, and it still followed this leader when it
  * received the request. The reply echoes that request's heartbeat round and send time.
  */
-export const recordReply = (progress: FollowerProgress, { round, sentUs }: FollowerReply, now: number): void => {
+export const recordFollowerContact = (
+  progress: FollowerProgress,
+  { round, sentUs }: ReplicationReply,
+  now: number,
+): void => {
   progress.heardUs = now
   progress.ackedRound = Math.max(progress.ackedRound, round)
   progress.ackedSentUs = Math.max(progress.ackedSentUs, sentUs)

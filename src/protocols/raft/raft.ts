@@ -225,6 +225,7 @@ const ENTRIES_BEYOND_SEARCH = 1000
 const mayTakeSnapshotInSearch = ({ compactAfter }: Partial<RaftConfig>): boolean =>
   (compactAfter ?? ENTRIES_BEYOND_SEARCH) < ENTRIES_BEYOND_SEARCH
 
+/** A server of a key-value store whose log is replicated by Raft. The top of this file has the rules. */
 export const raft: Protocol<RaftDisk, RaftMemory, RaftMessage, RaftTimer, Partial<RaftConfig>> = {
   name: 'raft',
   revision: 3,
