@@ -17,7 +17,7 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import { afterUs } from '../shared/timer.ts'
-import { describePacket, type Packet, type PacketSegment, packetBytes } from './packet.ts'
+import { describePacket, type Packet, type PacketPayload, packetBytes } from './packet.ts'
 import { MIN_MTU_BYTES } from './tcp.ts'
 
 export const middleboxOptions = defineOptions({
@@ -94,7 +94,7 @@ const expireFlows = (memory: MiddleboxMemory, now: number, out: Out): void => {
   out.setTimer('sweep', afterUs(Math.max(1, Math.round(nextUs - now))))
 }
 
-const sendBack = (memory: MiddleboxMemory, packet: Packet, segment: PacketSegment, out: Out): void => {
+const sendBack = (memory: MiddleboxMemory, packet: Packet, segment: PacketPayload, out: Out): void => {
   const to = nextHop(memory, packet, !packet.up)
   if (to !== null) out.send(to, { ...packet, via: [...packet.via], up: !packet.up, segment })
 }

@@ -3,8 +3,8 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { MessageInfo, MessagePurpose } from '../../kernel/protocol.ts'
 import type { TextEncoding } from './text-encoding.ts'
 
-/** An HTTP request. The body is raw bytes, and only the optional `charset` says how to decode them. */
-export type WebRequest = {
+/** The body is raw bytes, and only the optional `charset` says how to decode them. */
+export type HttpRequest = {
   readonly is: 'request'
   readonly op: RequestId
   readonly method: 'GET' | 'PUT'
@@ -23,8 +23,8 @@ export type WebRequest = {
   readonly newField: boolean
 }
 
-/** An HTTP response (RFC 9110, section 15). */
-export type WebResponse = {
+/** The status codes are those of RFC 9110, section 15. */
+export type HttpResponse = {
   readonly is: 'response'
   readonly op: RequestId
   readonly status: 200 | 400 | 406 | 415
@@ -32,18 +32,19 @@ export type WebResponse = {
   readonly body: readonly number[] | null
   readonly charset: TextEncoding | null
   /**
-   * The encodings that the server supports. Null unless the status is 415, which rejects the request's encoding (RFC
-   * 9110, section 12.5.1).
+   * The encodings that the server accepts in a request, from its option `reads`. Null unless the status is 415, which
+   * rejects the request's encoding (RFC 9110, section 12.5.1).
    */
   readonly reads: readonly TextEncoding[] | null
   /** The simulated size of the body in bytes. A large response may have a size but no `body`. */
   readonly size: number
 }
 
-export type WebMessage = WebRequest | WebResponse
+/** Travels in the `data` segments of packets. To the simulator, only a `Packet` is a message. */
+export type HttpMessage = HttpRequest | HttpResponse
 
-/** A packet's payload, modelled on TCP (RFC 9293) and ICMP (RFC 792, 1191). The tag `k` stands for kind. */
-export type PacketSegment =
+/** A TCP segment (RFC 9293) or an ICMP message (RFC 792, 1191). The tag `k` stands for kind. */
+export type PacketPayload =
   | { readonly k: 'syn'; readonly mss: number }
   | { readonly k: 'syn-ack'; readonly mss: number }
   | {
@@ -56,7 +57,7 @@ export type PacketSegment =
       /** The size of the whole message in bytes. */
       readonly total: number
       /** Every segment holds the whole message, for simplicity, but only `length` counts towards the packet's size. */
-      readonly message: WebMessage
+      readonly message: HttpMessage
     }
   | {
       readonly k: 'ack'
@@ -84,17 +85,18 @@ export type Packet = {
   readonly server: NodeId | null
   /** The packet's direction: true for upstream, from the client towards the server. */
   readonly up: boolean
-  readonly segment: PacketSegment
+  /** The whole payload, even if it is an ICMP message. */
+  readonly segment: PacketPayload
 }
 
 /** The size of the IP and TCP headers without options. */
 export const PACKET_HEADER_BYTES = 40
 
-/** The size on the wire of a packet with this segment, including headers. */
-export const packetBytes = (segment: PacketSegment): number => {
-  switch (segment.k) {
+/** The size on the wire of a packet with this payload, including headers. */
+export const packetBytes = (payload: PacketPayload): number => {
+  switch (payload.k) {
     case 'data':
-      return PACKET_HEADER_BYTES + segment.length
+      return PACKET_HEADER_BYTES + payload.length
     case 'syn':
     case 'syn-ack':
       // The MSS option takes four bytes.
@@ -111,48 +113,48 @@ export const packetBytes = (segment: PacketSegment): number => {
     case 'fin':
       return PACKET_HEADER_BYTES
     default:
-      return assertNever(segment)
+      return assertNever(payload)
   }
 }
 
-const messageLabel = (message: WebMessage): string =>
+const messageLabel = (message: HttpMessage): string =>
   message.is === 'request'
     ? `${message.method} ${message.key}${message.newField ? ' +gift' : ''}`
     : `${message.status}${message.status === 200 ? '' : ` ${message.reason}`}`
 
-const describeSegment = (
-  segment: PacketSegment,
+const describePayload = (
+  payload: PacketPayload,
 ): { readonly label: string; readonly purpose: MessagePurpose; readonly op?: RequestId } => {
-  switch (segment.k) {
+  switch (payload.k) {
     case 'data': {
-      const { message, from: offset, length, total } = segment
+      const { message, from: offset, length, total } = payload
       const part = length === total ? '' : ` ${offset}-${offset + length} of ${total}`
       const purpose = message.is === 'request' ? 'request' : 'reply'
       return { label: `${messageLabel(message)}${part}`, purpose, op: message.op }
     }
     case 'syn':
-      return { label: `SYN mss ${segment.mss}`, purpose: 'control' }
+      return { label: `SYN mss ${payload.mss}`, purpose: 'control' }
     case 'syn-ack':
-      return { label: `SYN-ACK mss ${segment.mss}`, purpose: 'control' }
+      return { label: `SYN-ACK mss ${payload.mss}`, purpose: 'control' }
     case 'ack':
-      return { label: `ack ${segment.next}`, purpose: 'acknowledge' }
+      return { label: `ack ${payload.next}`, purpose: 'acknowledge' }
     case 'echo':
-      return { label: 'ping', purpose: 'request', op: segment.op }
+      return { label: 'ping', purpose: 'request', op: payload.op }
     case 'echo-reply':
-      return { label: 'pong', purpose: 'reply', op: segment.op }
+      return { label: 'pong', purpose: 'reply', op: payload.op }
     case 'too-big':
-      return { label: `too big, mtu ${segment.mtu}`, purpose: 'control' }
+      return { label: `too big, mtu ${payload.mtu}`, purpose: 'control' }
     case 'rst':
     case 'fin':
-      return { label: segment.k.toUpperCase(), purpose: 'control' }
+      return { label: payload.k.toUpperCase(), purpose: 'control' }
     default:
-      return assertNever(segment)
+      return assertNever(payload)
   }
 }
 
 /** A packet's label, purpose and size, for the network and the stage. */
 export const describePacket = ({ segment }: Packet): MessageInfo => ({
-  ...describeSegment(segment),
+  ...describePayload(segment),
   bytes: packetBytes(segment),
   costUs: 0,
 })

@@ -13,7 +13,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import { type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
-import { PACKET_HEADER_BYTES, type Packet, type PacketSegment, type WebMessage } from './packet.ts'
+import { type HttpMessage, PACKET_HEADER_BYTES, type Packet, type PacketPayload } from './packet.ts'
 
 /**
  * The smallest value of the options `mtu` and `linkMtu`. This limit is the simulation's own, and not that of IPv4 or
@@ -21,6 +21,7 @@ import { PACKET_HEADER_BYTES, type Packet, type PacketSegment, type WebMessage }
  */
 export const MIN_MTU_BYTES = 100
 
+/** The options that the web client and the web server share. */
 export const tcpOptions = defineOptions({
   mtu: numberOption({
     integer: true,
@@ -39,7 +40,7 @@ const MAX_RETRANSMISSIONS = 5
 type QueuedMessage = {
   /** The message's size in bytes. */
   readonly total: number
-  readonly message: WebMessage
+  readonly message: HttpMessage
 }
 
 /** An HTTP message that is being sent. */
@@ -92,7 +93,7 @@ type Out = Outbox<Packet, any>
 type Endpoint = Pick<TcpConnection, 'flow' | 'client' | 'via' | 'server' | 'isClientSide'>
 
 /** One end of a new connection. Its MSS and path MTU start from the local link's MTU. */
-export const newTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpConnection => ({
+export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpConnection => ({
   ...endpoint,
   via: [...endpoint.via],
   mss: config.mtu - PACKET_HEADER_BYTES,
@@ -109,7 +110,7 @@ export const newTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpConn
  */
 export const sendSegment = (
   { flow, client, via, server, isClientSide }: Endpoint,
-  segment: PacketSegment,
+  segment: PacketPayload,
   out: Out,
 ): void => {
   const to = isClientSide ? via[0] : (via.at(-1) ?? client)
@@ -152,7 +153,7 @@ const startNext = (connection: TcpConnection, out: Out): void => {
 }
 
 /** Sends a message, or queues it until the earlier ones are acknowledged. */
-export const sendWebMessage = (connection: TcpConnection, message: WebMessage, sizeBytes: number, out: Out): void => {
+export const sendHttpMessage = (connection: TcpConnection, message: HttpMessage, sizeBytes: number, out: Out): void => {
   connection.sendQueue.push({ total: sizeBytes, message })
   startNext(connection, out)
 }
@@ -181,9 +182,9 @@ const receiveAck = (connection: TcpConnection, messageNumber: number, nextOffset
  */
 const receiveData = (
   connection: TcpConnection,
-  segment: Extract<PacketSegment, { k: 'data' }>,
+  segment: Extract<PacketPayload, { k: 'data' }>,
   out: Out,
-): WebMessage | null => {
+): HttpMessage | null => {
   const { m: messageNumber, from: offset, length, total, message } = segment
   // The peer starts a new message only once the previous one is acknowledged.
   if (messageNumber === connection.receiving.m + 1) connection.receiving = startOfMessage(messageNumber)
@@ -211,7 +212,7 @@ const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void =
  * Handles a data segment, an acknowledgement or an ICMP "packet too big". Returns the HTTP message that the segment
  * completes, if any.
  */
-export const receiveSegment = (connection: TcpConnection, segment: PacketSegment, out: Out): WebMessage | null => {
+export const receiveSegment = (connection: TcpConnection, segment: PacketPayload, out: Out): HttpMessage | null => {
   if (segment.k === 'data') return receiveData(connection, segment, out)
   if (segment.k === 'ack') receiveAck(connection, segment.m, segment.next, out)
   else if (segment.k === 'too-big') receiveTooBig(connection, segment.mtu, out)

@@ -20,16 +20,16 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
-import { describePacket, type Packet, type WebRequest, type WebResponse } from './packet.ts'
+import { describePacket, type HttpRequest, type HttpResponse, type Packet } from './packet.ts'
 import {
+  createTcpConnection,
   handleRetransmitTimeout,
   maxPayloadBytes,
-  newTcpConnection,
   receiveSegment,
   removeConnection,
+  sendHttpMessage,
   sendSegment,
   sendSyn,
-  sendWebMessage,
   type TcpConnection,
   tcpOptions,
 } from './tcp.ts'
@@ -103,7 +103,7 @@ const completeRequest = ({ memory }: WebClientState, op: string, result: Complet
 const acceptedEncodings = ({ charset, negotiates }: WebClientConfig): readonly TextEncoding[] =>
   negotiates ? [charset, ...TEXT_ENCODINGS.filter(encoding => encoding !== charset)] : [charset]
 
-const requestFor = ({ memory }: WebClientState, { request, charset }: PendingRequest): WebRequest => {
+const requestFor = ({ memory }: WebClientState, { request, charset }: PendingRequest): HttpRequest => {
   const { config } = memory
   const { id: op, kind, key, input } = request
   const isRead = kind === 'get' || kind === 'read'
@@ -123,7 +123,7 @@ const sendRequest = (state: WebClientState, connection: PooledConnection, pendin
   const request = requestFor(state, pending)
   connection.op = request.op
   connection.uses += 1
-  sendWebMessage(connection, request, REQUEST_HEADER_BYTES + (request.body?.length ?? 0), out)
+  sendHttpMessage(connection, request, REQUEST_HEADER_BYTES + (request.body?.length ?? 0), out)
 }
 
 const openConnection = (state: WebClientState, op: RequestId, out: Out): void => {
@@ -132,7 +132,7 @@ const openConnection = (state: WebClientState, op: RequestId, out: Out): void =>
   disk.flows += 1
   out.sync()
   const flow = `${self}:${disk.flows}`
-  const end = newTcpConnection({ flow, client: self, via: config.via, server: null, isClientSide: true }, config)
+  const end = createTcpConnection({ flow, client: self, via: config.via, server: null, isClientSide: true }, config)
   memory.connections[flow] = { ...end, phase: 'opening', op, uses: 0, idleSinceUs: 0 }
   sendSyn(end, config, out)
 }
@@ -178,7 +178,7 @@ const handleRequest = (state: WebClientState, { id, kind, key, input }: ClientRe
 const handleUnsupportedEncoding = (
   state: WebClientState,
   connection: PooledConnection,
-  { op, reads: serverEncodings, reason }: WebResponse,
+  { op, reads: serverEncodings, reason }: HttpResponse,
   out: Out,
 ): void => {
   const { memory } = state
@@ -200,7 +200,7 @@ const handleUnsupportedEncoding = (
 const handleResponse = (
   state: WebClientState,
   connection: PooledConnection,
-  response: WebResponse,
+  response: HttpResponse,
   now: number,
   out: Out,
 ): void => {

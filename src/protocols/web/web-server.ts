@@ -19,15 +19,15 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
 import { timerSuffix } from '../shared/timer.ts'
-import { describePacket, PACKET_HEADER_BYTES, type Packet, type WebRequest, type WebResponse } from './packet.ts'
+import { describePacket, type HttpRequest, type HttpResponse, PACKET_HEADER_BYTES, type Packet } from './packet.ts'
 import {
+  createTcpConnection,
   handleRetransmitTimeout,
   maxPayloadBytes,
-  newTcpConnection,
   receiveSegment,
   removeConnection,
+  sendHttpMessage,
   sendSegment,
-  sendWebMessage,
   type TcpConnection,
   tcpOptions,
 } from './tcp.ts'
@@ -90,7 +90,7 @@ type Out = Outbox<Packet, WebServerTimer>
 
 const RESPONSE_HEADER_BYTES = 200
 
-const okResponse = (op: RequestId): WebResponse => ({
+const okResponse = (op: RequestId): HttpResponse => ({
   is: 'response',
   op,
   status: 200,
@@ -101,13 +101,13 @@ const okResponse = (op: RequestId): WebResponse => ({
   size: 0,
 })
 
-const errorResponse = (op: RequestId, status: 400 | 406 | 415, reason: string): WebResponse => ({
+const errorResponse = (op: RequestId, status: 400 | 406 | 415, reason: string): HttpResponse => ({
   ...okResponse(op),
   status,
   reason,
 })
 
-const put = ({ disk, memory }: WebServerState, request: WebRequest, out: Out): WebResponse => {
+const put = ({ disk, memory }: WebServerState, request: HttpRequest, out: Out): HttpResponse => {
   const { config } = memory
   const { reads: supportedEncodings } = config
   const { op, key, body, charset, newField: wantsGiftWrapping } = request
@@ -131,7 +131,7 @@ const put = ({ disk, memory }: WebServerState, request: WebRequest, out: Out): W
  *
  * The key `report` lets a lab send large packets: its response has `largeBytes` bytes and no content.
  */
-const get = ({ disk, memory }: WebServerState, { op, key, accepts }: WebRequest): WebResponse => {
+const get = ({ disk, memory }: WebServerState, { op, key, accepts }: HttpRequest): HttpResponse => {
   const { config } = memory
   const { reads: supportedEncodings } = config
   if (key === 'report') return { ...okResponse(op), size: config.largeBytes }
@@ -146,11 +146,11 @@ const get = ({ disk, memory }: WebServerState, { op, key, accepts }: WebRequest)
   return { ...okResponse(op), body, charset: config.declares || accepts !== null ? encoding : null, size: body.length }
 }
 
-const handleRequest = (state: WebServerState, end: TcpConnection, request: WebRequest, out: Out): void => {
+const handleRequest = (state: WebServerState, end: TcpConnection, request: HttpRequest, out: Out): void => {
   const { memory } = state
   const response = request.method === 'PUT' ? put(state, request, out) : get(state, request)
   if (response.status !== 200) memory.refused += 1
-  sendWebMessage(end, response, RESPONSE_HEADER_BYTES + response.size, out)
+  sendHttpMessage(end, response, RESPONSE_HEADER_BYTES + response.size, out)
 }
 
 /**
@@ -162,7 +162,7 @@ const connectionFor = ({ memory }: WebServerState, packet: Packet, out: Out): Tc
   const { flow, client, via, segment } = packet
   const known = memory.connections[flow]
   if (known !== undefined) return known
-  const end = newTcpConnection({ flow, client, via, server: memory.self, isClientSide: false }, memory.config)
+  const end = createTcpConnection({ flow, client, via, server: memory.self, isClientSide: false }, memory.config)
   if (segment.k === 'syn') {
     memory.connections[flow] = end
     return end
