@@ -6,8 +6,8 @@ import type { Json } from '../kernel/json.ts'
 import type { AnyProtocol } from '../kernel/protocol.ts'
 
 /**
- * One option of a protocol, or one property of a link. An option that holds a duration has the unit in its name, as in
- * `heartbeatMs`. A protocol measures durations on its node's own clock.
+ * Declares one option of a protocol, or one property of a link. An option that holds a duration has the unit in its
+ * name, as in `heartbeatMs`. A protocol measures durations on its node's own clock.
  */
 export interface ProtocolOption<Value extends Json> {
   readonly default: Value
@@ -199,6 +199,7 @@ export const nodeMappingOption = (spec: { readonly doc: string }): ProtocolOptio
   nodeIn: text => text.split('=')[1] ?? '',
 })
 
+/** A protocol and the declarations of the options that a lab may set for it. */
 export interface ProtocolWithOptions {
   readonly protocol: AnyProtocol
   readonly options: AnyProtocolOptions

@@ -67,18 +67,13 @@ const entry = (
 ): RegisteredProtocol => ({ protocol, kind, summary, options })
 
 /** Throws unless each key is its protocol's `name`, so no two protocols can share a name. */
-export const indexByName = (table: {
-  readonly [name: string]: RegisteredProtocol
-}): ReadonlyMap<string, RegisteredProtocol> => {
-  const entries = Object.entries(table)
-  for (const [key, { protocol }] of entries)
+export const validateProtocolNames = (protocols: ReadonlyMap<string, RegisteredProtocol>): void => {
+  for (const [key, { protocol }] of protocols)
     if (protocol.name !== key)
       throw new Error(`src/protocols/registry.ts lists a protocol named "${protocol.name}" as "${key}"; rename one`)
-  return new Map(entries)
 }
 
-/** Every protocol, by the name that a lab gives after `protocol:`. */
-export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByName({
+const PROTOCOLS = {
   client: entry(client, 'client', 'Asks a store and waits, retries, gives up.', clientOptions),
   server: entry(singleServer, 'server', 'One server with one copy.', singleServerOptions),
   service: entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),
@@ -202,4 +197,8 @@ export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = indexByN
   ),
   raft: entry(raft, 'server', 'A replicated log by an elected leader.', raftOptions),
   'relayed-raft': entry(withRelay(raft), 'server', 'Raft on an overlay that goes around broken links.', raftOptions),
-})
+}
+
+/** Every protocol, by the name that a lab gives after `protocol:`. */
+export const protocolsByName: ReadonlyMap<string, RegisteredProtocol> = new Map(Object.entries(PROTOCOLS))
+validateProtocolNames(protocolsByName)

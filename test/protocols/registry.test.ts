@@ -14,7 +14,7 @@ import {
   textListOption,
   textOption,
 } from '../../src/protocols/options.ts'
-import { indexByName, protocolsByName } from '../../src/protocols/registry.ts'
+import { protocolsByName, validateProtocolNames } from '../../src/protocols/registry.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 
 /** The fields that JSON cannot hold, each as `PATH: WHAT IT IS`. */
@@ -70,7 +70,7 @@ test.each(listLabs(bundledCourse).map(({ name }) => name))('the states in the la
 
 test('a second protocol with the same name is refused', () => {
   const copy = { ...protocolsByName.get('raft')!, summary: 'A copy that kept its name.' }
-  expect(() => indexByName({ ...Object.fromEntries(protocolsByName), copy })).toThrow(
+  expect(() => validateProtocolNames(new Map(protocolsByName).set('copy', copy))).toThrow(
     'a protocol named "raft" as "copy"; rename one',
   )
 })

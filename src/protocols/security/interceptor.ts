@@ -37,7 +37,7 @@ import {
   type SecureReplyMessage,
   type SecureRequest,
   type SecureRequestMessage,
-  unwrapRequest,
+  withoutSignature,
 } from './messages.ts'
 
 export const interceptorOptions = defineOptions({
@@ -163,7 +163,7 @@ const receiveRequest = (memory: Memory, client: NodeId, message: SecureRequestMe
     return
   }
   const request = nextAmount === null ? contents.request : withInput(contents.request, nextAmount)
-  const { as, input } = unwrapRequest(contents.request)
+  const { as, input } = withoutSignature(contents.request)
   out.note(nextAmount === null ? 'reads' : 'changes', { from: as, input, to: nextAmount })
   if (isEncrypted(body)) {
     interception.encryptReplyFor = contents.replyTo
@@ -291,7 +291,7 @@ const describeLastRequest = ({ lastRequest }: Memory): string => {
   if (lastRequest === null) return 'nothing yet'
   if (lastRequest.contents === null) return 'a box'
   const { request } = lastRequest.contents
-  const { kind, key, input } = unwrapRequest(request)
+  const { kind, key, input } = withoutSignature(request)
   const text = input === null ? `${kind} ${key}` : `${key}=${JSON.stringify(input)}`
   return isSigned(request) ? `${text} signed` : text
 }

@@ -16,8 +16,8 @@ import type { IdentityProof } from '../shared/service-identity.ts'
  * records. Only the numbering stops replays, so a request without a connection can be replayed, like TLS early data
  * (section 8).
  *
- * `conn` ties a request to its handshake and reply. It is the operation's id, and is not secret. A connection's id is
- * called `session`.
+ * `conn` is the operation's id, which ties a request to its handshake and reply, and is not secret. A connection's id
+ * is `session`. Both fields keep their names because users' traces show them.
  */
 export type SecureMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
@@ -30,6 +30,7 @@ export type SecureMessage =
 export type HelloMessage = Extract<SecureMessage, { t: 'hello' }>
 /** The reply to a hello, with the server's signed proof of its identity. */
 export type CertificateMessage = Extract<SecureMessage, { t: 'certificate' }>
+/** The `ask` message. It holds a `RequestBody`, plain or encrypted, which holds a `SecureRequest`. */
 export type SecureRequestMessage = Extract<SecureMessage, { t: 'ask' }>
 /**
  * The service's reply to a request. If the request was encrypted, the reply is signed and encrypted. A refusal is sent
@@ -43,7 +44,10 @@ export type SecureReplyMessage = Extract<SecureMessage, { t: 'reply' }>
  */
 export type AccessToken = { readonly user: string; readonly to: string; readonly untilUs: number }
 
-/** A client's operation, with the fields that a server needs to authorise it and to detect a replay. */
+/**
+ * A client's operation, with the fields that a server needs to authorise it and to detect a replay. It is not protected
+ * in itself: the client may sign it, and may encrypt the `RequestBody` around it.
+ */
 export type SecureRequest = {
   readonly op: RequestId
   readonly kind: OperationKind
@@ -61,7 +65,7 @@ export type SecureRequest = {
   readonly token?: Signed<AccessToken>
 }
 
-/** The plaintext of a request message, before any encryption. */
+/** The body of a `SecureRequestMessage`, before any encryption. */
 export type RequestBody = {
   readonly request: SecureRequest | Signed<SecureRequest>
   /** The node for which the reply to an encrypted request is encrypted. A sender names itself here. */
@@ -75,6 +79,7 @@ export type RequestBody = {
   readonly record: number
 }
 
+/** The server's answer to a `SecureRequest`, before any signing or encryption. A `SecureReplyMessage` carries it. */
 export type SecureResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail'; readonly reason: string }
@@ -93,8 +98,8 @@ export const isEncrypted = <B extends object>(body: B): body is Extract<B, { rea
 export const isSigned = (request: SecureRequest | Signed<SecureRequest>): request is Signed<SecureRequest> =>
   'tag' in request
 
-/** The request without its signature, if it has one. The signature is not verified. */
-export const unwrapRequest = (request: SecureRequest | Signed<SecureRequest>): SecureRequest =>
+/** Strips a request's signature, if it has one, without verifying it. */
+export const withoutSignature = (request: SecureRequest | Signed<SecureRequest>): SecureRequest =>
   isSigned(request) ? request.payload : request
 
 const describeRequest = ({ conn, body }: SecureRequestMessage): MessageInfo => {
@@ -102,7 +107,7 @@ const describeRequest = ({ conn, body }: SecureRequestMessage): MessageInfo => {
     const readers = `for ${body.readers.join(', ')}`
     return messageInfo(`box ${readers}`, 'request', body.box.length / 2, conn, readers)
   }
-  const request = unwrapRequest(body.request)
+  const request = withoutSignature(body.request)
   const [signedSuffix, signatureBytes] = isSigned(body.request) ? [', signed', 64] : ['', 0]
   const bytes = 40 + signatureBytes + jsonBytes(request.input)
   const word = request.input === null ? undefined : `${request.kind} ${String(request.input)}`

@@ -52,7 +52,7 @@ import {
   type SecureRequest,
   type SecureRequestMessage,
   type SecureResult,
-  unwrapRequest,
+  withoutSignature,
 } from './messages.ts'
 
 export const secureServerOptions = defineOptions({
@@ -191,7 +191,7 @@ const hasValidToken = (memory: Memory, { key, token }: SecureRequest, now: numbe
 /** Checks a request's signature, freshness and authorisation. Returns why it is refused, or null if it passes. */
 const refusalOf = ({ disk, memory }: Server, { request }: RequestBody, now: number, out: Out): Refusal | null => {
   const { signatures, freshness, windowMs, policy, tokensFrom } = memory.config
-  const payload = unwrapRequest(request)
+  const payload = withoutSignature(request)
   const { as, kind, stampUs, nonce } = payload
   const badSignature = signatures ? signatureError(memory, request, out) : null
   if (badSignature !== null) return { kind: 'forged', reason: badSignature }
@@ -238,7 +238,7 @@ const receiveRequest = (state: Server, from: NodeId, message: SecureRequestMessa
     out.send(from, { t: 'reply', conn, body: { op: conn, result: refuse(memory, from, contents, out) } })
     return
   }
-  const request = unwrapRequest(contents.request)
+  const request = withoutSignature(contents.request)
   expireNonces(state, now)
   const refusal = refusalOf(state, contents, now, out)
   // Only an accepted request uses up its nonce. Otherwise a forgery could get a real request refused as a replay.

@@ -15,7 +15,10 @@ import {
   tryPassBreaker,
 } from '../shared/retry-policy.ts'
 
-/** Only `circuit` is used. The rest of each `RetryState` stays because scripts can name any field of a node's state. */
+/**
+ * Each dependency's circuit breaker is the `circuit` of a `RetryState`. The other fields are unused, but the shape must
+ * stay, because a lab's `corrupt` and `flip` faults name parts of a node's state by their paths.
+ */
 export type BreakersByDependency = { [dependency: string]: RetryState }
 type Service = {
   readonly config: RetryPolicy & { readonly extras: readonly NodeId[] }
@@ -26,7 +29,7 @@ type Service = {
  * Asks a dependency's circuit breaker to let a call through. If this returns true, the call must be sent, because the
  * breaker may have turned half-open and be waiting for this call as its probe.
  */
-export const tryPassDependencyBreaker = (
+export const tryAcquireDependencyPermit = (
   { config, dependencyBreakers }: Service,
   dependency: NodeId,
   now: number,
@@ -55,9 +58,11 @@ export const recordDependencyOutcome = (
   if (previousState === 'open') return
   if (outcome === 'replied') retry.circuit = { is: 'closed', failures: 0 }
   else if (outcome === 'timed-out' || previousState === 'half-open') countBreakerFailure({ config, retry }, now)
+  // The field `extra` is named after the option `extras`, and keeps that name for users' traces.
   if (retry.circuit.is !== previousState) out.note(`circuit ${retry.circuit.is}`, { extra: dependency })
 }
 
+/** The facts on a service's card that show the state of each dependency's circuit breaker, if it has breakers. */
 export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service): readonly Fact[] => {
   const { extras: dependencies, breakerFailures } = config
   if (breakerFailures === 0) return []
@@ -67,8 +72,8 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
   }))
 }
 
-/** `{extra}` is the dependency. The field is named after the option `extras`, and keeps that name for users' traces. */
-export const breakerNoteSentences = {
+/** The story's sentences for the notes that a breaker adds to the trace. `{extra}` is the dependency. */
+export const dependencyBreakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
   'circuit closed': '{node} asks {extra} as usual again',
 }

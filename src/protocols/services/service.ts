@@ -56,7 +56,11 @@ import {
   processingTimeRange,
   takeNextJob,
 } from '../shared/work-queue.ts'
-import { breakerNoteSentences, recordDependencyOutcome, tryPassDependencyBreaker } from './dependency-breakers.ts'
+import {
+  dependencyBreakerNoteSentences,
+  recordDependencyOutcome,
+  tryAcquireDependencyPermit,
+} from './dependency-breakers.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 import { cachedResult, rememberRead, serveFallback } from './read-cache.ts'
 import { type ServiceConfig, serviceOptions } from './service-options.ts'
@@ -122,7 +126,7 @@ const callDependencies = (
   const { op, kind, key, input, session } = progress.job.call
   if (extras.length === 0 || !isRead({ kind })) return
   const called = extras.filter(
-    dependency => hasBulkheadRoom(memory, dependency) && tryPassDependencyBreaker(memory, dependency, now),
+    dependency => hasBulkheadRoom(memory, dependency) && tryAcquireDependencyPermit(memory, dependency, now),
   )
   const skipped = extras.filter(dependency => !called.includes(dependency))
   progress.pendingDependencies = called
@@ -397,8 +401,8 @@ const on = (
 }
 
 /**
- * A gateway or service that passes its callers' requests on to backends, with a pool of workers, timeouts and retries.
- * The top of this file has the details.
+ * The protocol `service`: a gateway or other middle tier that passes its callers' requests on to backends, with a pool
+ * of workers, timeouts and retries. The top of this file has the details.
  */
 export const middleTierService: Protocol<
   ServiceDisk,
@@ -433,7 +437,7 @@ export const middleTierService: Protocol<
   describe: describeServiceMessage,
   noteSentences: {
     ...retryNoteSentences,
-    ...breakerNoteSentences,
+    ...dependencyBreakerNoteSentences,
     'leaves out': '{node} leaves out the part of {missing}',
   },
 }

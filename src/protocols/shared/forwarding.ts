@@ -74,7 +74,7 @@ export const relayReply = ({ self, forwarded }: Server, from: NodeId, reply: Cal
 }
 
 /**
- * Removes and returns the queued calls that still wait for a leader, so that this server can execute them when it
+ * Removes and returns the queued calls that still wait for a leader, so that this server can handle them when it
  * becomes the leader itself.
  */
 export const takeUnsentCalls = (server: Server): readonly ForwardedCall[] => {

@@ -25,7 +25,10 @@ export type StoredValue = {
   readonly index: number
 }
 
-/** The latest responses to one client, which may have several operations in flight. */
+/**
+ * The latest responses to one client, so that a retry is answered without being applied twice. A client may have
+ * several operations in flight. A command's `session` is the `IdempotencyKey` that finds its response here.
+ */
 export type ClientSession = {
   /** The highest `seq` whose response has been evicted to make room, or 0 if none has. */
   through: number
@@ -72,10 +75,14 @@ const storedAt = (machine: Pick<KvMachineState, 'values'>, key: string): StoredV
 const sessionOf = (machine: KvMachineState, client: NodeId): ClientSession | undefined =>
   Object.hasOwn(machine.sessions, client) ? machine.sessions[client] : undefined
 
+/** The value of a key, or null if it has never been written. */
 export const readValue = (machine: Pick<KvMachineState, 'values'>, key: string): Json =>
   storedAt(machine, key)?.value ?? null
 
-/** Looks up a command's output in the session table. Returns undefined if the command is new or has no key. */
+/**
+ * Returns `repeated` with the cached output, `expired` if that may have been evicted, or undefined if the command is
+ * new or has no idempotency key.
+ */
 export const findCachedResult = (
   machine: KvMachineState,
   idempotencyKey: IdempotencyKey | null,
@@ -179,7 +186,7 @@ export const executeCommand = (
   }
 }
 
-/** Executes a command, unless its idempotency key is `repeated` or `expired`. Without a key, it always runs. */
+/** Executes a command, unless its idempotency key is `repeated` or `expired`. Without one, it always runs. */
 export const executeAtMostOnce = (
   machine: KvMachineState,
   command: KvCommand,

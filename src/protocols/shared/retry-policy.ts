@@ -98,7 +98,7 @@ export type InFlightAttempt = {
 }
 
 /**
- * `timeout:` fires when an attempt times out, and `pause:` when the backoff before the next one ends. The suffix
+ * `timeout:` fires when an attempt times out, and `pause:` when the backoff before the next one ends. The subject
  * identifies the request.
  */
 export type RetryTimer = `timeout:${string}` | `pause:${string}`
@@ -156,6 +156,7 @@ export const countBreakerFailure = ({ config, retry }: Caller, now: number): voi
       : { is: 'closed', failures }
 }
 
+/** Counts a timeout as a failure for the circuit breaker, and backs off an adaptive timeout. */
 export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAttempt, now: number): void => {
   countBreakerFailure(caller, now)
   if (caller.config.timeout === 'adaptive') doubleTimeout(caller.retry.rtt, timeoutUs)

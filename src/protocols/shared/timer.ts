@@ -7,5 +7,8 @@ export const afterUs = (us: number): TimerRange => ({ minUs: us, maxUs: us })
 /** A timer delay of exactly `ms` milliseconds on the node's own clock, as a range with equal bounds. */
 export const afterMs = (ms: number): TimerRange => afterUs(msToUs(ms))
 
-/** The part of a timer's name after the first colon (`alice#3` for `timeout:alice#3`), or all of it if it has none. */
+/**
+ * Which request, key or peer a timer named `kind:subject` is for: `alice#3` for `timeout:alice#3`. A name without a
+ * colon is returned whole.
+ */
 export const timerSuffix = (timer: string): string => timer.slice(timer.indexOf(':') + 1)

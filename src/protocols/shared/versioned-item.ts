@@ -40,15 +40,15 @@ export type VersionedItem = { readonly versions: readonly ItemVersion[]; readonl
  */
 export type ConflictRule = 'lww' | 'siblings' | 'union'
 
-/** Orders versions from oldest to newest: by timestamp, then by the dot's node, then by its counter. */
-export const compareVersions = (a: ItemVersion, b: ItemVersion): number => {
+/** Orders versions from oldest to newest. The dot's node and then its counter break ties. */
+export const compareVersionsByTimestamp = (a: ItemVersion, b: ItemVersion): number => {
   if (a.atUs !== b.atUs) return a.atUs - b.atUs
   if (a.dot.node !== b.dot.node) return a.dot.node < b.dot.node ? -1 : 1
   return a.dot.n - b.dot.n
 }
 
 const newest = (versions: readonly ItemVersion[]): readonly ItemVersion[] => {
-  const last = [...versions].sort(compareVersions).at(-1)
+  const last = [...versions].sort(compareVersionsByTimestamp).at(-1)
   return last === undefined ? [] : [last]
 }
 
@@ -72,7 +72,10 @@ export const mergeVersionedItems = (
   if (rule === 'lww') return { versions: newest([...a.versions, ...b.versions]), context: emptyCausalContext }
   const fromA = survivors(a, b)
   const added = survivors(b, a).filter(version => !fromA.some(({ dot }) => isSameDot(dot, version.dot)))
-  return { versions: [...fromA, ...added].sort(compareVersions), context: mergeContexts(a.context, b.context) }
+  return {
+    versions: [...fromA, ...added].sort(compareVersionsByTimestamp),
+    context: mergeContexts(a.context, b.context),
+  }
 }
 
 /**
