@@ -26,12 +26,12 @@ import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import {
-  type CommitDiskSync,
-  commitAwaitSyncOption,
+  markDiskChanged,
   noteDecisionAfterSync,
-  releaseAnnouncements,
-  requestSync,
+  onDiskSynced,
   sendAfterSync,
+  type TwoPhaseCommitSyncState,
+  twoPhaseCommitAwaitSyncOption,
 } from './durability.ts'
 import { describeTwoPhaseCommitMessage, type TwoPhaseCommitMessage } from './messages.ts'
 
@@ -47,7 +47,7 @@ export const commitCoordinatorOptions = defineOptions({
     default: 500,
     doc: 'How often a decision is repeated to participants that have not confirmed it.',
   }),
-  awaitSync: commitAwaitSyncOption,
+  awaitSync: twoPhaseCommitAwaitSyncOption,
 })
 
 type CoordinatorConfig = ConfigOf<typeof commitCoordinatorOptions>
@@ -57,17 +57,20 @@ type Decision = { readonly commits: boolean; unacknowledged: NodeId[] }
 /** A transaction whose votes are still being collected. `from` is its client. */
 type UndecidedTransaction = { readonly from: NodeId; readonly call: Call; yesVoters: NodeId[] }
 
-/** A transaction is identified by `op`, the id of its client's operation. */
-export type CommitCoordinatorDisk = { decisions: { [op: string]: Decision } }
-export type CommitCoordinatorMemory = {
+/**
+ * Every decision that the coordinator has made, by `op`, the id of the client's operation. None is ever removed. A
+ * transaction that is neither here nor in `undecided` is presumed to have aborted.
+ */
+export type TwoPhaseCommitCoordinatorDisk = { decisions: { [op: string]: Decision } }
+export type TwoPhaseCommitCoordinatorMemory = {
   readonly self: NodeId
   config: CoordinatorConfig
   undecided: { [op: string]: UndecidedTransaction }
-  readonly diskSync: CommitDiskSync
+  readonly diskSync: TwoPhaseCommitSyncState
 }
 /** `votes:<op>` aborts a transaction whose votes are overdue, and `repeat:<op>` resends its decision. */
 type CoordinatorTimer = `votes:${string}` | `repeat:${string}`
-type CoordinatorState = ProtocolState<CommitCoordinatorDisk, CommitCoordinatorMemory>
+type CoordinatorState = ProtocolState<TwoPhaseCommitCoordinatorDisk, TwoPhaseCommitCoordinatorMemory>
 type Out = Outbox<TwoPhaseCommitMessage, CoordinatorTimer>
 
 /**
@@ -103,7 +106,7 @@ const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: O
   delete memory.undecided[op]
   out.cancelTimer(`votes:${op}`)
   disk.decisions[op] = { commits, unacknowledged: [...memory.config.participants] }
-  requestSync(memory, out)
+  markDiskChanged(memory, out)
   noteDecisionAfterSync(memory, op, commits, out)
   sendDecision(state, op, out)
   replyToClient(state, transaction.from, transaction.call, commits, out)
@@ -131,7 +134,7 @@ const receiveAck = ({ disk, memory }: CoordinatorState, from: NodeId, op: Reques
   if (decision === undefined) return
   decision.unacknowledged = decision.unacknowledged.filter(participant => participant !== from)
   if (decision.unacknowledged.length === 0) out.cancelTimer(`repeat:${op}`)
-  requestSync(memory, out)
+  markDiskChanged(memory, out)
 }
 
 /**
@@ -145,7 +148,7 @@ const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: Re
   if (memory.undecided[op] !== undefined) return
   if (disk.decisions[op] === undefined) {
     disk.decisions[op] = { commits: false, unacknowledged: [] }
-    requestSync(memory, out)
+    markDiskChanged(memory, out)
   }
   sendAfterSync(memory, from, { t: 'outcome', op, commits: disk.decisions[op].commits }, out)
 }
@@ -182,7 +185,7 @@ const on = (
       state.memory.config = commitCoordinatorOptions.withDefaults(event.config)
       break
     case 'synced':
-      releaseAnnouncements(state.memory, out)
+      onDiskSynced(state.memory, out)
       break
     default:
       assertNever(event)
@@ -203,8 +206,8 @@ const view = ({ disk, memory }: CoordinatorState): NodeView => {
 
 /** The coordinator of two-phase commit, with presumed abort. */
 export const commitCoordinator: Protocol<
-  CommitCoordinatorDisk,
-  CommitCoordinatorMemory,
+  TwoPhaseCommitCoordinatorDisk,
+  TwoPhaseCommitCoordinatorMemory,
   TwoPhaseCommitMessage,
   CoordinatorTimer,
   Partial<CoordinatorConfig>

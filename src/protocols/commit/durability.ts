@@ -8,20 +8,26 @@ import { type DiskSyncState, handleSyncCompleted, sendWhenDurable } from '../sha
 import { replyToCall } from '../shared/reply-to-call.ts'
 import type { TwoPhaseCommitMessage } from './messages.ts'
 
-export const commitAwaitSyncOption = booleanOption({
+/**
+ * Differs from the shared `awaitSyncOption` when it is off: the node still syncs every change, and only does not wait
+ * for the sync.
+ */
+export const twoPhaseCommitAwaitSyncOption = booleanOption({
   default: false,
   doc: 'Send a vote, a decision or an acknowledgement only after the disk has synced. On a node with `syncMs` the default is true.',
 })
 
 /** The trace's `decided` note waits for the sync like a message, because a crash before then undoes the decision. */
 type DecisionNote = { readonly t: 'decided'; readonly op: RequestId; readonly commits: boolean }
+/** Anything that reveals a promise or a decision, and so may have to wait for the disk. */
 type Announcement = TwoPhaseCommitMessage | DecisionNote
 
-export type CommitDiskSync = DiskSyncState<Announcement, null>
+/** The announcements that a node holds until its disk has synced. The node has no log, so the log position is null. */
+export type TwoPhaseCommitSyncState = DiskSyncState<Announcement, null>
 type Memory = {
   readonly self: NodeId
   readonly config: { readonly awaitSync: boolean }
-  readonly diskSync: CommitDiskSync
+  readonly diskSync: TwoPhaseCommitSyncState
 }
 type Out = Outbox<TwoPhaseCommitMessage, never>
 
@@ -33,17 +39,25 @@ const announcerOf = ({ self }: Memory, out: Out) => ({
   },
 })
 
-/** Call this for every change to the disk, before announcing it. Without `awaitSync`, nothing waits for the sync. */
-export const requestSync = ({ config, diskSync }: Memory, out: Out): void => {
+/**
+ * Call this for every change to the disk, before announcing it. With `awaitSync`, `syncIfDirty` starts the sync at the
+ * end of the event. Without it, a sync starts at once, and nothing waits for it.
+ */
+export const markDiskChanged = ({ config, diskSync }: Memory, out: Out): void => {
   if (config.awaitSync) diskSync.dirty = true
   else out.sync()
 }
 
+/**
+ * Like `sendWhenDurable`, but an `answer` goes through `replyToCall`. Sends at once if `awaitSync` is off or the disk
+ * has no unsynced changes.
+ */
 export const sendAfterSync = (memory: Memory, to: NodeId, message: TwoPhaseCommitMessage, out: Out): void =>
   sendWhenDurable<Announcement>(memory, announcerOf(memory, out), to, message)
 
+/** Adds the `decided` note to the trace, after the same wait as `sendAfterSync`. No message is sent. */
 export const noteDecisionAfterSync = (memory: Memory, op: RequestId, commits: boolean, out: Out): void =>
   sendWhenDurable<Announcement>(memory, announcerOf(memory, out), memory.self, { t: 'decided', op, commits })
 
-export const releaseAnnouncements = (memory: Memory, out: Out): void =>
-  handleSyncCompleted(memory, announcerOf(memory, out))
+/** Handles the `synced` event: sends the messages, and adds the notes, that were waiting for that sync. */
+export const onDiskSynced = (memory: Memory, out: Out): void => handleSyncCompleted(memory, announcerOf(memory, out))

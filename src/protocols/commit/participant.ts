@@ -18,18 +18,18 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
-  type CommitDiskSync,
-  commitAwaitSyncOption,
+  markDiskChanged,
   noteDecisionAfterSync,
-  releaseAnnouncements,
-  requestSync,
+  onDiskSynced,
   sendAfterSync,
+  type TwoPhaseCommitSyncState,
+  twoPhaseCommitAwaitSyncOption,
 } from './durability.ts'
 import {
   describeTwoPhaseCommitMessage,
   type PreparedTransaction,
-  type TransactionOperation,
   type TwoPhaseCommitMessage,
+  type TwoPhaseCommitWork,
 } from './messages.ts'
 
 export const commitParticipantOptions = defineOptions({
@@ -39,7 +39,7 @@ export const commitParticipantOptions = defineOptions({
     default: 1000,
     doc: 'How often the participant asks for the decision after it has promised to commit.',
   }),
-  awaitSync: commitAwaitSyncOption,
+  awaitSync: twoPhaseCommitAwaitSyncOption,
 })
 
 type ParticipantConfig = ConfigOf<typeof commitParticipantOptions>
@@ -49,33 +49,33 @@ type ParticipantConfig = ConfigOf<typeof commitParticipantOptions>
  * whose decision it has not yet learnt. Each of them locks its key. `committed` holds the transactions that it has
  * carried out, so that a duplicate `prepare` message cannot make it carry one out twice.
  */
-export type CommitParticipantDisk = UnreplicatedStore & {
+export type TwoPhaseCommitParticipantDisk = UnreplicatedStore & {
   prepared: { [op: string]: PreparedTransaction }
   committed: { [op: string]: true }
 }
 type PendingRead = { readonly from: NodeId; readonly call: Call }
-export type CommitParticipantMemory = {
+export type TwoPhaseCommitParticipantMemory = {
   readonly self: NodeId
   config: ParticipantConfig
   blockedReads: PendingRead[]
-  readonly diskSync: CommitDiskSync
+  readonly diskSync: TwoPhaseCommitSyncState
 }
 /** `ask:<op>` asks the coordinator for the decision on a prepared transaction. */
 type ParticipantTimer = `ask:${string}`
-type ParticipantState = ProtocolState<CommitParticipantDisk, CommitParticipantMemory>
+type ParticipantState = ProtocolState<TwoPhaseCommitParticipantDisk, TwoPhaseCommitParticipantMemory>
 type Out = Outbox<TwoPhaseCommitMessage, ParticipantTimer>
 
 const isLocked = ({ disk }: ParticipantState, key: string): boolean =>
   Object.values(disk.prepared).some(({ work }) => work.key === key)
 
-const prepare = (state: ParticipantState, coordinator: NodeId, work: TransactionOperation, out: Out): void => {
+const prepare = (state: ParticipantState, coordinator: NodeId, work: TwoPhaseCommitWork, out: Out): void => {
   const { disk, memory } = state
   const { op, key } = work
   const hasPromised = disk.prepared[op] !== undefined || disk.committed[op] !== undefined
   const yes = hasPromised || (!memory.config.refuses && !isLocked(state, key))
   if (yes && !hasPromised) {
     disk.prepared[op] = { work, coordinator }
-    requestSync(memory, out)
+    markDiskChanged(memory, out)
     out.note('promises', { op })
     out.setTimer(`ask:${op}`, afterMs(memory.config.askMs))
   }
@@ -85,7 +85,7 @@ const prepare = (state: ParticipantState, coordinator: NodeId, work: Transaction
 const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, commits: boolean, out: Out): void => {
   const { disk, memory } = state
   const transaction = disk.prepared[op]
-  if (transaction !== undefined) requestSync(memory, out)
+  if (transaction !== undefined) markDiskChanged(memory, out)
   sendAfterSync(memory, from, { t: 'done', op }, out)
   if (transaction === undefined) return
   delete disk.prepared[op]
@@ -144,7 +144,7 @@ const on = (
       memory.config = commitParticipantOptions.withDefaults(event.config)
       break
     case 'synced':
-      releaseAnnouncements(memory, out)
+      onDiskSynced(memory, out)
       break
     default:
       assertNever(event)
@@ -163,8 +163,8 @@ const view = ({ disk }: ParticipantState): NodeView => ({
 
 /** A participant in two-phase commit, which holds data and locks a key from its yes vote until the decision. */
 export const commitParticipant: Protocol<
-  CommitParticipantDisk,
-  CommitParticipantMemory,
+  TwoPhaseCommitParticipantDisk,
+  TwoPhaseCommitParticipantMemory,
   TwoPhaseCommitMessage,
   ParticipantTimer,
   Partial<ParticipantConfig>

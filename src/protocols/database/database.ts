@@ -41,13 +41,13 @@ import {
 } from '../shared/disk-sync.ts'
 import { parseNameValuePairs } from '../shared/name-value.ts'
 import { afterMs } from '../shared/timer.ts'
-import { type LockRequest, newLockHolders } from './locks.ts'
+import { type LockRequest, newlyGrantedLockRequests } from './locks.ts'
 import {
   type CommitNumber,
   type DatabaseMessage,
   describeDatabaseMessage,
   type OriginId,
-  type TransactionEntry,
+  type ReplicatedTransaction,
   type VersionVector,
 } from './messages.ts'
 
@@ -80,7 +80,7 @@ type Disk = {
   // The recent versions of each key that has been written, oldest first.
   versions: { [key: string]: readonly Version[] }
   /** All known transactions, grouped by the replica that committed them, in commit order. */
-  transactionsByOrigin: { [origin: OriginId]: readonly TransactionEntry[] }
+  transactionsByOrigin: { [origin: OriginId]: readonly ReplicatedTransaction[] }
   /**
    * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` must
    * be ignored, even after a restart, because nobody would release that lock. No reply depends on this record, so
@@ -132,7 +132,7 @@ const latestVersion = (state: Node, key: string): Version => versionsOf(state, k
  */
 const applyTransaction = (
   state: Node,
-  { op, changes, takesBack: compensatedId }: TransactionEntry,
+  { op, changes, takesBack: compensatedId }: ReplicatedTransaction,
   wasCommittedHere: boolean,
   out: Out,
 ): void => {
@@ -157,10 +157,11 @@ const applyTransaction = (
 const versionVectorOf = ({ transactionsByOrigin }: Disk): VersionVector =>
   Object.fromEntries(Object.entries(transactionsByOrigin).map(([origin, list]) => [origin, list.length]))
 
-const appendEntry = (state: Node, entry: TransactionEntry, out: Out): void => {
+const appendTransaction = (state: Node, transaction: ReplicatedTransaction, out: Out): void => {
   const { disk, memory } = state
-  disk.transactionsByOrigin[entry.database] = [...(disk.transactionsByOrigin[entry.database] ?? []), freezeJson(entry)]
-  applyTransaction(state, entry, entry.database === disk.originId, out)
+  const origin = transaction.database
+  disk.transactionsByOrigin[origin] = [...(disk.transactionsByOrigin[origin] ?? []), freezeJson(transaction)]
+  applyTransaction(state, transaction, origin === disk.originId, out)
   memory.diskSync.dirty = true
   if (!memory.isReplicationScheduled && memory.peers.length > 0) {
     memory.isReplicationScheduled = true
@@ -171,13 +172,13 @@ const appendEntry = (state: Node, entry: TransactionEntry, out: Out): void => {
 const commitLocally = (
   state: Node,
   now: number,
-  entry: Pick<TransactionEntry, 'op' | 'client' | 'changes' | 'takesBack'>,
+  transaction: Pick<ReplicatedTransaction, 'op' | 'client' | 'changes' | 'takesBack'>,
   out: Out,
 ): void => {
   const { originId, transactionsByOrigin } = state.disk
-  appendEntry(
+  appendTransaction(
     state,
-    { database: originId, n: (transactionsByOrigin[originId]?.length ?? 0) + 1, atUs: now, ...entry },
+    { database: originId, n: (transactionsByOrigin[originId]?.length ?? 0) + 1, atUs: now, ...transaction },
     out,
   )
 }
@@ -213,7 +214,7 @@ const commit = (state: Node, from: NodeId, m: MessageOf<'commit'>, now: number, 
   // conflict with its own writes.
   const isDuplicate = (state.disk.transactionsByOrigin[state.disk.originId] ?? [])
     .slice(-DEDUP_WINDOW_COMMITS)
-    .some(entry => entry.op === op)
+    .some(transaction => transaction.op === op)
   if (!isDuplicate && hasConflict(state, m)) {
     sendDurably(state, from, { t: 'conflict', op, attempt }, out)
     return
@@ -228,7 +229,7 @@ const commit = (state: Node, from: NodeId, m: MessageOf<'commit'>, now: number, 
 
 /** Replaces the queue of lock requests with `locks`, and notifies the clients that get their locks as a result. */
 const changeLocks = (state: Node, locks: readonly LockRequest[], out: Out): void => {
-  for (const { client, op } of newLockHolders(state.memory.locks, locks)) {
+  for (const { client, op } of newlyGrantedLockRequests(state.memory.locks, locks)) {
     out.note('grants the lock', { op })
     sendDurably(state, client, { t: 'locked', op }, out)
   }
@@ -261,7 +262,7 @@ const replicateToPeers = (state: Node, out: Out): void => {
   if (memory.isReplicationScheduled) out.setTimer('ship', afterMs(memory.config.shipMs))
 }
 
-const entryId = ({ database, n }: TransactionEntry): string => `${database}/${n}`
+const transactionId = ({ database, n }: ReplicatedTransaction): string => `${database}/${n}`
 
 /**
  * Compensates for a negative value of `key`. It reverts the transaction that subtracted from the key last, by commit
@@ -270,41 +271,43 @@ const entryId = ({ database, n }: TransactionEntry): string => `${database}/${n}
  * on their order.
  */
 const revertLatestWithdrawals = (state: Node, key: string, now: number, out: Out): void => {
-  const entries = Object.values(state.disk.transactionsByOrigin).flat()
-  const revertedIds = entries.flatMap(({ takesBack }) => takesBack ?? [])
-  const [last] = entries
+  const transactions = Object.values(state.disk.transactionsByOrigin).flat()
+  const revertedIds = transactions.flatMap(({ takesBack }) => takesBack ?? [])
+  const [last] = transactions
     .filter(
-      entry =>
-        (lookup(entry.changes, key) ?? 0) < 0 && entry.takesBack === undefined && !revertedIds.includes(entryId(entry)),
+      transaction =>
+        (lookup(transaction.changes, key) ?? 0) < 0 &&
+        transaction.takesBack === undefined &&
+        !revertedIds.includes(transactionId(transaction)),
     )
-    .sort((a, b) => b.atUs - a.atUs || (entryId(a) < entryId(b) ? 1 : -1))
+    .sort((a, b) => b.atUs - a.atUs || (transactionId(a) < transactionId(b) ? 1 : -1))
   if (last?.database !== state.disk.originId) return
   const changes = Object.fromEntries(Object.entries(last.changes).map(([name, delta]) => [name, -delta]))
   const { op, client } = last
   out.note('apologises', { op })
-  commitLocally(state, now, { op, client, changes, takesBack: entryId(last) }, out)
+  commitLocally(state, now, { op, client, changes, takesBack: transactionId(last) }, out)
   sendDurably(state, client, { t: 'sorry', op }, out)
   if (latestVersion(state, key).value < 0) revertLatestWithdrawals(state, key, now, out)
 }
 
 const receiveEntries = (state: Node, from: NodeId, { entries }: MessageOf<'entries'>, now: number, out: Out): void => {
   const { disk, memory } = state
-  const newEntries = entries.filter(entry => {
-    const { database: origin, n } = entry
+  const newTransactions = entries.filter(transaction => {
+    const { database: origin, n } = transaction
     memory.peerVersionVectors[from] = {
       ...memory.peerVersionVectors[from],
       [origin]: Math.max(n, memory.peerVersionVectors[from]?.[origin] ?? 0),
     }
     const isNext = n === (disk.transactionsByOrigin[origin]?.length ?? 0) + 1
     if (isNext) {
-      out.note('merges', { op: entry.op, change: Object.values(entry.changes) })
-      appendEntry(state, entry, out)
+      out.note('merges', { op: transaction.op, change: Object.values(transaction.changes) })
+      appendTransaction(state, transaction, out)
     }
     return isNext
   })
   sendDurably(state, from, { t: 'known', known: versionVectorOf(disk) }, out)
   if (!memory.config.apologise) return
-  for (const key of new Set(newEntries.flatMap(({ changes }) => Object.keys(changes))))
+  for (const key of new Set(newTransactions.flatMap(({ changes }) => Object.keys(changes))))
     if (latestVersion(state, key).value < 0) revertLatestWithdrawals(state, key, now, out)
 }
 

@@ -14,10 +14,10 @@ const holders = (queue: readonly LockRequest[]): readonly LockRequest[] =>
   queue.filter(request => queue.find(({ keys }) => keys.some(key => request.keys.includes(key))) === request)
 
 /**
- * Compares two states of the lock queue, and returns the requests that hold their locks in `after` but did not in
- * `before`. Requests are compared by identity, so the two queues must share their objects.
+ * Returns the requests that hold their locks in the queue `after` but did not in `before`. Requests are compared by
+ * identity, so the two queues must share their objects.
  */
-export const newLockHolders = (
+export const newlyGrantedLockRequests = (
   before: readonly LockRequest[],
   after: readonly LockRequest[],
 ): readonly LockRequest[] => {

@@ -5,20 +5,24 @@ import { messageInfo } from '../shared/call-message.ts'
 
 /**
  * Identifies the replica that committed a transaction. It is the node's name, with a new suffix after each loss of the
- * disk, because the replica's sequence numbers (`TransactionEntry.n`) then start again at 1.
+ * disk, because the replica's sequence numbers (`ReplicatedTransaction.n`) then start again at 1.
  */
 export type OriginId = string
 
-/** Counts all the transactions that one replica has applied, its own and its peers'. The initial data has number 0. */
+/**
+ * A transaction's position in the order in which one replica applied it, among its own and its peers'. Unlike
+ * `ReplicatedTransaction.n`, it differs between replicas. The initial data has number 0.
+ */
 export type CommitNumber = number
 
 /** For each replica, how many of the transactions committed there are known to the vector's owner. */
 export type VersionVector = { readonly [origin: OriginId]: number }
 
 /** A committed transaction, as sent to the other replicas. It carries deltas, which can be applied in any order. */
-export type TransactionEntry = {
+export type ReplicatedTransaction = {
+  /** The origin: the replica that committed the transaction. */
   readonly database: OriginId
-  /** The transaction's sequence number at the replica that committed it, from 1. */
+  /** The transaction's sequence number at its origin, from 1. */
   readonly n: number
   readonly op: RequestId
   readonly client: NodeId
@@ -39,7 +43,7 @@ type TransactionRef = { readonly op: RequestId; readonly attempt: number }
  */
 type CompensationNotice = { readonly t: 'sorry'; readonly op: RequestId }
 /** The transactions that the receiver lacks, as far as the sender knows. */
-type Replication = { readonly t: 'entries'; readonly entries: readonly TransactionEntry[] }
+type Replication = { readonly t: 'entries'; readonly entries: readonly ReplicatedTransaction[] }
 /** Sent in reply to `Replication`, and after a restart. */
 type VersionVectorReport = { readonly t: 'known'; readonly known: VersionVector }
 
@@ -73,7 +77,7 @@ export const formatKeyValuePairs = (values: { readonly [key: string]: number }):
 
 const formatValues = (values: { readonly [key: string]: number }): string => formatKeyValuePairs(values).join(' ')
 
-const formatDeltas = (changes: TransactionEntry['changes']): string =>
+const formatDeltas = (changes: ReplicatedTransaction['changes']): string =>
   Object.entries(changes)
     .map(([key, delta]) => `${key}${delta < 0 ? '' : '+'}${delta}`)
     .join(' ')
