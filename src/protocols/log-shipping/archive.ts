@@ -14,17 +14,17 @@ import {
   formatSeqs,
   hasReceived,
   type LogRecord,
-  lineNumberOf,
   MAX_LISTED_SEQS,
   markReceived,
   missingSeqs,
   type ReceivedSeqs,
-  updateAndDetectNewGap,
+  seqTextInBody,
 } from './records.ts'
 
 /** How long the archive waits before it requests a missing record. */
 const RESEND_REQUEST_DELAY_MS = 100
-export const HEARTBEAT_INTERVAL_MS = 100
+/** How often an archive tells the monitor that it is alive. */
+export const ARCHIVE_HEARTBEAT_INTERVAL_MS = 100
 
 const receivedFrom = ({ senders }: LogShippingDisk, sender: NodeId): ReceivedSeqs => {
   senders[sender] ??= { nextExpected: 1, outOfOrder: [], highestKnown: 0 }
@@ -52,12 +52,22 @@ export const updateResendRequestTimer = (
 
 const MAX_SEQS_PER_RESEND_REQUEST = 8
 
+/** Handles the timer `ask:<sender>`: asks for the first few missing records, and schedules the next request. */
 export const requestMissingRecords = (state: LogShippingState, sender: NodeId, out: LogShippingOutbox): void => {
   const seqs = missingSeqs(receivedFrom(state.disk, sender)).slice(0, MAX_SEQS_PER_RESEND_REQUEST)
   delete state.memory.resendRequestScheduled[sender]
   if (seqs.length === 0 || state.memory.config.sequence !== 'ask') return
   out.send(sender, { t: 'resend', seqs })
   updateResendRequestTimer(state, sender, out)
+}
+
+const noteIfMoreAreMissing = (
+  { sequence }: LogShippingConfig,
+  received: ReceivedSeqs,
+  missingCountBefore: number,
+  out: LogShippingOutbox,
+): void => {
+  if (sequence !== 'ignore' && missingSeqs(received).length > missingCountBefore) out.note('misses')
 }
 
 /**
@@ -89,15 +99,19 @@ export const receiveRecord = (
     disk.logs[key] = [...log, { op, body }]
     out.note(NOTE_TEXTS.applied, { key, op, over: log.at(-1)?.op ?? null, index: log.length + 1, keeps: true })
   }
-  const isGap = updateAndDetectNewGap(received, () => markReceived(received, seq))
-  if (isGap && memory.config.sequence !== 'ignore') out.note('misses')
+  const missingCountBefore = missingSeqs(received).length
+  markReceived(received, seq)
+  noteIfMoreAreMissing(memory.config, received, missingCountBefore, out)
   out.sync()
   if (acknowledge) out.send(from, { t: 'ack', seq, op })
   updateResendRequestTimer(state, from, out)
 }
 
-/** Uses a sender's report that it has sent `count` records to notice that the latest ones are missing. */
-export const detectMissingTail = (
+/**
+ * Stores a sender's report that it has sent `count` records, which shows the archive whether the latest ones are
+ * missing. With `sequence: ask`, also schedules a request for them.
+ */
+export const receiveSentCount = (
   state: LogShippingState,
   from: NodeId,
   count: number,
@@ -105,14 +119,14 @@ export const detectMissingTail = (
 ): void => {
   const { disk, memory } = state
   const received = receivedFrom(disk, from)
-  const isGap = updateAndDetectNewGap(received, () => {
-    received.highestKnown = Math.max(received.highestKnown, count)
-  })
-  if (isGap && memory.config.sequence !== 'ignore') out.note('misses')
+  const missingCountBefore = missingSeqs(received).length
+  received.highestKnown = Math.max(received.highestKnown, count)
+  noteIfMoreAreMissing(memory.config, received, missingCountBefore, out)
   out.sync()
   updateResendRequestTimer(state, from, out)
 }
 
+/** Answers a client's call of any kind with the number of records in the log that its `key` names. */
 export const replyWithRecordCount = (
   { logs }: LogShippingDisk,
   from: NodeId,
@@ -131,7 +145,7 @@ export const sendHeartbeat = ({ disk, memory }: LogShippingState, out: LogShippi
   const { reportTo } = memory.config
   if (reportTo === '') return
   out.send(reportTo, { t: 'alive', kept: countRecords(disk) })
-  out.setTimer('heartbeat', afterMs(HEARTBEAT_INTERVAL_MS))
+  out.setTimer('heartbeat', afterMs(ARCHIVE_HEARTBEAT_INTERVAL_MS))
 }
 
 /** The counts of missing, damaged and duplicate records, as labelled values for the archive's card. */
@@ -161,18 +175,18 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
   }))
 }
 
-export const archiveNodeView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
+export const viewOfArchive = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const anomalies = anomalyFacts(disk, config)
   // `KeyCopy.version` is only a label. A log has no version, so the label shows the anomalies, such as `missing 2`.
   const anomalyLabel = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')
   const values: { [key: string]: KeyCopy } = {}
   for (const [key, log] of Object.entries(disk.logs))
     values[key] = { value: log.length, version: anomalyLabel, op: log.at(-1)?.op ?? null }
-  const lastLineNumbers = Object.values(disk.logs).flat().slice(-MAX_LISTED_SEQS).map(lineNumberOf)
+  const lastSeqTexts = Object.values(disk.logs).flat().slice(-MAX_LISTED_SEQS).map(seqTextInBody)
   const facts = [
     numberFact('kept', countRecords(disk)),
     ...anomalies,
-    textFact('ends', lastLineNumbers.join(' ') || 'empty'),
+    textFact('ends', lastSeqTexts.join(' ') || 'empty'),
     ...arrivalStatusFacts(disk, config),
   ]
   return { role: 'archive', values, facts }

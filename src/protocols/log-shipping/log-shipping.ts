@@ -27,14 +27,14 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
 import {
-  archiveNodeView,
-  detectMissingTail,
-  HEARTBEAT_INTERVAL_MS,
+  ARCHIVE_HEARTBEAT_INTERVAL_MS,
   receiveRecord,
+  receiveSentCount,
   replyWithRecordCount,
   requestMissingRecords,
   sendHeartbeat,
   updateResendRequestTimer,
+  viewOfArchive,
 } from './archive.ts'
 import {
   type LogShippingConfig,
@@ -66,10 +66,6 @@ const receiveHeartbeat = ({ memory }: LogShippingState, from: NodeId, kept: numb
   out.setTimer(`silent:${from}`, afterMs(HEARTBEAT_TIMEOUT_MS))
 }
 
-const recordSentCount = ({ memory: { reportedCounts } }: LogShippingState, count: number): void => {
-  reportedCounts.sent = Math.max(reportedCounts.sent, count)
-}
-
 const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, out: LogShippingOutbox): void => {
   switch (m.t) {
     case 'record':
@@ -82,8 +78,8 @@ const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, o
       resendRecords(state, m.seqs, out)
       break
     case 'sent':
-      recordSentCount(state, m.count)
-      if (roleOf(state.memory.config) === 'archive') detectMissingTail(state, from, m.count, out)
+      state.memory.reportedCounts.sent = Math.max(state.memory.reportedCounts.sent, m.count)
+      if (roleOf(state.memory.config) === 'archive') receiveSentCount(state, from, m.count, out)
       break
     case 'alive':
       receiveHeartbeat(state, from, m.kept, out)
@@ -123,7 +119,7 @@ const setTimers = (state: LogShippingState, out: LogShippingOutbox): void => {
   const { disk, memory } = state
   const { reportTo, retransmitMs } = memory.config
   const role = roleOf(memory.config)
-  if (role === 'archive') out.setTimer('heartbeat', afterMs(HEARTBEAT_INTERVAL_MS))
+  if (role === 'archive') out.setTimer('heartbeat', afterMs(ARCHIVE_HEARTBEAT_INTERVAL_MS))
   if (role === 'sender' && reportTo !== '') out.setTimer('count', afterMs(SENT_COUNT_REPORT_INTERVAL_MS))
   if (retransmitMs > 0)
     for (const { seq } of Object.values(disk.unacknowledged)) out.setTimer(`again:${seq}`, afterMs(retransmitMs))
@@ -161,7 +157,7 @@ const on = (
 
 const view = ({ disk, memory }: LogShippingState): NodeView => {
   const role = roleOf(memory.config)
-  if (role === 'archive') return archiveNodeView(disk, memory.config)
+  if (role === 'archive') return viewOfArchive(disk, memory.config)
   const { sent, kept } = memory.reportedCounts
   const countFacts = (counts: { readonly [label: string]: number }): readonly Fact[] =>
     Object.entries(counts).map(([label, count]) => numberFact(label, count))

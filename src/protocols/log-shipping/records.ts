@@ -20,8 +20,8 @@ const BODY_PREFIX = 'line '
 /** The body that a sender gives its record number `seq`, such as `line 7`. */
 export const bodyOfRecord = (seq: number): string => `${BODY_PREFIX}${seq}`
 
-/** The line number in a record's body. It is text, because the body may be damaged. */
-export const lineNumberOf = ({ body }: Pick<LogRecord, 'body'>): string => body.replace(BODY_PREFIX, '')
+/** The `seq` that `bodyOfRecord` wrote, as it now reads. It is text, because the body may be damaged. */
+export const seqTextInBody = ({ body }: Pick<LogRecord, 'body'>): string => body.replace(BODY_PREFIX, '')
 
 /**
  * CRC-32 (IEEE 802.3, section 3.2.9) of a text's UTF-16 code units, low byte first. Zero high bytes are left out, so
@@ -65,13 +65,6 @@ export const missingSeqs = (received: ReceivedSeqs): readonly number[] => {
   return Array.from({ length: Math.max(0, highestKnown - nextExpected + 1) }, (_, i) => nextExpected + i).filter(
     seq => !hasReceived(received, seq),
   )
-}
-
-/** Runs `change`, which mutates `received`, and returns whether the number of missing records has grown. */
-export const updateAndDetectNewGap = (received: ReceivedSeqs, change: () => void): boolean => {
-  const before = missingSeqs(received).length
-  change()
-  return missingSeqs(received).length > before
 }
 
 /** Adds `seq` to `received`, and moves `nextExpected` past all numbers that have arrived without a gap. */

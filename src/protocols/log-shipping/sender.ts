@@ -57,6 +57,7 @@ export const receiveAck = ({ disk }: LogShippingState, from: NodeId, seq: number
   out.complete(record.op, { outcome: 'ok', output: null, servedBy: from })
 }
 
+/** Answers the archive's request for missing records. Skips those that the sender no longer keeps. */
 export const resendRecords = (
   { disk, memory }: LogShippingState,
   seqs: readonly number[],

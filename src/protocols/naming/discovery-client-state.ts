@@ -6,15 +6,16 @@ import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { ConfigOf } from '../options.ts'
 import type { discoveryClientOptions } from './discovery-client-options.ts'
-import type { Address, NamingMessage } from './messages.ts'
+import type { Address, DiscoveryMessage } from './messages.ts'
 
 export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
 /**
  * An unfinished call to the service. `id` is the operation's id, or `<operation id>@<incoming connection id>` if this
  * node is forwarding the call for another node.
  */
-export type PendingServiceCall = {
+export type PendingDiscoveryClientCall = {
   readonly id: string
+  /** The operation to perform. It travels in a `use` message, not as the stores' `Call`. */
   readonly call: ClientRequest
   /** If this node is forwarding the call as a load balancer, the caller and its connection; otherwise null. */
   readonly origin: { readonly from: NodeId; readonly conn: string } | null
@@ -49,7 +50,7 @@ export type DiscoveryClientMemory = {
   /** The id of the latest query to the registry. `isQueryPending` says whether its reply is still outstanding. */
   lastQueryId: number
   isQueryPending: boolean
-  pendingCalls: { [id: string]: PendingServiceCall }
+  pendingCalls: { [id: string]: PendingDiscoveryClientCall }
   connections: { [conn: string]: Connection }
   /**
    * The ids of the connections that other nodes have opened to this one. Besides making its own calls, this node can
@@ -71,7 +72,7 @@ export type DiscoveryClientDisk = {
  */
 export type DiscoveryClientTimer = `attempt:${string}` | 'lookup' | 'renew'
 export type DiscoveryClientState = ProtocolState<DiscoveryClientDisk, DiscoveryClientMemory>
-export type DiscoveryClientOutbox = Outbox<NamingMessage, DiscoveryClientTimer>
+export type DiscoveryClientOutbox = Outbox<DiscoveryMessage, DiscoveryClientTimer>
 
 const describeKnownAddresses = ({ config, cache }: DiscoveryClientMemory): string => {
   if (config.discovery === 'fixed') return config.addresses.join(' ')

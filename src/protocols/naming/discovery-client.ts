@@ -23,7 +23,13 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { valuesForName } from '../shared/name-value.ts'
 import { identityError } from '../shared/service-identity.ts'
 import { afterMs, timerSuffix } from '../shared/timer.ts'
-import { currentAddresses, queryRegistry, receiveRecords, receiveUpdate, subscribe } from './discovery.ts'
+import {
+  currentAddresses,
+  queryRegistry,
+  subscribeAtRegistry,
+  tryCacheLookupReply,
+  tryCachePushedAddresses,
+} from './discovery.ts'
 import { discoveryClientOptions } from './discovery-client-options.ts'
 import {
   type DiscoveryClientConfig,
@@ -34,10 +40,10 @@ import {
   type DiscoveryClientTimer,
   discoveryClientDetails,
   discoveryClientView,
-  type PendingServiceCall,
+  type PendingDiscoveryClientCall,
 } from './discovery-client-state.ts'
 import { acceptConnection, admitCallOrSendReset } from './instance.ts'
-import { type Address, describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
+import { type Address, type DiscoveryMessage, type DiscoveryMessageOf, describeDiscoveryMessage } from './messages.ts'
 
 /** How many connection resets a call survives. At the next reset, the client gives up on it. */
 const MAX_CONNECTION_RESETS = 3
@@ -51,7 +57,7 @@ const resumeWaitingCalls = (state: DiscoveryClientState, now: number, out: Disco
 const startCall = (
   state: DiscoveryClientState,
   call: ClientRequest,
-  origin: PendingServiceCall['origin'],
+  origin: PendingDiscoveryClientCall['origin'],
   now: number,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -77,7 +83,7 @@ const startCall = (
  */
 const resolveAndConnect = (
   state: DiscoveryClientState,
-  pending: PendingServiceCall,
+  pending: PendingDiscoveryClientCall,
   now: number,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -103,7 +109,7 @@ const nextAddress = (memory: DiscoveryClientMemory, addresses: readonly Address[
 
 const openConnection = (
   { disk, memory }: DiscoveryClientState,
-  pending: PendingServiceCall,
+  pending: PendingDiscoveryClientCall,
   address: Address,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -123,7 +129,7 @@ const openConnection = (
  */
 const receiveOpened = (
   state: DiscoveryClientState,
-  { conn, proof }: NamingMessageOf<'opened'>,
+  { conn, proof }: DiscoveryMessageOf<'opened'>,
   now: number,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -147,7 +153,7 @@ const receiveOpened = (
 
 const sendCall = (
   memory: DiscoveryClientMemory,
-  pending: PendingServiceCall,
+  pending: PendingDiscoveryClientCall,
   conn: string,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -162,7 +168,7 @@ const sendCall = (
 
 const receiveResult = (
   memory: DiscoveryClientMemory,
-  { conn, op, result }: NamingMessageOf<'used'>,
+  { conn, op, result }: DiscoveryMessageOf<'used'>,
   out: DiscoveryClientOutbox,
 ): void => {
   const pending = Object.values(memory.pendingCalls).find(
@@ -182,7 +188,7 @@ const receiveResult = (
  */
 const receiveReset = (
   state: DiscoveryClientState,
-  { conn }: NamingMessageOf<'reset'>,
+  { conn }: DiscoveryMessageOf<'reset'>,
   now: number,
   out: DiscoveryClientOutbox,
 ): void => {
@@ -200,7 +206,7 @@ const receiveReset = (
 /** Handles a failed attempt: avoids its address for `avoidMs`, and retries or gives up. */
 const retryOrGiveUp = (
   state: DiscoveryClientState,
-  pending: PendingServiceCall,
+  pending: PendingDiscoveryClientCall,
   reason: string,
   now: number,
   out: DiscoveryClientOutbox,
@@ -227,15 +233,15 @@ const retryOrGiveUp = (
  */
 const giveUp = (
   memory: DiscoveryClientMemory,
-  pending: PendingServiceCall,
+  pending: PendingDiscoveryClientCall,
   reason: string,
   out: DiscoveryClientOutbox,
 ): void => finish(memory, pending, { outcome: pending.sent ? 'unknown' : 'fail', reason }, out)
 
 const finish = (
   { pendingCalls, connections, lastCalled }: DiscoveryClientMemory,
-  pending: PendingServiceCall,
-  result: NamingMessageOf<'used'>['result'],
+  pending: PendingDiscoveryClientCall,
+  result: DiscoveryMessageOf<'used'>['result'],
   out: DiscoveryClientOutbox,
 ): void => {
   const { id, call, origin, conn } = pending
@@ -249,17 +255,17 @@ const finish = (
 const receive = (
   state: DiscoveryClientState,
   from: NodeId,
-  m: NamingMessage,
+  m: DiscoveryMessage,
   now: number,
   out: DiscoveryClientOutbox,
 ): void => {
   const { memory } = state
   switch (m.t) {
     case 'records':
-      if (receiveRecords(memory, m, now, out)) resumeWaitingCalls(state, now, out)
+      if (tryCacheLookupReply(memory, m, now, out)) resumeWaitingCalls(state, now, out)
       break
     case 'update':
-      if (receiveUpdate(memory, m, out)) resumeWaitingCalls(state, now, out)
+      if (tryCachePushedAddresses(memory, m, out)) resumeWaitingCalls(state, now, out)
       break
     case 'opened':
       receiveOpened(state, m, now, out)
@@ -288,7 +294,7 @@ const onTimer = (
   out: DiscoveryClientOutbox,
 ): void => {
   const { memory } = state
-  if (timer === 'renew') subscribe(memory, out)
+  if (timer === 'renew') subscribeAtRegistry(memory, out)
   else if (timer === 'lookup') memory.isQueryPending = false
   else {
     const pending = memory.pendingCalls[timerSuffix(timer)]
@@ -311,18 +317,18 @@ const configure = (
   memory.cache = null
   memory.isQueryPending = false
   out.cancelTimer('renew')
-  subscribe(memory, out)
+  subscribeAtRegistry(memory, out)
   resumeWaitingCalls(state, now, out)
 }
 
 const on = (
   state: DiscoveryClientState,
-  event: NodeEvent<NamingMessage, DiscoveryClientTimer, Partial<DiscoveryClientConfig>>,
+  event: NodeEvent<DiscoveryMessage, DiscoveryClientTimer, Partial<DiscoveryClientConfig>>,
   out: DiscoveryClientOutbox,
 ): void => {
   switch (event.type) {
     case 'started':
-      subscribe(state.memory, out)
+      subscribeAtRegistry(state.memory, out)
       break
     case 'request':
       startCall(state, event.request, null, event.now, out)
@@ -344,13 +350,13 @@ const on = (
 }
 
 /**
- * A service-discovery client, which finds a service by name and calls it. It can also act as a load balancer for other
- * nodes' calls.
+ * A service-discovery client (`locator` in lab files), which finds a service by name and calls it. It can also act as a
+ * load balancer for other nodes' calls.
  */
 export const discoveryClient: Protocol<
   DiscoveryClientDisk,
   DiscoveryClientMemory,
-  NamingMessage,
+  DiscoveryMessage,
   DiscoveryClientTimer,
   Partial<DiscoveryClientConfig>
 > = {
@@ -377,5 +383,5 @@ export const discoveryClient: Protocol<
   on,
   view: discoveryClientView,
   details: discoveryClientDetails,
-  describe: describeNamingMessage,
+  describe: describeDiscoveryMessage,
 }

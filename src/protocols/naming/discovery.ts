@@ -3,7 +3,7 @@
 import { msToUs } from '../../kernel/time.ts'
 import { afterMs } from '../shared/timer.ts'
 import type { DiscoveryClientMemory, DiscoveryClientOutbox } from './discovery-client-state.ts'
-import type { Address, NamingMessageOf } from './messages.ts'
+import type { Address, DiscoveryMessageOf } from './messages.ts'
 
 const SUBSCRIPTION_RENEWAL_MS = 10_000
 
@@ -37,7 +37,7 @@ export const queryRegistry = (memory: DiscoveryClientMemory, out: DiscoveryClien
  * Subscribes to the service's addresses at the registry, and schedules the renewal. Does nothing unless the `discovery`
  * option is `subscription`.
  */
-export const subscribe = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
+export const subscribeAtRegistry = ({ config }: DiscoveryClientMemory, out: DiscoveryClientOutbox): void => {
   const { discovery, directory: registry, name } = config
   if (discovery !== 'subscription' || registry === '') return
   out.send(registry, { t: 'watch', name })
@@ -58,13 +58,13 @@ const noteIfServiceMoved = (
 }
 
 /** Caches the addresses in the registry's reply. Returns false, and ignores the reply, if no query awaits it. */
-export const receiveRecords = (
+export const tryCacheLookupReply = (
   memory: DiscoveryClientMemory,
-  records: NamingMessageOf<'records'>,
+  reply: DiscoveryMessageOf<'records'>,
   now: number,
   out: DiscoveryClientOutbox,
 ): boolean => {
-  const { id, addresses, ttlMs } = records
+  const { id, addresses, ttlMs } = reply
   if (!memory.isQueryPending || id !== memory.lastQueryId) return false
   memory.isQueryPending = false
   out.cancelTimer('lookup')
@@ -78,9 +78,9 @@ export const receiveRecords = (
  * Caches the addresses that the registry has pushed. Returns false, and ignores them, if the cache has a newer version
  * or the client no longer uses a subscription.
  */
-export const receiveUpdate = (
+export const tryCachePushedAddresses = (
   memory: DiscoveryClientMemory,
-  update: NamingMessageOf<'update'>,
+  update: DiscoveryMessageOf<'update'>,
   out: DiscoveryClientOutbox,
 ): boolean => {
   const { addresses, version } = update

@@ -20,7 +20,7 @@ import { type ConfigOf, defineOptions, nodeOption, textOption } from '../options
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { afterMs } from '../shared/timer.ts'
 import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
-import { describeNamingMessage, type NamingMessage, type NamingMessageOf } from './messages.ts'
+import { type DiscoveryMessage, type DiscoveryMessageOf, describeDiscoveryMessage } from './messages.ts'
 
 export const serviceInstanceOptions = defineOptions({
   name: textOption({
@@ -41,22 +41,22 @@ type Config = ConfigOf<typeof serviceInstanceOptions>
  */
 type Memory = { readonly self: NodeId; config: Config; connections: string[]; opened: number }
 type Instance = ProtocolState<UnreplicatedStore, Memory>
-type Out = Outbox<NamingMessage, 'beat'>
+type Out = Outbox<DiscoveryMessage, 'beat'>
 
 const HEARTBEAT_INTERVAL_MS = 5000
 const MAX_CONNECTIONS = 200
 
 /**
  * Accepts the connection that `from` asks for, and replies with a signed proof that this node serves `name`. The
- * connection's id is appended to `accepted`, the list of this node's connections. If that list grows beyond
- * `MAX_CONNECTIONS`, the oldest connection is forgotten.
+ * connection's id, which the proof calls `session`, is added to `accepted`. Beyond `MAX_CONNECTIONS`, the oldest
+ * connection is forgotten.
  */
 export const acceptConnection = (
   accepted: string[],
   name: string,
   from: NodeId,
-  { conn, op, nonce }: NamingMessageOf<'open'>,
-  out: Pick<Outbox<NamingMessage, never>, 'send' | 'sign'>,
+  { conn, op, nonce }: DiscoveryMessageOf<'open'>,
+  out: Pick<Outbox<DiscoveryMessage, never>, 'send' | 'sign'>,
 ): void => {
   if (!accepted.includes(conn)) accepted.push(conn)
   if (accepted.length > MAX_CONNECTIONS) accepted.shift()
@@ -67,8 +67,8 @@ export const acceptConnection = (
 export const admitCallOrSendReset = (
   accepted: readonly string[],
   from: NodeId,
-  { conn, call }: NamingMessageOf<'use'>,
-  out: Pick<Outbox<NamingMessage, never>, 'send'>,
+  { conn, call }: DiscoveryMessageOf<'use'>,
+  out: Pick<Outbox<DiscoveryMessage, never>, 'send'>,
 ): boolean => {
   if (accepted.includes(conn)) return true
   out.send(from, { t: 'reset', conn, op: call.id })
@@ -84,7 +84,7 @@ const register = (memory: Memory, now: number, out: Out): void => {
   out.setTimer('beat', afterMs(HEARTBEAT_INTERVAL_MS))
 }
 
-const receive = ({ disk, memory }: Instance, from: NodeId, m: NamingMessage, out: Out): void => {
+const receive = ({ disk, memory }: Instance, from: NodeId, m: DiscoveryMessage, out: Out): void => {
   switch (m.t) {
     case 'open':
       memory.opened += 1
@@ -107,7 +107,7 @@ const receive = ({ disk, memory }: Instance, from: NodeId, m: NamingMessage, out
   }
 }
 
-const on = (state: Instance, event: NodeEvent<NamingMessage, 'beat', Partial<Config>>, out: Out): void => {
+const on = (state: Instance, event: NodeEvent<DiscoveryMessage, 'beat', Partial<Config>>, out: Out): void => {
   const { memory } = state
   switch (event.type) {
     case 'started':
@@ -141,7 +141,7 @@ const view = ({ disk, memory }: Instance): NodeView => ({
  * One instance of a service that clients find by name. It has its own data, accepts connections, and may register with
  * a registry.
  */
-export const serviceInstance: Protocol<UnreplicatedStore, Memory, NamingMessage, 'beat', Partial<Config>> = {
+export const serviceInstance: Protocol<UnreplicatedStore, Memory, DiscoveryMessage, 'beat', Partial<Config>> = {
   name: 'instance',
   revision: 3,
   boot: (self, _peers, disk, config) => ({
@@ -150,5 +150,5 @@ export const serviceInstance: Protocol<UnreplicatedStore, Memory, NamingMessage,
   }),
   on,
   view,
-  describe: describeNamingMessage,
+  describe: describeDiscoveryMessage,
 }

@@ -10,8 +10,11 @@ import type { IdentityProof } from '../shared/service-identity.ts'
 /** A node's name, used as a network address. The network may later route it to another node. */
 export type Address = NodeId
 
-/** An instance's heartbeat to a registry. `beat` is its clock reading, which tells a newer report from an older one. */
-export type InstanceReport = { readonly name: string; readonly address: Address; readonly beat: number }
+/**
+ * An instance tells a registry that it serves the service `name` at `address`. `beat` is the instance's clock reading,
+ * which tells a newer heartbeat from an older one.
+ */
+export type InstanceHeartbeat = { readonly name: string; readonly address: Address; readonly beat: number }
 
 type RegistryMessage =
   /** A query and its reply, as in DNS (RFC 1034, section 3.7). */
@@ -28,9 +31,9 @@ type RegistryMessage =
    */
   | { readonly t: 'update'; readonly name: string; readonly addresses: readonly Address[]; readonly version: number }
   /** Registers an instance of a service. When repeated, it serves as a heartbeat. */
-  | ({ readonly t: 'register' } & InstanceReport)
+  | ({ readonly t: 'register' } & InstanceHeartbeat)
   /** Passes on to another registry the latest heartbeat of each instance that the sender knows. */
-  | { readonly t: 'gossip'; readonly reports: readonly InstanceReport[] }
+  | { readonly t: 'gossip'; readonly reports: readonly InstanceHeartbeat[] }
   /** A health check. The reply, `alive`, echoes `n` and `address`. */
   | { readonly t: 'probe'; readonly n: number; readonly address: Address }
   | { readonly t: 'alive'; readonly n: number; readonly address: Address }
@@ -51,12 +54,13 @@ type ConnectionMessage =
   /** A call over an open connection. The server replies with its result, or with a `reset` message. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
   /** The result of a call. */
-  | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: ServiceResult }
+  | { readonly t: 'used'; readonly conn: string; readonly op: RequestId; readonly result: InstanceCallResult }
   | { readonly t: 'reset'; readonly conn: string; readonly op: RequestId }
 
-export type NamingMessage = RegistryMessage | ConnectionMessage
-/** The `NamingMessage` whose tag `t` is `Type`. */
-export type NamingMessageOf<Type extends NamingMessage['t']> = Extract<NamingMessage, { t: Type }>
+/** The messages of service discovery: finding a service's address in a registry, and then calling it there. */
+export type DiscoveryMessage = RegistryMessage | ConnectionMessage
+/** The `DiscoveryMessage` whose tag `t` is `Type`. */
+export type DiscoveryMessageOf<Type extends DiscoveryMessage['t']> = Extract<DiscoveryMessage, { t: Type }>
 
 /** The result of a lookup, which may be cached for `ttlMs`. `no-such-name` is a negative reply (RFC 2308). */
 type Records = {
@@ -66,10 +70,10 @@ type Records = {
 }
 
 /**
- * The outcome of a call to a service. `fail` means that the call was certainly not executed, and `unknown` means that
- * it may have been.
+ * `fail` means that the call was certainly not executed. `unknown`, which a `CallReply` cannot say, means that it may
+ * have been: a load balancer has forwarded the call and then given up on it.
  */
-export type ServiceResult =
+type InstanceCallResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail' | 'unknown'; readonly reason: string }
 
@@ -101,7 +105,7 @@ const describeRegistryMessage = (m: RegistryMessage): MessageInfo => {
   }
 }
 
-export const describeNamingMessage = (m: NamingMessage): MessageInfo => {
+export const describeDiscoveryMessage = (m: DiscoveryMessage): MessageInfo => {
   switch (m.t) {
     case 'open':
       return messageInfo(`open ${m.name}`, 'control', 0, m.op)

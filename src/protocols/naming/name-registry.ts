@@ -29,10 +29,10 @@ import { parseNameValuePairs, valuesForName } from '../shared/name-value.ts'
 import { afterMs } from '../shared/timer.ts'
 import {
   type Address,
-  describeNamingMessage,
-  type InstanceReport,
-  type NamingMessage,
-  type NamingMessageOf,
+  type DiscoveryMessage,
+  type DiscoveryMessageOf,
+  describeDiscoveryMessage,
+  type InstanceHeartbeat,
 } from './messages.ts'
 
 export const nameRegistryOptions = defineOptions({
@@ -58,7 +58,7 @@ export const nameRegistryOptions = defineOptions({
 
 type Config = ConfigOf<typeof nameRegistryOptions>
 /** A registered instance: the name of its service, and its address. */
-type Registration = Pick<InstanceReport, 'name' | 'address'>
+type Registration = Pick<InstanceHeartbeat, 'name' | 'address'>
 /** `versions` holds the version of each name's address list, which goes up whenever a change is published. */
 type Disk = { registrations: Registration[]; versions: { [name: string]: number } }
 type Memory = {
@@ -86,7 +86,7 @@ type Memory = {
 }
 type Registry = ProtocolState<Disk, Memory>
 type Timer = 'tick' | 'gossip'
-type Out = Outbox<NamingMessage, Timer>
+type Out = Outbox<DiscoveryMessage, Timer>
 
 /**
  * How often the registry expires registrations and sends health checks. An expired registration therefore stays in use
@@ -116,7 +116,7 @@ const addressesOf = ({ disk, memory }: Registry, name: string): readonly Address
     .sort()
 }
 
-const replyToQuery = (state: Registry, from: NodeId, { id, name }: NamingMessageOf<'query'>, out: Out): void => {
+const replyToQuery = (state: Registry, from: NodeId, { id, name }: DiscoveryMessageOf<'query'>, out: Out): void => {
   const addresses = addressesOf(state, name)
   const { ttlMs } = state.memory.config
   if (addresses.length > 0) out.send(from, { t: 'records', id, name, status: 'found', addresses, ttlMs })
@@ -150,7 +150,12 @@ const subscribe = (state: Registry, from: NodeId, name: string, now: number, out
 
 const keyOf = ({ name, address }: Registration): string => `${name} ${address}`
 
-const register = ({ disk, memory }: Registry, { name, address, beat }: InstanceReport, now: number, out: Out): void => {
+const register = (
+  { disk, memory }: Registry,
+  { name, address, beat }: InstanceHeartbeat,
+  now: number,
+  out: Out,
+): void => {
   const key = keyOf({ name, address })
   memory.renewedUs[key] = now
   memory.latestHeartbeats[key] = Math.max(beat, memory.latestHeartbeats[key] ?? 0)
@@ -179,11 +184,11 @@ const armGossip = ({ config: { gossipMs } }: Memory, out: Out): void => {
   if (gossipMs > 0) out.setTimer('gossip', { minUs: Math.round(gossipMs * 900), maxUs: Math.round(gossipMs * 1100) })
 }
 
-const receiveGossip = (state: Registry, reports: readonly InstanceReport[], now: number, out: Out): void => {
+const receiveGossip = (state: Registry, heartbeats: readonly InstanceHeartbeat[], now: number, out: Out): void => {
   const { latestHeartbeats, config } = state.memory
-  for (const report of reports)
-    if (config.signOfLife === 'mention' || report.beat > (latestHeartbeats[keyOf(report)] ?? -1))
-      register(state, report, now, out)
+  for (const heartbeat of heartbeats)
+    if (config.signOfLife === 'mention' || heartbeat.beat > (latestHeartbeats[keyOf(heartbeat)] ?? -1))
+      register(state, heartbeat, now, out)
 }
 
 const removeExpired = ({ disk, memory }: Registry, now: number, out: Out): void => {
@@ -201,7 +206,7 @@ const removeExpired = ({ disk, memory }: Registry, now: number, out: Out): void 
   out.sync()
 }
 
-const checkHealth = ({ disk, memory }: Registry, out: Out): void => {
+const sendHealthChecks = ({ disk, memory }: Registry, out: Out): void => {
   memory.healthCheckRound += 1
   for (const { address } of disk.registrations) {
     out.send(address, { t: 'probe', n: memory.healthCheckRound, address })
@@ -209,16 +214,16 @@ const checkHealth = ({ disk, memory }: Registry, out: Out): void => {
   }
 }
 
-const checkRegistrations = (state: Registry, now: number, out: Out): void => {
+const maintainRegistrations = (state: Registry, now: number, out: Out): void => {
   const { keptBy } = state.memory.config
   out.setTimer('tick', afterMs(CHECK_INTERVAL_MS))
   if (keptBy === 'hand') return
   removeExpired(state, now, out)
-  if (keptBy === 'health-checks') checkHealth(state, out)
+  if (keptBy === 'health-checks') sendHealthChecks(state, out)
   publish(state, now, out)
 }
 
-const receive = (state: Registry, from: NodeId, message: NamingMessage, now: number, out: Out): void => {
+const receive = (state: Registry, from: NodeId, message: DiscoveryMessage, now: number, out: Out): void => {
   switch (message.t) {
     case 'query':
       replyToQuery(state, from, message, out)
@@ -243,14 +248,14 @@ const receive = (state: Registry, from: NodeId, message: NamingMessage, now: num
   }
 }
 
-const on = (state: Registry, event: NodeEvent<NamingMessage, Timer, Partial<Config>>, out: Out): void => {
+const on = (state: Registry, event: NodeEvent<DiscoveryMessage, Timer, Partial<Config>>, out: Out): void => {
   switch (event.type) {
     case 'message':
       receive(state, event.from, event.message, event.now, out)
       break
     case 'timer':
       if (event.timer === 'gossip') gossip(state, out)
-      else checkRegistrations(state, event.now, out)
+      else maintainRegistrations(state, event.now, out)
       break
     case 'started':
       out.setTimer('tick', afterMs(CHECK_INTERVAL_MS))
@@ -294,7 +299,7 @@ const details = ({ disk, memory: { config, renewedUs } }: Registry): NodeDetails
 })
 
 /** A name server that knows which addresses serve a name. `nameRegistryOptions` describes how it keeps its list. */
-export const nameRegistry: Protocol<Disk, Memory, NamingMessage, Timer, Partial<Config>> = {
+export const nameRegistry: Protocol<Disk, Memory, DiscoveryMessage, Timer, Partial<Config>> = {
   name: 'name-registry',
   revision: 4,
   noteSentences: { expired: '{node} takes {address} off its list' },
@@ -316,5 +321,5 @@ export const nameRegistry: Protocol<Disk, Memory, NamingMessage, Timer, Partial<
   on,
   view,
   details,
-  describe: describeNamingMessage,
+  describe: describeDiscoveryMessage,
 }
