@@ -1,12 +1,12 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { RootCa } from './certificate.ts'
-import type { CompanyServiceConfig } from './company-service-config.ts'
+import type { AdminDomainConfig } from './company-service-config.ts'
 import {
+  fictionalHoursSinceLocalSaturday,
+  fictionalHoursSinceStart,
   isLocalHourBetween,
-  localHoursSinceFirstMidnight,
-  SIMULATED_US_PER_HOUR,
-  storyHoursSinceStart,
+  US_PER_FICTIONAL_HOUR,
 } from './local-time.ts'
 
 /**
@@ -34,7 +34,7 @@ export type CaRotationProgress = { phase: CaRotationPhase; enteredUs: number | n
  * What TLS handshakes have revealed about a peer's root CAs. A peer is a service that calls this one or is called by
  * it.
  */
-type PeerRootCas = {
+type PeerTlsRoots = {
   /** The roots that the peer last said it accepts (`certificate_authorities`: RFC 8446, section 4.2.4). */
   acceptedRoots: readonly RootCa[]
   /** The root CA that issued the certificate that the peer last presented. */
@@ -42,15 +42,15 @@ type PeerRootCas = {
   /** When the peer last presented a certificate issued by the old root. */
   oldRootLastSeenUs: number | null
 }
-export type RootCasByPeer = { [node: string]: PeerRootCas }
+export type TlsRootsByPeer = { [node: string]: PeerTlsRoots }
 
 /**
  * Records in `peers` what a TLS handshake revealed about the peer `node`. `accepts` lists the root CAs that the peer
  * says it trusts. Until a peer has sent that list, it is assumed to trust only the old root. `presents` is the root CA
  * that issued the peer's certificate.
  */
-export const recordPeerRootCas = (
-  peers: RootCasByPeer,
+export const recordPeerTlsRoots = (
+  peers: TlsRootsByPeer,
   node: NodeId,
   { accepts, presents }: { readonly accepts?: readonly RootCa[]; readonly presents?: RootCa },
   now: number,
@@ -66,7 +66,7 @@ export const recordPeerRootCas = (
  * Whether a service is in its maintenance window, the hours of each local day in which the company that runs it makes
  * changes.
  */
-export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: CompanyServiceConfig, now: number): boolean =>
+export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: AdminDomainConfig, now: number): boolean =>
   isLocalHourBetween(zoneH, now, windowFromH, windowToH)
 
 /**
@@ -74,9 +74,9 @@ export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: Company
  * the hour `momentH`, which is in UTC unless `localTime` is set. With `onlyInWindow`, a service also waits for its
  * maintenance window.
  */
-const phaseInFlagDayCutover = (config: CompanyServiceConfig, phase: CaRotationPhase, now: number): CaRotationPhase => {
+const phaseInFlagDayCutover = (config: AdminDomainConfig, phase: CaRotationPhase, now: number): CaRotationPhase => {
   const { localTime, zoneH, momentH, onlyInWindow } = config
-  const hour = localTime ? localHoursSinceFirstMidnight(zoneH, now) : storyHoursSinceStart(now)
+  const hour = localTime ? fictionalHoursSinceLocalSaturday(zoneH, now) : fictionalHoursSinceStart(now)
   return hour >= momentH && (!onlyInWindow || isInMaintenanceWindow(config, now)) ? 'new' : phase
 }
 
@@ -84,18 +84,18 @@ const phaseInFlagDayCutover = (config: CompanyServiceConfig, phase: CaRotationPh
  * Whether all TLS peers accept the new root CA. It is false if no peer has been heard from yet. It is also false if
  * this service calls another (`next`) and has not yet heard from that one.
  */
-const allAcceptNewRoot = ({ next }: CompanyServiceConfig, peers: RootCasByPeer): boolean => {
+const allAcceptNewRoot = ({ next }: AdminDomainConfig, peers: TlsRootsByPeer): boolean => {
   const known = Object.values(peers)
   if (known.length === 0 || (next !== '' && lookup(peers, next) === undefined)) return false
   return known.every(({ acceptedRoots }) => acceptedRoots.includes('new'))
 }
 
 /** Whether all TLS peers present certificates from the new root CA, and none has used the old for `quietH` hours. */
-const isOldRootUnused = ({ quietH }: CompanyServiceConfig, peers: RootCasByPeer, now: number): boolean =>
+const isOldRootUnused = ({ quietH }: AdminDomainConfig, peers: TlsRootsByPeer, now: number): boolean =>
   Object.values(peers).every(
     ({ presentedRoot, oldRootLastSeenUs }) =>
       presentedRoot === 'new' &&
-      (oldRootLastSeenUs === null || now - oldRootLastSeenUs >= quietH * SIMULATED_US_PER_HOUR),
+      (oldRootLastSeenUs === null || now - oldRootLastSeenUs >= quietH * US_PER_FICTIONAL_HOUR),
   )
 
 /**
@@ -113,20 +113,20 @@ const MIN_HOURS_BETWEEN_PHASES = 12
  * - stops accepting the old root once all peers present the new one, and none has presented the old for `quietH` hours.
  */
 const phaseInGradualRotation = (
-  config: CompanyServiceConfig,
+  config: AdminDomainConfig,
   rotation: CaRotationProgress,
-  peers: RootCasByPeer,
+  peers: TlsRootsByPeer,
   now: number,
 ): CaRotationPhase => {
   const { phase, enteredUs } = rotation
   const hasWaitedSinceLastChange =
-    enteredUs === null || now - enteredUs >= MIN_HOURS_BETWEEN_PHASES * SIMULATED_US_PER_HOUR
+    enteredUs === null || now - enteredUs >= MIN_HOURS_BETWEEN_PHASES * US_PER_FICTIONAL_HOUR
   if (phase === 'new' || !hasWaitedSinceLastChange || !isInMaintenanceWindow(config, now)) return phase
   const { plan, expandH, presentH, retireH } = config
   const dateH = { old: expandH, ready: presentH, moved: retireH }[phase]
   const isDue =
     phase === 'old' || plan === 'dates'
-      ? storyHoursSinceStart(now) >= dateH
+      ? fictionalHoursSinceStart(now) >= dateH
       : allAcceptNewRoot(config, peers) && (phase === 'ready' || isOldRootUnused(config, peers, now))
   return isDue ? (phaseOrder[phaseOrder.indexOf(phase) + 1] as CaRotationPhase) : phase
 }
@@ -135,10 +135,10 @@ const phaseInGradualRotation = (
  * The phase of the root CA rotation that a service should be in now, which may be its current phase. The `plan` option
  * selects no rotation, a switch at one agreed moment, or a gradual rotation.
  */
-export const targetCaRotationPhase = (
-  config: CompanyServiceConfig,
+export const dueCaRotationPhase = (
+  config: AdminDomainConfig,
   rotation: CaRotationProgress,
-  peers: RootCasByPeer,
+  peers: TlsRootsByPeer,
   now: number,
 ): CaRotationPhase => {
   if (config.plan === 'none') return rotation.phase

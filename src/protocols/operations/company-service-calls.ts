@@ -10,9 +10,9 @@ import { executeCommand } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs } from '../shared/timer.ts'
 import { type PresentedCertificate, type TlsAlert, validateCertificate } from './certificate.ts'
-import { caRotationPhases, recordPeerRootCas } from './certificate-rotation.ts'
-import type { CompanyServiceOutbox, CompanyServiceState, InboundServiceCall } from './company-service-state.ts'
-import { SIMULATED_US_PER_HOUR, storyHoursSinceStart } from './local-time.ts'
+import { caRotationPhases, recordPeerTlsRoots } from './certificate-rotation.ts'
+import type { AdminDomainOutbox, AdminDomainState, InboundServiceCall } from './company-service-state.ts'
+import { fictionalHoursSinceStart, US_PER_FICTIONAL_HOUR } from './local-time.ts'
 import type { InterCompanyMessage, InterCompanyMessageOf } from './messages.ts'
 
 /** How long to wait for the reply to a forwarded call, counted from the start of its TLS handshake. */
@@ -21,10 +21,10 @@ const DOWNSTREAM_TIMEOUT_MS = 500
 const MAX_PENDING_HANDSHAKES = 20
 
 const reply = (
-  { memory }: CompanyServiceState,
+  { memory }: AdminDomainState,
   { from, handshakeNumber, call }: InboundServiceCall,
   result: CallReply['result'],
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   const { op, attempt } = call
   if (handshakeNumber === null) replyToCall(memory.self, out, from, call, result)
@@ -33,21 +33,21 @@ const reply = (
 
 /** Replies to a call, and counts its outcome towards the error rate that the service displays. */
 const replyAndRecordOutcome = (
-  state: CompanyServiceState,
+  state: AdminDomainState,
   pendingCall: InboundServiceCall,
   result: CallReply['result'],
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   state.memory.results.push({ atUs: now, ok: result.outcome === 'ok' })
   reply(state, pendingCall, result, out)
 }
 
 const executeCall = (
-  state: CompanyServiceState,
+  state: AdminDomainState,
   pendingCall: InboundServiceCall,
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   const { disk } = state
   if (!isRead(pendingCall.call)) disk.applied += 1
@@ -64,7 +64,7 @@ const executeCall = (
  * writes, from the hour set in the `newDefaultH` option until a customer's support ticket gets the change reverted.
  */
 const isRefusedByBreakingChange = (
-  { memory }: CompanyServiceState,
+  { memory }: AdminDomainState,
   { call }: InboundServiceCall,
   now: number,
 ): boolean => {
@@ -73,7 +73,7 @@ const isRefusedByBreakingChange = (
     newDefaultH !== null &&
     !memory.isBreakingChangeReverted &&
     !isRead(call) &&
-    storyHoursSinceStart(now) >= newDefaultH
+    fictionalHoursSinceStart(now) >= newDefaultH
   )
 }
 
@@ -82,10 +82,10 @@ const isRefusedByBreakingChange = (
  * `next` service. A lab can also make the service refuse writes, to simulate a breaking change by its owner.
  */
 export const executeOrForwardCall = (
-  state: CompanyServiceState,
+  state: AdminDomainState,
   pendingCall: InboundServiceCall,
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   const { disk, memory } = state
   const { next } = memory.config
@@ -111,10 +111,10 @@ export const executeOrForwardCall = (
  * ended, or if it was not forwarded to `from`.
  */
 const removePendingCall = (
-  { memory }: CompanyServiceState,
+  { memory }: AdminDomainState,
   from: NodeId,
   n: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): InboundServiceCall | undefined => {
   const pendingCall = from === memory.config.next ? memory.pendingCalls[n] : undefined
   if (pendingCall === undefined) return undefined
@@ -124,13 +124,13 @@ const removePendingCall = (
 }
 
 const certificateFor = (
-  { disk, memory }: CompanyServiceState,
+  { disk, memory }: AdminDomainState,
   to: NodeId,
   n: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): Signed<PresentedCertificate> => {
   const root = caRotationPhases[disk.rotation.phase].presents
-  const notAfterUs = root === 'old' ? memory.config.oldEndsH * SIMULATED_US_PER_HOUR : Number.MAX_SAFE_INTEGER
+  const notAfterUs = root === 'old' ? memory.config.oldEndsH * US_PER_FICTIONAL_HOUR : Number.MAX_SAFE_INTEGER
   return out.sign({ subject: memory.self, root, notAfterUs, to, n })
 }
 
@@ -139,17 +139,17 @@ const certificateFor = (
  * which root CA the peer uses, unless the peer has failed to prove its identity (`bad_certificate`).
  */
 const checkPeerCertificate = (
-  { disk, memory }: CompanyServiceState,
+  { disk, memory }: AdminDomainState,
   from: NodeId,
   { n, certificate }: { readonly n: number; readonly certificate: Signed<PresentedCertificate> },
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): TlsAlert | null => {
   const expected = { from, self: memory.self, n }
   const { accepts } = caRotationPhases[disk.rotation.phase]
   const alert = validateCertificate(certificate, out.verify(certificate), expected, accepts, now)
   const { root } = certificate.payload
-  if (alert !== 'bad_certificate') recordPeerRootCas(memory.peerRootCas, from, { presents: root }, now)
+  if (alert !== 'bad_certificate') recordPeerTlsRoots(memory.peerRootCas, from, { presents: root }, now)
   if (alert !== null) out.note('refused a certificate', { of: from, root, alert })
   return alert
 }
@@ -159,34 +159,34 @@ const checkPeerCertificate = (
  * whose `n` is not above the last one is ignored.
  */
 const receiveClientHello = (
-  state: CompanyServiceState,
+  state: AdminDomainState,
   from: NodeId,
   { n, op, accepts }: InterCompanyMessageOf<'client-hello'>,
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   const { disk, memory } = state
   const { last, waiting } = memory.inboundHandshakes[from] ?? { last: 0, waiting: [] }
   if (n <= last) return
   memory.inboundHandshakes[from] = { last: n, waiting: [...waiting, n].slice(-MAX_PENDING_HANDSHAKES) }
-  recordPeerRootCas(memory.peerRootCas, from, { accepts }, now)
+  recordPeerTlsRoots(memory.peerRootCas, from, { accepts }, now)
   const certificate = certificateFor(state, from, n, out)
   out.send(from, { t: 'server-hello', n, op, accepts: caRotationPhases[disk.rotation.phase].accepts, certificate })
 }
 
 /** Checks the callee's certificate. If it is valid, sends the call along with this node's own certificate. */
 const receiveServerHello = (
-  state: CompanyServiceState,
+  state: AdminDomainState,
   from: NodeId,
   hello: InterCompanyMessageOf<'server-hello'>,
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   const { memory } = state
   const { n, op, accepts } = hello
   const pendingCall = memory.pendingCalls[n]
   if (from !== memory.config.next || pendingCall === undefined || pendingCall.isSentDownstream) return
-  recordPeerRootCas(memory.peerRootCas, from, { accepts }, now)
+  recordPeerTlsRoots(memory.peerRootCas, from, { accepts }, now)
   const alert = checkPeerCertificate(state, from, hello, now, out)
   if (alert === null) {
     pendingCall.isSentDownstream = true
@@ -205,11 +205,11 @@ const receiveServerHello = (
 }
 
 const receiveRequest = (
-  state: CompanyServiceState,
+  state: AdminDomainState,
   from: NodeId,
   m: InterCompanyMessageOf<'request'>,
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   const { n, call } = m
   const handshakes = state.memory.inboundHandshakes[from]
@@ -220,16 +220,13 @@ const receiveRequest = (
   else out.send(from, { t: 'alert', n, op: call.op, alert })
 }
 
-/**
- * Handles a message to one of a chain of services that different companies run. The message is a client's call, TLS
- * traffic from another service, or a customer's support ticket.
- */
-export const receiveInterCompanyMessage = (
-  state: CompanyServiceState,
+/** Handles a client's call, TLS traffic from another service, or a customer's support ticket. */
+export const receiveAtAdminDomain = (
+  state: AdminDomainState,
   from: NodeId,
   m: InterCompanyMessage,
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   const { memory } = state
   switch (m.t) {
@@ -273,10 +270,10 @@ export const receiveInterCompanyMessage = (
  * service may have executed it, so the outcome is unknown and the original caller gets no reply.
  */
 export const onDownstreamTimeout = (
-  { memory }: CompanyServiceState,
+  { memory }: AdminDomainState,
   handshakeNumber: number,
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   const pendingCall = memory.pendingCalls[handshakeNumber]
   if (pendingCall === undefined) return

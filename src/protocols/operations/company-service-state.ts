@@ -1,14 +1,19 @@
+/**
+ * The state of an administrative domain (`domain` in lab files): one company, with its service and its support desk. A
+ * request passes through a chain of such services, which call each other over mutual TLS.
+ */
+
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import type { Call } from '../shared/call.ts'
 import type { UnreplicatedStore } from '../shared/unreplicated-store.ts'
-import type { CaRotationProgress, RootCasByPeer } from './certificate-rotation.ts'
-import type { CompanyServiceConfig } from './company-service-config.ts'
+import type { CaRotationProgress, TlsRootsByPeer } from './certificate-rotation.ts'
+import type { AdminDomainConfig } from './company-service-config.ts'
 import type { InterCompanyMessage } from './messages.ts'
 
 /**
- * A call that this node has received and not yet replied to. The node simulates one service in a chain, so it may
- * forward the call to the next service (`isSentDownstream`).
+ * A call that this service has received and not yet replied to. It may have forwarded the call to the next service in
+ * the chain (`isSentDownstream`).
  */
 export type InboundServiceCall = {
   readonly from: NodeId
@@ -20,23 +25,14 @@ export type InboundServiceCall = {
   readonly call: Call
   isSentDownstream: boolean
 }
-/**
- * The durable state of a node that simulates one company's online service: its data, its progress in replacing a root
- * CA, and its count of TLS handshakes.
- */
-export type CompanyServiceDisk = UnreplicatedStore & {
+export type AdminDomainDisk = UnreplicatedStore & {
   rotation: CaRotationProgress
   /** Numbers the TLS handshakes that this node starts. It is on disk so that no number is reused after a crash. */
   lastHandshakeNumber: number
 }
-/**
- * The volatile state of a node that simulates one company's online service. A request passes through a chain of such
- * services, which call each other over mutual TLS. Each is run by a different company, with its own error dashboard and
- * support desk.
- */
-export type CompanyServiceMemory = {
+export type AdminDomainMemory = {
   readonly self: NodeId
-  config: CompanyServiceConfig
+  config: AdminDomainConfig
   // This node's clock reading at the latest event, for display.
   nowUs: number
   /** The calls that are being forwarded to the next service, keyed by the number of each call's TLS handshake. */
@@ -47,7 +43,8 @@ export type CompanyServiceMemory = {
    * handshakes in which the caller's certificate has yet to arrive.
    */
   inboundHandshakes: { [node: string]: { last: number; waiting: number[] } }
-  peerRootCas: RootCasByPeer
+  /** What TLS handshakes have revealed about each peer's root CAs. */
+  peerRootCas: TlsRootsByPeer
   /** The outcomes of recent calls, from which the service's error rate is computed. */
   results: { atUs: number; ok: boolean }[]
   // The open tickets in which customers ask the company's support to revert its breaking change.
@@ -59,12 +56,10 @@ export type CompanyServiceMemory = {
   isBreakingChangeReverted: boolean
 }
 /**
- * The timers of a node that simulates a company and its online service.
  * - `hour` fires once per simulated second, which stands for an hour. The company's staff then advance the root CA
  *   rotation and work on support tickets.
  * - `wait:<n>` is the reply timeout of a forwarded call. `n` is the number of that call's TLS handshake.
  */
-export type CompanyServiceTimer = 'hour' | `wait:${string}`
-/** The state of one service in a chain of services that different companies run. */
-export type CompanyServiceState = ProtocolState<CompanyServiceDisk, CompanyServiceMemory>
-export type CompanyServiceOutbox = Outbox<InterCompanyMessage, CompanyServiceTimer>
+export type AdminDomainTimer = 'hour' | `wait:${string}`
+export type AdminDomainState = ProtocolState<AdminDomainDisk, AdminDomainMemory>
+export type AdminDomainOutbox = Outbox<InterCompanyMessage, AdminDomainTimer>

@@ -5,7 +5,7 @@
  * whole path ("there is one administrator" is the sixth of Deutsch's fallacies; Rotem-Gal-Oz, "Fallacies of Distributed
  * Computing Explained", 2006). One simulated second stands for an hour.
  *
- * Every call between services has its own mutual TLS handshake (`company-service-calls.ts`). A side that rejects a
+ * Every call between services has its own mutual TLS handshake (`admin-domain-calls.ts`). A side that rejects a
  * certificate sends an alert, and the call fails there without being executed (TLS 1.3: RFC 8446, sections 2, 4.4.2 and
  * 6.2). Both sides announce which root CAs they accept (`certificate_authorities`, section 4.2.4).
  *
@@ -31,30 +31,30 @@ import { afterUs, timerSuffix } from '../shared/timer.ts'
 import {
   type CaRotationPhase,
   caRotationPhases,
+  dueCaRotationPhase,
   isInMaintenanceWindow,
-  targetCaRotationPhase,
 } from './certificate-rotation.ts'
-import { executeOrForwardCall, onDownstreamTimeout, receiveInterCompanyMessage } from './company-service-calls.ts'
-import { type CompanyServiceConfig, companyServiceOptions } from './company-service-config.ts'
+import { executeOrForwardCall, onDownstreamTimeout, receiveAtAdminDomain } from './company-service-calls.ts'
+import { type AdminDomainConfig, companyServiceOptions } from './company-service-config.ts'
 import type {
-  CompanyServiceDisk,
-  CompanyServiceMemory,
-  CompanyServiceOutbox,
-  CompanyServiceState,
-  CompanyServiceTimer,
+  AdminDomainDisk,
+  AdminDomainMemory,
+  AdminDomainOutbox,
+  AdminDomainState,
+  AdminDomainTimer,
 } from './company-service-state.ts'
-import { formatLocalTime, isLocalHourBetween, SIMULATED_US_PER_HOUR, storyHoursSinceStart } from './local-time.ts'
+import { fictionalHoursSinceStart, formatLocalTime, isLocalHourBetween, US_PER_FICTIONAL_HOUR } from './local-time.ts'
 import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
 
 /** The local hours between which the company's support team works on customers' tickets. */
 const [WORKDAY_START_H, WORKDAY_END_H] = [9, 17]
-const DASHBOARD_WINDOW_US = 6 * SIMULATED_US_PER_HOUR
+const DASHBOARD_WINDOW_US = 6 * US_PER_FICTIONAL_HOUR
 
 const enterRotationPhase = (
-  { disk }: CompanyServiceState,
+  { disk }: AdminDomainState,
   phase: CaRotationPhase,
   now: number,
-  out: CompanyServiceOutbox,
+  out: AdminDomainOutbox,
 ): void => {
   if (phase === disk.rotation.phase) return
   disk.rotation = { phase, enteredUs: now }
@@ -67,11 +67,11 @@ const enterRotationPhase = (
  * Simulates an hour's work on support tickets. Every ticket complains that the service has refused writes since
  * `newDefaultH`. After `replyH` working hours it is resolved, and the service accepts writes again.
  */
-const workOnTickets = ({ memory }: CompanyServiceState, now: number, out: CompanyServiceOutbox): void => {
+const workOnTickets = ({ memory }: AdminDomainState, now: number, out: AdminDomainOutbox): void => {
   const { zoneH, replyH } = memory.config
   // Skip the past hour unless most of it fell within the local working day.
-  if (!isLocalHourBetween(zoneH, now - SIMULATED_US_PER_HOUR / 2, WORKDAY_START_H, WORKDAY_END_H)) return
-  for (const ticket of memory.tickets) if (now - ticket.sinceUs >= SIMULATED_US_PER_HOUR) ticket.workingHoursSpent += 1
+  if (!isLocalHourBetween(zoneH, now - US_PER_FICTIONAL_HOUR / 2, WORKDAY_START_H, WORKDAY_END_H)) return
+  for (const ticket of memory.tickets) if (now - ticket.sinceUs >= US_PER_FICTIONAL_HOUR) ticket.workingHoursSpent += 1
   for (const { from, workingHoursSpent } of memory.tickets) {
     if (workingHoursSpent < replyH) continue
     memory.isBreakingChangeReverted = true
@@ -81,16 +81,16 @@ const workOnTickets = ({ memory }: CompanyServiceState, now: number, out: Compan
 }
 
 /** Sets the `hour` timer for the next full hour by this node's clock. */
-const scheduleNextHour = (now: number, out: CompanyServiceOutbox): void =>
+const scheduleNextHour = (now: number, out: AdminDomainOutbox): void =>
   out.setTimer(
     'hour',
-    afterUs(SIMULATED_US_PER_HOUR - (((now % SIMULATED_US_PER_HOUR) + SIMULATED_US_PER_HOUR) % SIMULATED_US_PER_HOUR)),
+    afterUs(US_PER_FICTIONAL_HOUR - (((now % US_PER_FICTIONAL_HOUR) + US_PER_FICTIONAL_HOUR) % US_PER_FICTIONAL_HOUR)),
   )
 
 const on = (
-  state: CompanyServiceState,
-  event: NodeEvent<InterCompanyMessage, CompanyServiceTimer, Partial<CompanyServiceConfig>>,
-  out: CompanyServiceOutbox,
+  state: AdminDomainState,
+  event: NodeEvent<InterCompanyMessage, AdminDomainTimer, Partial<AdminDomainConfig>>,
+  out: AdminDomainOutbox,
 ): void => {
   const { disk, memory } = state
   const { now } = event
@@ -100,7 +100,7 @@ const on = (
       scheduleNextHour(now, out)
       break
     case 'message':
-      receiveInterCompanyMessage(state, event.from, event.message, now, out)
+      receiveAtAdminDomain(state, event.from, event.message, now, out)
       break
     case 'request':
       executeOrForwardCall(
@@ -116,7 +116,7 @@ const on = (
         break
       }
       memory.results = memory.results.filter(({ atUs }) => atUs > now - DASHBOARD_WINDOW_US)
-      enterRotationPhase(state, targetCaRotationPhase(memory.config, disk.rotation, memory.peerRootCas, now), now, out)
+      enterRotationPhase(state, dueCaRotationPhase(memory.config, disk.rotation, memory.peerRootCas, now), now, out)
       workOnTickets(state, now, out)
       scheduleNextHour(now, out)
       break
@@ -131,12 +131,12 @@ const on = (
   }
 }
 
-const view = ({ disk, memory }: CompanyServiceState): NodeView => {
+const view = ({ disk, memory }: AdminDomainState): NodeView => {
   const { config, results, nowUs, isBreakingChangeReverted, tickets } = memory
   const { newDefaultH, zoneH } = config
   const { phase } = disk.rotation
   const failed = results.filter(({ ok }) => !ok).length
-  const hasMadeBreakingChange = newDefaultH !== null && storyHoursSinceStart(nowUs) >= newDefaultH
+  const hasMadeBreakingChange = newDefaultH !== null && fictionalHoursSinceStart(nowUs) >= newDefaultH
   return {
     role: phase,
     values: displayedValuesOf(disk.values, ({ index }) => `#${index}`),
@@ -157,16 +157,15 @@ const view = ({ disk, memory }: CompanyServiceState): NodeView => {
 }
 
 /**
- * A node that simulates one service in a chain of services that different companies run. It forwards calls over mutual
- * TLS, rotates its root CA on its own schedule, and resolves support tickets. Lab files call this protocol `domain`,
- * short for administrative domain.
+ * An administrative domain (`domain` in lab files): one service in a chain of services that different companies run. It
+ * forwards calls over mutual TLS, rotates its root CA on its own schedule, and resolves support tickets.
  */
 export const companyService: Protocol<
-  CompanyServiceDisk,
-  CompanyServiceMemory,
+  AdminDomainDisk,
+  AdminDomainMemory,
   InterCompanyMessage,
-  CompanyServiceTimer,
-  Partial<CompanyServiceConfig>
+  AdminDomainTimer,
+  Partial<AdminDomainConfig>
 > = {
   name: 'domain',
   revision: 2,

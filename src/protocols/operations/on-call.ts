@@ -19,9 +19,10 @@ import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { callForLocalRequest } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
-import { SIMULATED_MS_PER_HOUR, SIMULATED_US_PER_HOUR } from './local-time.ts'
+import { MS_PER_FICTIONAL_HOUR, US_PER_FICTIONAL_HOUR } from './local-time.ts'
 import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
 
+/** The options of the team that is on call for a service (`on-call` in lab files). */
 export const onCallTeamOptions = defineOptions({
   probes: nodeOption({ default: '', doc: 'The node to which the team sends its hourly probe; empty for no probes.' }),
   owner: nodeOption({
@@ -69,7 +70,7 @@ const CONSECUTIVE_FAILURES_FOR_ALARM = 2
 const sendProbe = (memory: Memory, out: Out): void => {
   const { self } = memory
   const { probes: probeTarget } = memory.config
-  out.setTimer('probe', afterMs(SIMULATED_MS_PER_HOUR))
+  out.setTimer('probe', afterMs(MS_PER_FICTIONAL_HOUR))
   if (probeTarget === '') return
   memory.probesSent += 1
   memory.isProbePending = true
@@ -86,13 +87,13 @@ const onProbeFailed = (memory: Memory, now: number, out: Out): void => {
   if (memory.consecutiveFailures < CONSECUTIVE_FAILURES_FOR_ALARM || memory.isAlarmOn) return
   memory.isAlarmOn = true
   out.note('alarm', { probe: probeTarget })
-  if (companyAtFault !== '') out.setTimer('found', afterMs(diagnosisH * SIMULATED_MS_PER_HOUR))
+  if (companyAtFault !== '') out.setTimer('found', afterMs(diagnosisH * MS_PER_FICTIONAL_HOUR))
 }
 
 const onProbeSucceeded = (memory: Memory, now: number, out: Out): void => {
   memory.isProbePending = false
   memory.consecutiveFailures = 0
-  if (memory.outageStartUs !== null) memory.outageH += Math.round((now - memory.outageStartUs) / SIMULATED_US_PER_HOUR)
+  if (memory.outageStartUs !== null) memory.outageH += Math.round((now - memory.outageStartUs) / US_PER_FICTIONAL_HOUR)
   if (memory.isAlarmOn) out.note('alarm over', { outageH: memory.outageH })
   memory.outageStartUs = null
   memory.isAlarmOn = false
@@ -128,7 +129,7 @@ const on = (
   switch (event.type) {
     case 'started':
       // Offset the hourly probes, because the monitored services change their certificates and settings on the hour.
-      out.setTimer('probe', afterMs(0.6 * SIMULATED_MS_PER_HOUR))
+      out.setTimer('probe', afterMs(0.6 * MS_PER_FICTIONAL_HOUR))
       break
     case 'message':
       receive(memory, event.message, event.now, out)

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { targetCaRotationPhase } from '../../../src/protocols/operations/certificate-rotation.ts'
+import { dueCaRotationPhase } from '../../../src/protocols/operations/certificate-rotation.ts'
 import {
-  type CompanyServiceConfig,
+  type AdminDomainConfig,
   companyServiceOptions,
 } from '../../../src/protocols/operations/company-service-config.ts'
 
-test.each<[string, Partial<CompanyServiceConfig>, number]>([
+test.each<[string, Partial<AdminDomainConfig>, number]>([
   ['is the same instant for all in universal time', { zoneH: -8 }, 26],
   ['comes earlier further east by the office clock', { zoneH: 1, localTime: true }, 25],
   ['comes later further west by the office clock', { zoneH: -8, localTime: true }, 34],
@@ -13,7 +13,6 @@ test.each<[string, Partial<CompanyServiceConfig>, number]>([
 ])('an agreed moment %s', (_, given, expected) => {
   const config = companyServiceOptions.withDefaults({ plan: 'moment', momentH: 26, ...given })
   const hours = Array.from({ length: 100 }, (_, hour) => hour)
-  const stageAt = (hour: number) =>
-    targetCaRotationPhase(config, { phase: 'old', enteredUs: null }, {}, hour * 1_000_000)
+  const stageAt = (hour: number) => dueCaRotationPhase(config, { phase: 'old', enteredUs: null }, {}, hour * 1_000_000)
   expect(hours.find(hour => stageAt(hour) === 'new')).toBe(expected)
 })
