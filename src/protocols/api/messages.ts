@@ -74,7 +74,7 @@ export interface ApiReply {
    * `ReplyChunk`s are not included.
    */
   readonly bytes: number
-  /** The client's CPU time to decompress and parse the body, in nanoseconds. */
+  /** The `decodeNs` of `EncodingCost`: the client's CPU time to decompress and parse the body. */
   readonly readNs: number
 }
 

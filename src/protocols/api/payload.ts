@@ -119,7 +119,7 @@ export interface EncodingCost {
 const sumBy = <Item>(parts: readonly Item[], amountOf: (part: Item) => number): number =>
   parts.reduce((total, part) => total + amountOf(part), 0)
 
-/** An empty body is not encoded and costs nothing. */
+/** Estimates a body's size on the wire, and the CPU time to encode and decode it. An empty body costs nothing. */
 export const estimateEncodingCost = (
   jsonParts: readonly PayloadPart[],
   format: PayloadFormat,

@@ -83,7 +83,7 @@ type ResyncReply = { readonly t: 'all'; readonly writes: readonly Write[] }
 
 export type CausalMessage = Call | CallReply | ReplicatedWrite | CumulativeAck | ResyncRequest | ResyncReply
 
-export type CausalDisk = {
+export type CausalReplicaDisk = {
   /** This node's incarnation ids, oldest first. Each restart adds one, so that no sequence number is reused. */
   incarnationIds: IncarnationId[]
   /** All applied writes, in the order in which they were applied. */
@@ -99,11 +99,12 @@ export type CausalDisk = {
   recoveringFrom: NodeId[]
 }
 export type CausalReplicaMemory = { readonly self: NodeId; readonly peers: readonly NodeId[]; config: CausalConfig }
-export type CausalTimer = 'resend'
-type CausalState = ProtocolState<CausalDisk, CausalReplicaMemory>
-type Out = Outbox<CausalMessage, CausalTimer>
+/** `resend` repeats this node's unacknowledged writes and its unanswered resync requests. */
+export type CausalReplicaTimer = 'resend'
+type CausalState = ProtocolState<CausalReplicaDisk, CausalReplicaMemory>
+type Out = Outbox<CausalMessage, CausalReplicaTimer>
 
-const isKnown = ({ applied, heldBack }: CausalDisk, { by, n }: Write): boolean =>
+const isKnown = ({ applied, heldBack }: CausalReplicaDisk, { by, n }: Write): boolean =>
   [...applied, ...heldBack].some(known => known.by === by && known.n === n)
 
 /** The largest n such that `writes` includes the writer's writes 1 to n. */
@@ -256,7 +257,7 @@ const onStart = (state: CausalState, restarted: boolean, now: number, out: Out):
 
 const on = (
   state: CausalState,
-  event: NodeEvent<CausalMessage, CausalTimer, Partial<CausalConfig>>,
+  event: NodeEvent<CausalMessage, CausalReplicaTimer, Partial<CausalConfig>>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -343,7 +344,13 @@ const describe = (m: CausalMessage): MessageInfo => {
 }
 
 /** A replica of a causally consistent store. */
-export const causal: Protocol<CausalDisk, CausalReplicaMemory, CausalMessage, CausalTimer, Partial<CausalConfig>> = {
+export const causal: Protocol<
+  CausalReplicaDisk,
+  CausalReplicaMemory,
+  CausalMessage,
+  CausalReplicaTimer,
+  Partial<CausalConfig>
+> = {
   name: 'causal',
   revision: 1,
   boot: (self, peers, disk, config) => ({

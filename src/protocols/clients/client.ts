@@ -43,6 +43,7 @@ import {
 } from '../shared/retry-policy.ts'
 import { timerSuffix } from '../shared/timer.ts'
 
+/** The options of the protocol `client`, which most stores share. Other clients, such as PBFT's, declare their own. */
 export const clientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The nodes that the client may ask, in this order.' }),
   at: nodeOption({

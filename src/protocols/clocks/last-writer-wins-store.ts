@@ -207,7 +207,10 @@ const view = ({ disk: { writes }, memory }: Store): NodeView => {
   }
 }
 
-/** A replica of a store that orders writes by physical clocks, optionally with Spanner's commit wait. */
+/**
+ * A replica of a store that orders writes by the timestamps of physical clocks, optionally with Spanner's commit wait.
+ * Lab files call it `stamped-store`.
+ */
 export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Partial<Config>> = {
   name: 'stamped-store',
   revision: 1,

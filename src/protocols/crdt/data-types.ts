@@ -8,28 +8,30 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
-/** One update operation on a CRDT. */
+/** One update operation on a CRDT. Its field names appear in messages and on disk, so they cannot change. */
 export type CrdtChange = {
   /**
    * The change's unique id: the idempotency key of the client's request, so that a request accepted by two replicas
    * counts once. Without such a key, it is the replica's id and a sequence number (a dot).
    */
   readonly name: string
+  /** The data type for which the change was made. */
   readonly type: CrdtTypeName
   /** The effect: a register's new value, the amount to add to a counter, a `SetChange` or a `TextChange`. */
   readonly does: Json
 }
 
 /**
- * Returns the changes of the given `type`, in the order in which `item` holds them, which is by timestamp. A retried
- * request appears only once. Changes of another type exist only if the `type` option was switched during the run.
+ * Returns the changes to a key that were made for `dataType`, in timestamp order. `item` holds each change as one of
+ * its versions. A retried request appears only once. Changes for another data type exist only if the `type` option was
+ * switched during the run.
  */
-export const crdtChangesOf = (item: VersionedItem | null, type: CrdtTypeName): readonly CrdtChange[] => {
+export const crdtChangesOf = (item: VersionedItem | null, dataType: CrdtTypeName): readonly CrdtChange[] => {
   const byId = new Map<string, CrdtChange>()
   for (const { value } of item?.versions ?? []) {
     const change = value as CrdtChange
     const { name: id } = change
-    if (change.type === type && !byId.has(id)) byId.set(id, change)
+    if (change.type === dataType && !byId.has(id)) byId.set(id, change)
   }
   return [...byId.values()]
 }

@@ -107,7 +107,7 @@ const timeoutUs = (memory: Memory): number => {
   return measured.srttUs + Math.max(MIN_MARGIN_US, 4 * measured.rttvarUs)
 }
 
-const checkSilence = (memory: Memory, now: number, out: Out): void => {
+const suspectIfSilent = (memory: Memory, now: number, out: Out): void => {
   const { watches } = memory.config
   if (watches === '' || memory.suspects) return
   memory.silenceUs = Math.max(0, now - memory.lastHeartbeatUs)
@@ -137,7 +137,7 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
   memory.heartbeatsReceived += 1
   memory.lastHeartbeatUs = now
   memory.suspects = false
-  checkSilence(memory, now, out)
+  suspectIfSilent(memory, now, out)
 }
 
 const sendHeartbeat = ({ disk, memory }: ProtocolState<Disk, Memory>, out: Out): void => {
@@ -156,18 +156,18 @@ const on = (
   if (event.type === 'message' && event.from === memory.config.watches)
     receiveHeartbeat(memory, event.message, event.now, out)
   else if (event.type === 'timer' && event.timer === 'beat') sendHeartbeat(state, out)
-  else if (event.type === 'timer') checkSilence(memory, event.now, out)
+  else if (event.type === 'timer') suspectIfSilent(memory, event.now, out)
   else if (event.type === 'started') {
     disk.starts += 1
     out.sync()
     memory.lastHeartbeatUs = event.now
     sendHeartbeat(state, out)
-    checkSilence(memory, event.now, out)
+    suspectIfSilent(memory, event.now, out)
   } else if (event.type === 'configured') {
     const wasSilent = memory.config.to.length === 0
     memory.config = failureDetectorOptions.withDefaults(event.config)
     if (wasSilent) sendHeartbeat(state, out)
-    checkSilence(memory, event.now, out)
+    suspectIfSilent(memory, event.now, out)
   }
 }
 

@@ -180,6 +180,7 @@ const view = ({ disk, memory }: LockServiceState): NodeView => ({
   }),
 })
 
+/** A single server that grants locks as leases, each with a fencing token. */
 export const lockService: Protocol<
   LockServiceDisk,
   LockServiceMemory,

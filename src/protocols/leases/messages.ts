@@ -60,13 +60,14 @@ export type FencedStoreMessage =
       readonly op: RequestId
       readonly n: RequestNumber
       readonly value: Json
-      /** The write that produced `value`. */
+      /** The id of the write that produced `value`, not the message's sender. A `put` echoes it as `base`. */
       readonly from: WriteId
     }
   | { readonly t: 'stored'; readonly op: RequestId; readonly n: RequestNumber }
   /** Rejects a `get` or `put`. `fence` is the higher fencing token that the store has already seen. */
   | { readonly t: 'refused'; readonly op: RequestId; readonly n: RequestNumber; readonly fence: FencingToken }
 
+/** Every message in a lab on leases: those of clients, of the lock service and of the store. */
 export type LeaseMessage = Call | CallReply | LockMessage | FencedStoreMessage
 
 const lockLabel = (m: LockMessage): string => {

@@ -2,12 +2,12 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
-import type { Checkpoint, PbftMessage } from './messages.ts'
+import type { CheckpointMessage, PbftMessage } from './messages.ts'
 import {
+  digestOfStateMachine,
   highWaterMark,
   isBetweenWaterMarks,
   isSignedByReplica,
-  machineDigest,
   multicastToOtherReplicas,
   type PbftDisk,
   type PbftOutbox,
@@ -29,7 +29,7 @@ const stabilize = (
   disk: PbftDisk,
   n: number,
   snapshot: KvMachineState,
-  proof: readonly Signed<Checkpoint>[],
+  proof: readonly Signed<CheckpointMessage>[],
   out: PbftOutbox,
 ): void => {
   disk.stable = { n, machine: snapshot, proof }
@@ -41,7 +41,7 @@ const stabilize = (
 const tryToStabilize = ({ disk, memory }: PbftState, n: number, out: PbftOutbox): void => {
   const snapshot = disk.snapshots[n]
   if (snapshot === undefined) return
-  const value = machineDigest(snapshot)
+  const value = digestOfStateMachine(snapshot)
   const proof = Object.values(disk.checkpoints[n] ?? {}).filter(({ payload }) => payload.value === value)
   if (proof.length >= quorumSize(memory)) stabilize(disk, n, copyJson(snapshot), proof, out)
 }
@@ -54,7 +54,7 @@ export const takeCheckpointIfDue = (state: PbftState, n: number, out: PbftOutbox
   const { disk, memory } = state
   if (n % memory.config.checkpointEvery !== 0) return
   disk.snapshots[n] = copyJson(disk.machine)
-  const signed = out.sign<Checkpoint>({ is: 'checkpoint', n, value: machineDigest(disk.machine) })
+  const signed = out.sign<CheckpointMessage>({ is: 'checkpoint', n, value: digestOfStateMachine(disk.machine) })
   disk.checkpoints[n] = { ...disk.checkpoints[n], [memory.self]: signed }
   multicastToOtherReplicas(memory, { t: 'checkpoint', signed }, out)
   tryToStabilize(state, n, out)
@@ -65,7 +65,7 @@ export const takeCheckpointIfDue = (state: PbftState, n: number, out: PbftOutbox
  * if that replica has already sent one for this number. The checkpoint becomes stable once a quorum agrees with this
  * replica's own state.
  */
-export const receiveCheckpoint = (state: PbftState, signed: Signed<Checkpoint>, out: PbftOutbox): void => {
+export const receiveCheckpoint = (state: PbftState, signed: Signed<CheckpointMessage>, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (!isSignedByReplica(memory, signed, out) || signed.payload.is !== 'checkpoint') return
   const { n } = signed.payload
@@ -161,7 +161,7 @@ export const receiveStateTransfer = (
 ): boolean => {
   const { disk, memory } = state
   if (n <= disk.executed || n <= disk.stable.n) return false
-  if (!provesCheckpoint(memory, n, machineDigest(machine), proof, out)) return false
+  if (!provesCheckpoint(memory, n, digestOfStateMachine(machine), proof, out)) return false
   disk.machine = copyJson(machine)
   disk.executed = n
   stabilize(disk, n, machine, proof, out)

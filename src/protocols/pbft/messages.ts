@@ -18,8 +18,12 @@ type SequenceNumber = number
 type ClientTimestamp = number
 type Digest = string
 
+/**
+ * A client's request, the paper's <REQUEST, o, t, c>. Unlike a `Call`, it is signed, and is the same in every retry.
+ */
 export type PbftRequest = {
   readonly op: RequestId
+  /** The client's timestamp. PBFT's sequence number is always called `n`. */
   readonly seq: ClientTimestamp
   readonly client: NodeId
   readonly kind: OperationKind
@@ -34,16 +38,17 @@ export type PrePrepare = Vote<'pre-prepare'>
 export type PbftPrepare = Vote<'prepare'>
 /** A replica's vote that the request is prepared: it has the pre-prepare and enough matching prepares. */
 export type PbftCommit = Vote<'commit'>
-/** A replica's result. `op` and `seq` echo the client's request, and `view` tells the client who the primary is. */
+/** A replica's result for the request `op`. `view` tells the client who the primary is. */
 export type PbftReply = {
   readonly is: 'reply'
   readonly view: number
   readonly op: RequestId
+  /** The request's client timestamp, not its sequence number. */
   readonly seq: ClientTimestamp
   readonly output: Json
 }
 /** A replica's statement of the digest of its state after executing the request `n`. */
-export type Checkpoint = { readonly is: 'checkpoint'; readonly n: SequenceNumber; readonly value: Digest }
+export type CheckpointMessage = { readonly is: 'checkpoint'; readonly n: SequenceNumber; readonly value: Digest }
 
 /**
  * An element of the paper's set P: a prepared request, with the votes that prove it. `request` is null for the null
@@ -63,7 +68,7 @@ export type ViewChange = {
    * paper's set C).
    */
   readonly stable: SequenceNumber
-  readonly proof: readonly Signed<Checkpoint>[]
+  readonly proof: readonly Signed<CheckpointMessage>[]
   readonly prepared: readonly PreparedCertificate[]
 }
 /** The new primary's announcement that `view` has started. */
@@ -87,7 +92,7 @@ export type PbftMessage =
   | { readonly t: 'prepare'; readonly signed: Signed<PbftPrepare> }
   | { readonly t: 'commit'; readonly signed: Signed<PbftCommit> }
   | { readonly t: 'reply'; readonly signed: Signed<PbftReply> }
-  | { readonly t: 'checkpoint'; readonly signed: Signed<Checkpoint> }
+  | { readonly t: 'checkpoint'; readonly signed: Signed<CheckpointMessage> }
   | { readonly t: 'view-change'; readonly signed: Signed<ViewChange> }
   | { readonly t: 'new-view'; readonly signed: Signed<NewView> }
   /**
@@ -111,7 +116,7 @@ export type PbftMessage =
       readonly n: SequenceNumber
       /** A snapshot of the replicated state machine. */
       readonly machine: KvMachineState
-      readonly proof: readonly Signed<Checkpoint>[]
+      readonly proof: readonly Signed<CheckpointMessage>[]
     }
 
 /** The digest of a signed request, or `'null'` for the null request, a no-op that fills a gap in the sequence. */

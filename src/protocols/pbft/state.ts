@@ -6,7 +6,7 @@ import { digestOf } from '../shared/digest.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 import { type PbftConfig, pbftOptions } from './config.ts'
 import type {
-  Checkpoint,
+  CheckpointMessage,
   NewView,
   PbftCommit,
   PbftMessage,
@@ -37,7 +37,7 @@ export type PbftSlot = {
 export type StableCheckpoint = {
   readonly n: number
   readonly machine: KvMachineState
-  readonly proof: readonly Signed<Checkpoint>[]
+  readonly proof: readonly Signed<CheckpointMessage>[]
 }
 
 /**
@@ -61,7 +61,7 @@ export type PbftDisk = {
    */
   prepared: { [n: string]: PreparedCertificate }
   /** The checkpoint messages, including this replica's own, for each sequence number above the stable checkpoint. */
-  checkpoints: { [n: string]: { [replica: string]: Signed<Checkpoint> } }
+  checkpoints: { [n: string]: { [replica: string]: Signed<CheckpointMessage> } }
   // This replica's own state at each checkpoint that is not stable yet, by sequence number.
   snapshots: { [n: string]: KvMachineState }
   /** Each client's latest unexecuted request, in order of arrival. */
@@ -161,6 +161,7 @@ export const isPrimary = ({ disk, memory }: PbftState): boolean =>
  */
 export const highWaterMark = ({ disk, memory }: PbftState): number => disk.stable.n + 2 * memory.config.checkpointEvery
 
+/** Whether the log may hold the sequence number `n`: above the stable checkpoint, and at most `highWaterMark`. */
 export const isBetweenWaterMarks = (state: PbftState, n: number): boolean =>
   Number.isInteger(n) && n > state.disk.stable.n && n <= highWaterMark(state)
 
@@ -192,8 +193,8 @@ export const isSignedByReplica = <P extends Json>(
 export const countDistinctSigners = (signed: readonly { readonly signer: NodeId }[]): number =>
   new Set(signed.map(({ signer }) => signer)).size
 
-/** The digest of the replicated state machine's state, on which checkpoints vote. */
-export const machineDigest = (machine: KvMachineState): string => digestOf(machine as Json)
+/** The digest on which checkpoint messages vote. */
+export const digestOfStateMachine = (machine: KvMachineState): string => digestOf(machine as Json)
 
 /**
  * Whether `proof` holds a quorum of checkpoint messages that certify the state with `digest` at sequence number `n`. If
@@ -203,7 +204,7 @@ export const provesCheckpoint = (
   memory: PbftMemory,
   n: number,
   digest: string | null,
-  proof: readonly Signed<Checkpoint>[],
+  proof: readonly Signed<CheckpointMessage>[],
   verifier: SignatureVerifier,
 ): boolean => {
   if (n === 0) return true

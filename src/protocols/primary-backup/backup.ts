@@ -4,8 +4,8 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { sendWhenDurable } from '../shared/disk-sync.ts'
 import { forwardCalls } from '../shared/forwarding.ts'
 import { adoptEpoch, armFailoverTimer } from './failover.ts'
-import { appendAndApply, commitThrough, epochAt, lastEpoch } from './log.ts'
-import { compareEpochs, type Epoch, type PrimarySnapshot, type Replicate } from './messages.ts'
+import { appendAndApply, commitThrough, epochAt, lastLogEpoch } from './log.ts'
+import { compareEpochs, type Epoch, type PrimarySnapshot, type ReplicateRequest } from './messages.ts'
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
 /**
@@ -53,13 +53,13 @@ export const receiveFenced = (state: PrimaryBackupState, epoch: Epoch, out: Prim
 export const receiveReplicate = (
   state: PrimaryBackupState,
   from: NodeId,
-  m: Replicate,
+  m: ReplicateRequest,
   out: PrimaryBackupOutbox,
 ): void => {
   const { disk, memory } = state
   memory.primaryIndex = m.lastIndex
   if (!canAppend(state, m)) {
-    out.send(from, { t: 'behind', epoch: m.epoch, index: disk.lastLogIndex, lastEpoch: lastEpoch(disk) })
+    out.send(from, { t: 'behind', epoch: m.epoch, index: disk.lastLogIndex, lastEpoch: lastLogEpoch(disk) })
     return
   }
   for (const { index, epoch, command } of m.entries)
@@ -70,7 +70,7 @@ export const receiveReplicate = (
 }
 
 /** Whether this node's log is a prefix of the sender's, and the entries continue it without a gap. */
-const canAppend = ({ disk }: PrimaryBackupState, m: Replicate): boolean => {
+const canAppend = ({ disk }: PrimaryBackupState, m: ReplicateRequest): boolean => {
   const localEpochAt = (index: number): Epoch | null => epochAt(disk.epochStarts, index)
   if (m.prevIndex > disk.lastLogIndex || compareEpochs(localEpochAt(m.prevIndex), m.prevEpoch) !== 0) return false
   // The sender's epoch starts at log index `epochFrom`. If this node's log reaches that index but ends in another
@@ -94,7 +94,7 @@ export const receivePrimarySnapshot = (
 ): void => {
   const { disk, memory } = state
   // A delayed duplicate of a snapshot that is already installed must not erase the entries appended since.
-  const isStale = disk.lastLogIndex >= m.index && compareEpochs(lastEpoch(disk), m.epoch) === 0
+  const isStale = disk.lastLogIndex >= m.index && compareEpochs(lastLogEpoch(disk), m.epoch) === 0
   if (!isStale) {
     noteRolledBackWrites(disk, m, out)
     disk.lastLogIndex = m.index

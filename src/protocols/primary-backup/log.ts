@@ -25,11 +25,8 @@ const MAX_ENTRIES_RETAINED_FOR_BACKUPS = 1024
 export const epochAt = (epochs: readonly EpochStart[], index: number): Epoch | null =>
   index < 1 ? null : (epochs.findLast(({ from }) => from <= index)?.epoch ?? null)
 
-/**
- * The epoch of the last log entry, or null if no entry has been written. It may be earlier than the node's current
- * epoch.
- */
-export const lastEpoch = ({ epochStarts, lastLogIndex }: PrimaryBackupDisk): Epoch | null =>
+/** Null if no entry has been written. */
+export const lastLogEpoch = ({ epochStarts, lastLogIndex }: PrimaryBackupDisk): Epoch | null =>
   epochAt(epochStarts, lastLogIndex)
 
 /**

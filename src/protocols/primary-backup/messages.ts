@@ -35,7 +35,7 @@ export type PrimaryBackupLogEntry = {
  * without entries. `prevEpoch` is the epoch of the entry at `prevIndex`. In the primary's log, `epochFrom` is the index
  * at which the current epoch starts, `committed` is the commit index, and `lastIndex` is the index of the last entry.
  */
-export type Replicate = {
+export type ReplicateRequest = {
   readonly t: 'replicate'
   readonly epoch: Epoch
   readonly epochFrom: number
@@ -51,7 +51,7 @@ export type ReplicateAck = { readonly t: 'replicated'; readonly epoch: Epoch; re
  * A backup's rejection of `replicate`, because the backup's log is too short or has diverged. `index` and `lastEpoch`
  * identify the last entry in that log.
  */
-export type ReplicateRejection = {
+export type LogMismatchReply = {
   readonly t: 'behind'
   readonly epoch: Epoch
   readonly index: number
@@ -77,9 +77,9 @@ export type PrimarySnapshot = {
 export type PrimaryBackupMessage =
   | Call
   | CallReply
-  | Replicate
+  | ReplicateRequest
   | ReplicateAck
-  | ReplicateRejection
+  | LogMismatchReply
   | Fenced
   | PrimarySnapshot
 
@@ -101,7 +101,7 @@ const ENTRY_HEADER_BYTES = 24
 const bytesOfEntries = (entries: readonly PrimaryBackupLogEntry[]): number =>
   entries.reduce((sum, { command }) => sum + ENTRY_HEADER_BYTES + command.key.length + jsonBytes(command.input), 0)
 
-const describeReplicate = ({ epoch, entries, prevIndex }: Replicate): MessageInfo => {
+const describeReplicate = ({ epoch, entries, prevIndex }: ReplicateRequest): MessageInfo => {
   if (entries.length === 0) return messageInfo(`heartbeat ${formatEpoch(epoch)}`, 'heartbeat')
   const range = entries.length > 1 ? `${prevIndex + 1}-${prevIndex + entries.length}` : `${prevIndex + 1}`
   const op = entries.length === 1 ? entries[0]?.command.op : null

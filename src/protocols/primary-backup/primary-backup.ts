@@ -223,6 +223,7 @@ const view = (state: PrimaryBackupState): NodeView => {
   return isPrimary ? { ...common, authority: { over: '*', term: disk.epoch.n } } : common
 }
 
+/** A replica of a store in which one node, the primary, orders the writes and sends its log to the backups. */
 export const primaryBackup: Protocol<
   PrimaryBackupDisk,
   PrimaryBackupMemory,

@@ -3,7 +3,7 @@ import { copyJson } from '../../kernel/json.ts'
 import { sendWhenDurable } from '../shared/disk-sync.ts'
 import { afterMs } from '../shared/timer.ts'
 import { commitThrough, entriesAfter, epochAt } from './log.ts'
-import { compareEpochs, type PrimaryBackupLogEntry, type ReplicateAck, type ReplicateRejection } from './messages.ts'
+import { compareEpochs, type LogMismatchReply, type PrimaryBackupLogEntry, type ReplicateAck } from './messages.ts'
 import {
   type BackupProgress,
   durableLogIndex,
@@ -198,7 +198,7 @@ export const onAsyncFallbackTimer = ({ memory }: PrimaryBackupState, out: Primar
 export const receiveBackupReply = (
   state: PrimaryBackupState,
   from: NodeId,
-  m: ReplicateAck | ReplicateRejection,
+  m: ReplicateAck | LogMismatchReply,
   now: number,
   out: PrimaryBackupOutbox,
 ): void => {
@@ -241,7 +241,7 @@ const repairBackupLog = (
   state: PrimaryBackupState,
   from: NodeId,
   progress: BackupProgress,
-  { index, lastEpoch }: ReplicateRejection,
+  { index, lastEpoch }: LogMismatchReply,
   now: number,
   out: PrimaryBackupOutbox,
 ): void => {
