@@ -11,6 +11,7 @@ export interface TerminalCapabilities {
   readonly screenReader: boolean
 }
 
+/** The facts about a process from which `detectCapabilities` works out what its terminal can show. */
 export interface TerminalEnvironment {
   readonly env: { readonly [name: string]: string | undefined }
   readonly stdinIsTerminal: boolean
@@ -70,7 +71,9 @@ export const detectCapabilities = (environment: TerminalEnvironment): TerminalCa
   }
 }
 
-/** The capabilities of the process's own terminal. `hasAsciiFlag` is the `--ascii` option, which turns off Unicode. */
+/**
+ * `detectCapabilities` for this process's environment. `hasAsciiFlag` is the `--ascii` option, which turns off Unicode.
+ */
 export const capabilitiesOfProcess = (hasAsciiFlag = false): TerminalCapabilities =>
   detectCapabilities({
     env: process.env,

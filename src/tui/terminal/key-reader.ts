@@ -5,14 +5,14 @@ import { KeyParser } from './key-parser.ts'
  * How long to wait for the rest of an escape sequence before a lone ESC counts as the escape key. A slow connection can
  * split a sequence, but the escape key must not feel slow.
  */
-export const SEQUENCE_TIMEOUT_MS = 80
+export const ESCAPE_SEQUENCE_TIMEOUT_MS = 80
 /** How long to wait for more of a paste, so that a missing end marker does not swallow all further keys. */
 export const PASTE_TIMEOUT_MS = 1000
 
 /** Calls `onExpiry` after `delayMs`, and returns a function that cancels the call. */
 export type TimerStarter = (onExpiry: () => void, delayMs: number) => () => void
 
-export const startSystemTimer: TimerStarter = (onExpiry, delayMs) => {
+const startWallClockTimer: TimerStarter = (onExpiry, delayMs) => {
   const timeout = setTimeout(onExpiry, delayMs)
   return () => clearTimeout(timeout)
 }
@@ -24,7 +24,7 @@ export class KeyReader {
   readonly #deliver: (input: TerminalInput) => void
   readonly #timer: TimerStarter
 
-  constructor(deliver: (input: TerminalInput) => void, timer: TimerStarter = startSystemTimer) {
+  constructor(deliver: (input: TerminalInput) => void, timer: TimerStarter = startWallClockTimer) {
     this.#deliver = deliver
     this.#timer = timer
   }
@@ -34,7 +34,7 @@ export class KeyReader {
     const inputs = this.#parser.feed(bytes)
     const awaited = this.#parser.awaited
     if (awaited !== 'nothing') {
-      const delayMs = awaited === 'paste' ? PASTE_TIMEOUT_MS : SEQUENCE_TIMEOUT_MS
+      const delayMs = awaited === 'paste' ? PASTE_TIMEOUT_MS : ESCAPE_SEQUENCE_TIMEOUT_MS
       this.#cancelTimer = this.#timer(() => this.#expire(), delayMs)
     }
     for (const input of inputs) this.#deliver(input)

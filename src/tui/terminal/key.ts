@@ -1,10 +1,11 @@
-/**
- * A key as the keymap names it: a printable character (`a`, `A`, `?`, `é`), or one of `enter`, `escape`, `tab`,
- * `backspace`, `delete`, `insert`, `space`, `up`, `down`, `left`, `right`, `home`, `end`, `pageup`, `pagedown`, `f1` to
- * `f12`. The prefixes `ctrl+`, `alt+` and `shift+` come in that order. Shift is named only if the character does not
- * imply it: `shift+tab`, but `A`.
- */
+/** A key press as decoded from the terminal's input, before the keymap turns it into a `PressedKey`. */
 export interface Key {
+  /**
+   * The key's name in the keymap: a printable character (`a`, `A`, `?`, `é`), or one of `enter`, `escape`, `tab`,
+   * `backspace`, `delete`, `insert`, `space`, `up`, `down`, `left`, `right`, `home`, `end`, `pageup`, `pagedown`, `f1`
+   * to `f12`. The prefixes `ctrl+`, `alt+` and `shift+` come in that order. Shift is named only if the character does
+   * not imply it: `shift+tab`, but `A`.
+   */
   readonly id: string
   /** What the key types into a text field; absent for keys that type nothing. */
   readonly text?: string

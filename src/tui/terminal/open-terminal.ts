@@ -1,11 +1,11 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Size } from '../screen/layout.ts'
-import { AlternateScreen } from './alternate-screen.ts'
 import type { TerminalCapabilities } from './capabilities.ts'
 import { FrameStream } from './frame-stream.ts'
 import type { Key } from './key.ts'
 import { KeyReader } from './key-reader.ts'
-import { PlainStream } from './plain-stream.ts'
+import { ScreenReaderStream } from './screen-reader-stream.ts'
+import { TerminalGuard } from './terminal-guard.ts'
 
 export interface TerminalOptions {
   readonly capabilities: TerminalCapabilities
@@ -96,13 +96,13 @@ const reportCrash = (error: unknown): void => {
 export const openTerminal = (options: TerminalOptions): Terminal => {
   const { capabilities, onCrash = reportCrash } = options
   const { stdin, stdout } = process
-  const frames = capabilities.screenReader ? new PlainStream(stdout) : new FrameStream(stdout)
+  const frames = capabilities.screenReader ? new ScreenReaderStream(stdout) : new FrameStream(stdout)
   const closeCallbacks: (() => void)[] = []
   let closed = false
 
-  const screen = new AlternateScreen({
+  const guard = new TerminalGuard({
     stdin,
-    switchesScreen: !capabilities.screenReader,
+    usesAlternateScreen: !capabilities.screenReader,
     beforeLeave: () => {
       closed = true
       frames.end()
@@ -123,7 +123,7 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     if (closed) return
     if (input.kind === 'paste') options.onPaste(input.text, input.isTruncated)
     else if (input.kind === 'click') options.onClick?.(input.column, input.row)
-    else if (input.key.id === 'ctrl+z') screen.suspend()
+    else if (input.key.id === 'ctrl+z') guard.suspend()
     else options.onKey(input.key)
   })
   const read = (bytes: Buffer): void => reader.read(bytes)
@@ -134,12 +134,12 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
   // A disconnected terminal produces EIO, EPIPE or end of input, and would keep doing so for ever.
   const handleDisconnect = (): void => {
     if (closed) return
-    screen.leave()
+    guard.leave()
     options.onDisconnect?.()
-    screen.exit(EXIT_DISCONNECTED)
+    guard.exit(EXIT_DISCONNECTED)
   }
 
-  screen.enter()
+  guard.enter()
   stdin.on('data', read)
   for (const event of ['end', 'error']) stdin.on(event, handleDisconnect)
   stdout.on('error', handleDisconnect)
@@ -150,15 +150,15 @@ export const openTerminal = (options: TerminalOptions): Terminal => {
     frames,
     size: () => frames.size,
     copy: text => void (closed || stdout.write(`\x1b]52;c;${Buffer.from(text).toString('base64')}\x07`)),
-    setMouseReporting: on => screen.setMouseReporting(on),
+    setMouseReporting: on => guard.setMouseReporting(on),
     onClose: stop => closeCallbacks.push(stop),
     crash: error => {
-      screen.leave()
+      guard.leave()
       onCrash(error)
     },
-    lend: use => whilePaused(stdin, () => (closed ? null : screen.lend(use))),
-    suspend: () => screen.suspend(),
-    close: () => screen.leave(),
+    lend: use => whilePaused(stdin, () => (closed ? null : guard.lend(use))),
+    suspend: () => guard.suspend(),
+    close: () => guard.leave(),
   }
 }
 

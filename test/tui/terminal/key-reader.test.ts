@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { TerminalInput } from '../../../src/tui/terminal/key.ts'
-import { KeyReader, PASTE_TIMEOUT_MS, SEQUENCE_TIMEOUT_MS } from '../../../src/tui/terminal/key-reader.ts'
+import { ESCAPE_SEQUENCE_TIMEOUT_MS, KeyReader, PASTE_TIMEOUT_MS } from '../../../src/tui/terminal/key-reader.ts'
 
 /** A reader whose timer rings when the test says so. */
 const readerWithHandTimer = () => {
@@ -38,7 +38,7 @@ describe('a key reader', () => {
     const { type, ids, ring, armed } = readerWithHandTimer()
     type('\x1b')
     expect(ids()).toEqual([])
-    expect(armed.map(timer => timer.delayMs)).toEqual([SEQUENCE_TIMEOUT_MS])
+    expect(armed.map(timer => timer.delayMs)).toEqual([ESCAPE_SEQUENCE_TIMEOUT_MS])
     ring()
     expect(ids()).toEqual(['escape'])
   })

@@ -7,11 +7,8 @@ import { FrameStream } from './frame-stream.ts'
  */
 const DEBOUNCE_MS = 300
 
-/**
- * A `FrameStream` for screen readers. It prints only the lines that were not in the last printed frame, as plain text
- * without control sequences.
- */
-export class PlainStream extends FrameStream {
+/** Prints only the lines that were not in the last printed frame, as plain text without control sequences. */
+export class ScreenReaderStream extends FrameStream {
   #printed = new Set<string>()
   #latest = ''
   #debounceTimer: NodeJS.Timeout | undefined

@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest'
-import { PlainStream } from '../../../src/tui/terminal/plain-stream.ts'
+import { ScreenReaderStream } from '../../../src/tui/terminal/screen-reader-stream.ts'
 
 it('prints what is new in words alone, once the screen stands still', () => {
   vi.useFakeTimers()
   const written: string[] = []
-  const stream = new PlainStream({ write: text => written.push(text) > 0, once: () => undefined })
+  const stream = new ScreenReaderStream({ write: text => written.push(text) > 0, once: () => undefined })
   stream.write('\x1b[1mTitle\x1b[0m   \n\n0.1 s')
   stream.write('\x1b[1mTitle\x1b[0m   \n\n0.2 s')
   expect(written).toEqual([])

@@ -21,18 +21,15 @@ const FATAL_SIGNALS = { SIGINT: 2, SIGTERM: 15, SIGHUP: 1 } as const
  */
 const STOP_TIMEOUT_MS = 100
 
-/** The only method of `process.stdin` that `AlternateScreen` needs. */
+/** The only method of `process.stdin` that `TerminalGuard` needs. */
 interface RawInput {
   setRawMode?(raw: boolean): unknown
 }
 
-export interface AlternateScreenOptions {
+export interface TerminalGuardOptions {
   readonly stdin: RawInput
-  /**
-   * Whether to switch to the alternate screen. False for a screen reader, which stays on the normal screen but still
-   * needs raw mode and the clean-up on exit.
-   */
-  readonly switchesScreen: boolean
+  /** False for a screen reader, which stays on the normal screen but still needs raw mode and the clean-up on exit. */
+  readonly usesAlternateScreen: boolean
   /**
    * Called by `leave` before it restores the terminal. Not called when the program is only suspended, or hands the
    * terminal to an editor for a while (`lend`).
@@ -48,12 +45,12 @@ export interface AlternateScreenOptions {
  * Owns the terminal while the program draws on it, and restores it on every way out: `leave`, process.exit, an uncaught
  * error, SIGINT, SIGTERM, SIGHUP and ctrl+z.
  */
-export class AlternateScreen {
-  readonly #options: AlternateScreenOptions
+export class TerminalGuard {
+  readonly #options: TerminalGuardOptions
   #state: 'outside' | 'inside' | 'stopped' = 'outside'
   #isDisconnected = false
 
-  constructor(options: AlternateScreenOptions) {
+  constructor(options: TerminalGuardOptions) {
     this.#options = options
   }
 
@@ -150,7 +147,7 @@ export class AlternateScreen {
 
   #acquire(): void {
     this.#state = 'inside'
-    write(this.#options.switchesScreen ? ENTER_SEQUENCE : '')
+    write(this.#options.usesAlternateScreen ? ENTER_SEQUENCE : '')
     if (this.#reportsMouse) write(MOUSE_ON)
     setRaw(this.#options.stdin, true)
   }
@@ -158,7 +155,7 @@ export class AlternateScreen {
   #release(): void {
     setRaw(this.#options.stdin, false)
     if (this.#reportsMouse) write(MOUSE_OFF)
-    this.#isDisconnected = !write(this.#options.switchesScreen ? LEAVE_SEQUENCE : '\r')
+    this.#isDisconnected = !write(this.#options.usesAlternateScreen ? LEAVE_SEQUENCE : '\r')
   }
 }
 
