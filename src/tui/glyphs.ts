@@ -62,6 +62,7 @@ const GLYPH_FORMS = {
 } as const satisfies Readonly<Record<string, readonly [string, string]>>
 
 export type GlyphName = keyof typeof GLYPH_FORMS
+/** The character for each glyph, in either Unicode or ASCII. */
 export type Glyphs = Readonly<Record<GlyphName, string>>
 
 const glyphsInColumn = (column: 0 | 1): Glyphs =>

@@ -10,6 +10,7 @@ export type KeyAction =
   | 'down'
   | 'left'
   | 'right'
+  // Enter: goes to the next page or question, or opens what is selected.
   | 'next'
   | 'previous'
   | 'next-view'
@@ -30,8 +31,7 @@ export type KeyAction =
   | 'status-banner'
   | 'leave-out-latest-fault'
   | 'toggle-causes'
-  // Labels everything on the sandbox's stage with a letter, so that the learner can select an item by typing its
-  // letter.
+  // Labels everything on the sandbox's stage with a letter, which the learner can type to select it.
   | 'select-by-letter'
   | 'sweep'
   | 'edit'
@@ -45,7 +45,7 @@ export type KeyAction =
   // that finding.
   | 'search-for-finding'
 
-/** A key that was pressed, with its action from `keymap` if it has one. */
+/** A `TerminalKey` after it has been looked up in `keymap`. The screens' key functions receive this. */
 export interface PressedKey {
   /** The key's name, such as `p`, `enter` or `ctrl+c`. */
   readonly id: string

@@ -113,6 +113,6 @@ export const paintLine = (spans: Line, theme: Theme): string => {
   return painted
 }
 
-/** Renders lines with ANSI styles, as the `Rows` component expects them. */
+/** Renders lines with ANSI styles, as the `PaintedRows` component expects them. */
 export const paintLines = (lines: readonly Line[], theme: Theme): string[] =>
   lines.map(spans => paintLine(spans, theme))

@@ -3,7 +3,8 @@ import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
 import { stringWidth } from './width.ts'
 
 /**
- * The meaning of a piece of text. The theme decides how it looks.
+ * The meaning of a piece of text. The theme decides how it looks. A `Tint` is one of the tones that a lab's panels may
+ * use.
  * - `ok`, `unknown`, `bad`: outcomes and verdicts
  * - `fresh`: just changed (bold)
  * - `dim`: past or secondary, such as a caption

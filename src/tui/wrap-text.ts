@@ -95,7 +95,7 @@ export const wrapText = (prose: Line | string, columns: number, maxColumns = MAX
 const spaceBetween = (before: TextSpan | undefined, after: TextSpan | undefined): TextSpan =>
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 
-/** Wraps text after `prefix`, and indents the later rows by the prefix's width. */
+/** Wraps text after `prefix`, which keeps its own styles. Later rows are indented by the prefix's width. */
 export const wrapHanging = (prefix: Line, text: Line, columns: number): Line[] => {
   const indent = lineWidth(prefix)
   return wrapText(text, columns - indent, columns).map((row, index) => [
@@ -104,7 +104,7 @@ export const wrapHanging = (prefix: Line, text: Line, columns: number): Line[] =
   ])
 }
 
-/** Wraps text after a dimmed marker, such as a bullet or a time. Later rows are indented by `indent`. */
+/** Like `wrapAfterPrefix`, but for a plain marker, such as a bullet or a time, which it dims. */
 export const wrapAfterMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
   wrapText(text, columns - indent, columns).map((row, at) => [
     { text: at === 0 ? marker : ' '.repeat(indent), style: 'dim' },

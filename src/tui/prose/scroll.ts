@@ -10,7 +10,7 @@ export interface ScrollWindow {
   readonly keys: KeyHint[]
   /**
    * The index of the first visible line after this key. Up and down scroll by a screenful, less `OVERLAP_ROWS`. The
-   * result may be past the end, which `scrollWindow` corrects.
+   * result may be past the end, which `scrollWindowOf` corrects.
    */
   topAfter(key: string): number
 }

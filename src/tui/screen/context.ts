@@ -8,7 +8,9 @@ import type { Theme } from '../theme.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import type { Pane, ScreenSize } from './layout.ts'
 
+/** A lab as the sandbox's menu lists it. */
 export interface SandboxLabSummary {
+  /** The lab's id, as in `netsplit lab NAME`. */
   readonly name: string
   readonly title: string
   readonly about: string

@@ -46,7 +46,7 @@ export type AppEffect =
       readonly next: LessonSummary | null
     }
   | { readonly type: 'copy'; readonly text: string }
-  /** Exports a run for sharing. `views` names the parts of the stage, such as the map, that a screencast shows. */
+  /** Exports a run for sharing. `showList` says what the stage shows in a screencast. */
   | {
       readonly type: 'share'
       readonly lab: Lab

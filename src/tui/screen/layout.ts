@@ -1,4 +1,4 @@
-/** A size in terminal cells. */
+/** The size of a terminal or a screen, in cells. */
 export interface Size {
   readonly columns: number
   readonly rows: number
@@ -15,6 +15,7 @@ export interface ScreenSize extends Size {
  */
 export type Pane = 'prose' | 'stage'
 
+/** In a smaller terminal, the app shows only a request for more room. */
 export const MIN_TERMINAL_SIZE: Size = { columns: 60, rows: 18 }
 
 export const isTooSmall = (size: Size): boolean =>
@@ -47,6 +48,7 @@ const FOOTER_ROWS = 3
 const MARGIN_COLUMNS = 1
 const PANE_GAP_COLUMNS = 3
 
+/** The stage's first column when it is beside the prose, counting from 0. */
 export const stageStartColumn = ({ proseColumns }: Layout): number => MARGIN_COLUMNS + proseColumns + PANE_GAP_COLUMNS
 
 /**

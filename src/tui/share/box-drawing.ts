@@ -1,5 +1,5 @@
-/** A rectangle within a cell, in pixels: left, top, width and height. */
-export type CellRect = readonly [number, number, number, number]
+/** A rectangle inside one character's cell, measured from the cell's upper left corner. */
+export type PixelRect = readonly [left: number, top: number, width: number, height: number]
 
 /** The size of one terminal cell in an exported SVG. */
 export const CELL_WIDTH_PX = 9
@@ -28,8 +28,8 @@ const ARMS_BY_ROUND_CORNER = new Map([
  * By default the strokes cover the centre. A `centreOverlapPx` of 0 leaves the centre empty, which makes a corner look
  * rounded.
  */
-const armRects = (arms: string | undefined, thickness: number, centreOverlapPx = thickness): readonly CellRect[] =>
-  [...(arms ?? '')].map((arm): CellRect => {
+const armRects = (arms: string | undefined, thickness: number, centreOverlapPx = thickness): readonly PixelRect[] =>
+  [...(arms ?? '')].map((arm): PixelRect => {
     if (arm === 'u') return [CENTRE_X_PX, 0, thickness, CENTRE_Y_PX + centreOverlapPx]
     if (arm === 'd')
       return [
@@ -56,12 +56,12 @@ const JOINTS = new Map([
 ])
 
 /** The rectangles that make up a box-drawing or block character; empty for all other characters. */
-export const rectsOfCharacter = (character: string): readonly CellRect[] => {
+export const rectsOfCharacter = (character: string): readonly PixelRect[] => {
   if (LIGHT.includes(character)) return armRects(ARMS[LIGHT.indexOf(character)], 1)
   if (HEAVY.includes(character)) return armRects(ARMS[HEAVY.indexOf(character)], 2)
   if (ARMS_BY_ROUND_CORNER.has(character)) return armRects(ARMS_BY_ROUND_CORNER.get(character), 1, 0)
-  if (character === '║') return [CENTRE_X_PX - 1, CENTRE_X_PX + 2].map((x): CellRect => [x, 0, 1, CELL_HEIGHT_PX])
-  if (character === '═') return [CENTRE_Y_PX - 1, CENTRE_Y_PX + 2].map((y): CellRect => [0, y, CELL_WIDTH_PX, 1])
+  if (character === '║') return [CENTRE_X_PX - 1, CENTRE_X_PX + 2].map((x): PixelRect => [x, 0, 1, CELL_HEIGHT_PX])
+  if (character === '═') return [CENTRE_Y_PX - 1, CENTRE_Y_PX + 2].map((y): PixelRect => [0, y, CELL_WIDTH_PX, 1])
   const joint = JOINTS.get(character)
   if (joint) return [...armRects(joint[0], 2), ...armRects(joint[1], 1)]
   // U+2581 to U+2588 grow upwards in eighths to the full block, and U+2589 to U+258F then shrink towards the left edge.

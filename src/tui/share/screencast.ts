@@ -46,23 +46,23 @@ const FRAME_MS = 100
 const NORMAL_SPEED_MS = 20_000
 const MAX_DURATION_MS = 40_000
 
-const defaultViews = (lab: Lab): readonly ShowEntry[] => {
+const defaultShowList = (lab: Lab): readonly ShowEntry[] => {
   const first = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
   return first === undefined ? DEFAULT_SHOW_LIST : [`panel=${first}`, 'story']
 }
 
 /**
  * Plays a run until the simulated time `untilUs`, and returns the frames. Once the screencast is `MAX_DURATION_MS`
- * long, it skips to the end. The stage shows `pageViews`. If that list is empty, the stage shows the story and the
+ * long, it skips to the end. The stage shows `pageShowList`. If that list is empty, the stage shows the story and the
  * first of the lab's panels that changes with the run, or the map if none does.
  */
 export const recordScreencast = (
   lab: Lab,
   inputs: RunInputs,
   untilUs: number,
-  pageViews: readonly ShowEntry[],
+  pageShowList: readonly ShowEntry[],
 ): readonly ScreencastFrame[] => {
-  const showList = pageViews.length > 0 ? pageViews : defaultViews(lab)
+  const showList = pageShowList.length > 0 ? pageShowList : defaultShowList(lab)
   const theme = createTheme({ colour: true, unicode: true })
   const title = alignLeftAndRight(
     line(sanitizeLine(lab.title), 'title'),
@@ -76,15 +76,15 @@ export const recordScreencast = (
     return Array.from({ length: SCREENCAST_SIZE.rows }, (_, y) => rows[y]?.trimEnd() ?? '')
   }
   const frames: ScreencastFrame[] = []
-  let running = playLab(createStageRun(lab, inputs))
+  let run = playLab(createStageRun(lab, inputs))
   let atMs = 0
-  for (; running.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
+  for (; run.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
     // Playback speeds up with the time already played (`watchedMs`), so hold that at 0 for the first `NORMAL_SPEED_MS`.
-    running = { ...running, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
-    frames.push({ atMs, rows: rowsOf(running) })
-    running = tickLabWithoutAutoPause(running, FRAME_MS)
+    run = { ...run, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
+    frames.push({ atMs, rows: rowsOf(run) })
+    run = tickLabWithoutAutoPause(run, FRAME_MS)
   }
-  const last = withSession(running, running.session.advanceTo(untilUs))
+  const last = withSession(run, run.session.advanceTo(untilUs))
   return [...frames, { atMs, rows: rowsOf(pauseLab(last)) }]
 }
 

@@ -14,13 +14,13 @@ type SharedRunCode = string | null
 
 /**
  * The keys 1 to 3 export the run in one of the `SHARE_OPTIONS`, and any other key closes the dialogue. `lab` is
- * undefined unless a lesson or the sandbox is open. `views` lists what an animation shows, such as `map`.
+ * undefined unless a lesson or the sandbox is open. `showList` lists what an animation shows, such as `map`.
  */
 export const onShareKey = (
   runCode: string,
   pressedKey: string,
   lab: Lab | undefined,
-  views: readonly ShowEntry[],
+  showList: readonly ShowEntry[],
 ): ScreenTransition<SharedRunCode> => {
   const option = SHARE_OPTIONS[Number(pressedKey) - 1]
   if (option === undefined || lab === undefined) return { state: null }
@@ -28,6 +28,6 @@ export const onShareKey = (
   return {
     state: runCode,
     notice: `Making the ${label}.`,
-    effects: [{ type: 'share', lab, code: runCode, format, views }],
+    effects: [{ type: 'share', lab, code: runCode, format, views: showList }],
   }
 }

@@ -34,14 +34,14 @@ const summaryOf = (story: readonly StoryLine[]): readonly string[] => {
 const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWith('..') ? win32.basename(id) : id)
 
 /**
- * Simulates a run to its end and exports it in this format. The animated formats, `svg` and `cast`, show `views`, which
- * are entries of a page's `show:` such as `map`. See `recordScreencast` for the default.
+ * Simulates a run to its end and exports it in this format. The animated formats, `svg` and `cast`, draw `showList`.
+ * See `recordScreencast` for the default.
  */
 export const exportRun = (
   lab: Lab,
   code: RunCodeInputs,
   format: ShareFormat,
-  views: readonly ShowEntry[] = [],
+  showList: readonly ShowEntry[] = [],
 ): string => {
   const { seed, settings, commands, endUs } = code
   const inputs = { seed, settings, commands, untilUs: endUs ?? lab.untilUs }
@@ -57,7 +57,7 @@ export const exportRun = (
       `See for yourself: netsplit lab '${formatRunCode({ ...lab, id: publicName(lab.id) }, code)}'\n`,
     ].join('\n')
   }
-  const frames = recordScreencast(lab, inputs, run.story.at(-1)?.atUs ?? 0, views)
+  const frames = recordScreencast(lab, inputs, run.story.at(-1)?.atUs ?? 0, showList)
   if (format === 'cast') return toAsciicast(frames, title)
   return `${toAnimatedSvg(
     frames.map(({ atMs, rows }) => ({ atMs, rows: rowsToSvg(rows) })),

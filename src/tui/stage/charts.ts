@@ -21,7 +21,10 @@ export interface ChartBar {
 /** A row of column headers, followed by the data rows. The first column holds the rows' names. */
 type Table = readonly (readonly string[])[]
 
-/** The data of one chart. It has exactly one of bars, a table and rates, so `bars` is empty for the other two. */
+/**
+ * The current values of one chart, such as a `LabChart`. It has exactly one of bars, a table and rates, so `bars` is
+ * empty for the other two.
+ */
 export interface ChartView {
   readonly title: string
   readonly bars: readonly ChartBar[]
@@ -43,8 +46,8 @@ const tableOfRun = (session: Session, table: NonNullable<LabChart['table']>): Ta
 }
 
 /** Describes the charts for a screen reader, with a line for each time series, bar or table row. */
-export const describeCharts = (views: readonly ChartView[]): readonly string[] =>
-  views.flatMap(({ bars, rates, table: [heads = [], ...rows] = [] }) => [
+export const describeCharts = (charts: readonly ChartView[]): readonly string[] =>
+  charts.flatMap(({ bars, rates, table: [heads = [], ...rows] = [] }) => [
     ...(rates ? describeRates(rates) : []),
     ...bars.map(({ label, valueText }) => `${label}: ${valueText}`),
     ...rows.map(
@@ -104,14 +107,14 @@ export const barText = (
  * reduced to its labels and values. `timeText` goes at the right end of the first heading.
  */
 export const drawCharts = (
-  views: readonly ChartView[],
+  charts: readonly ChartView[],
   timeText: string,
   width: number,
   height: number,
   theme: Theme,
 ): Line[] => {
   const rows: Line[] = []
-  for (const { title, bars, rates, max = Math.max(...bars.map(({ value }) => value ?? 0)), table = [] } of views) {
+  for (const { title, bars, rates, max = Math.max(...bars.map(({ value }) => value ?? 0)), table = [] } of charts) {
     const heading = headingRule(title, rows.length === 0 ? timeText : '', width, theme)
     const labelledBars = bars.map(({ label, value, valueText }) => ({
       label: alignLeftAndRight(line(label), line(valueText, 'strong'), width, theme),
@@ -138,12 +141,12 @@ const chartRows = ({ bars, table = [], rates }: ChartView, rowsPerRatePlot: numb
 /** The maximum width of a chart, in terminal columns. Any wider, and it is hard to match a label to its number. */
 const MAX_CHART_WIDTH = 80
 
-/** The charts as a panel. `timeText` goes at the right end of the first heading. */
-export const chartsPanel = (views: readonly ChartView[], timeText: string): Panel => ({
+/** The panel for `show: bars`. `timeText` goes at the right end of the first heading. */
+export const chartsPanel = (charts: readonly ChartView[], timeText: string): Panel => ({
   heightRange: () => ({
-    min: views[0] ? chartRows(views[0], 2) - views[0].bars.length : 0,
-    max: views.reduce((rows, view) => rows + chartRows(view, 6) + 1, -1),
+    min: charts[0] ? chartRows(charts[0], 2) - charts[0].bars.length : 0,
+    max: charts.reduce((rows, chart) => rows + chartRows(chart, 6) + 1, -1),
   }),
-  draw: (width, height, theme) => drawCharts(views, timeText, Math.min(width, MAX_CHART_WIDTH), height, theme),
-  describe: () => describeCharts(views).map(text => line(text)),
+  draw: (width, height, theme) => drawCharts(charts, timeText, Math.min(width, MAX_CHART_WIDTH), height, theme),
+  describe: () => describeCharts(charts).map(text => line(text)),
 })

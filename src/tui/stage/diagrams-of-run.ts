@@ -23,30 +23,34 @@ const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly Nod
   return [...clients.filter(atLeft), ...servers, ...clients.filter(client => !atLeft(client))]
 }
 
-const lanesOf = memoizeLast((lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): SequenceDiagramView => {
-  const lanes = laneOrderOf(lab, servers, clients).map(
-    (id): Lane => ({ id, name: clients.includes(id) ? toDisplayName(id) : id }),
-  )
-  const homeServerOf = (id: string): string => lab.nodes.find(node => node.id === id)?.homeServer ?? id
-  return {
-    lanes,
-    arrowLabelOverrides: lab.valueLabels,
-    laneCutsOf: memoizeLast((cuts: CutLinks) => computeLaneCuts(cuts, lanes, servers, homeServerOf)),
-  }
-})
-
-/** The lanes that are drawn beside the story: a vertical line for each server and client of the run. */
-export const sequenceDiagramOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
-  lanesOf(session.lab, session.servers, session.clients)
+const sequenceDiagramOf = memoizeLast(
+  (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): SequenceDiagramView => {
+    const lanes = laneOrderOf(lab, servers, clients).map(
+      (id): Lane => ({ id, name: clients.includes(id) ? toDisplayName(id) : id }),
+    )
+    const homeServerOf = (id: string): string => lab.nodes.find(node => node.id === id)?.homeServer ?? id
+    return {
+      lanes,
+      arrowLabelOverrides: lab.valueLabels,
+      laneCutsOf: memoizeLast((cuts: CutLinks) => computeLaneCuts(cuts, lanes, servers, homeServerOf)),
+    }
+  },
+)
 
 /**
- * The space-time diagram of the run so far. It includes the events from before the learner started watching, because a
- * prediction can ask about them.
+ * The diagram beside the story, with a lane for each server and client. For `show: lanes`, see `spaceTimeViewOfRun`.
  */
-export const spaceTimeViewOfRun = (running: DrawableRun): SpaceTimeView => ({
-  lanes: sequenceDiagramOfRun(running).lanes.map(lane => {
-    const { siblings } = running.session.details(lane.id as NodeId)
+export const sequenceDiagramOfRun = ({ session }: DrawableRun): SequenceDiagramView =>
+  sequenceDiagramOf(session.lab, session.servers, session.clients)
+
+/**
+ * The space-time diagram (`show: lanes`) of the run so far. It includes the events from before the learner started
+ * watching, because a prediction can ask about them.
+ */
+export const spaceTimeViewOfRun = (run: DrawableRun): SpaceTimeView => ({
+  lanes: sequenceDiagramOfRun(run).lanes.map(lane => {
+    const { siblings } = run.session.details(lane.id as NodeId)
     return siblings === undefined ? lane : { ...lane, storedValues: siblings.length === 0 ? ['nothing'] : siblings }
   }),
-  events: spaceTimeEventsOf(running.session.trace, running.showsBackgroundTraffic),
+  events: spaceTimeEventsOf(run.session.trace, run.showsBackgroundTraffic),
 })

@@ -4,7 +4,7 @@ export interface Point {
   readonly y: number
 }
 
-/** A width and a height, in terminal cells. */
+/** The size of a `Box` or a canvas, in terminal cells. A whole screen has a `Size`, in columns and rows. */
 export interface BoxSize {
   readonly width: number
   readonly height: number
@@ -16,8 +16,7 @@ export interface BoxSize {
  */
 export type Box = Point & BoxSize
 
-/** A box that is one row high and `width` cells wide, starting at the given cell. */
-export const cellBox = ({ x, y }: Point, width = 1): Box => ({ x, y, width, height: 1 })
+export const oneRowBox = ({ x, y }: Point, width = 1): Box => ({ x, y, width, height: 1 })
 
 /** Grows a box by `columns` on both its left and right, and by `rows` both above and below. */
 export const expandBox = ({ x, y, width, height }: Box, columns: number, rows: number): Box => ({

@@ -4,13 +4,13 @@ import { connectedGroupsOf, type PartitionWall } from './walls.ts'
 /** Two nodes (machines or clients) that need a line between them on the map. */
 export interface MapLink extends LinkEnds {
   /**
-   * Whether the link works, or how it is cut.
+   * Whether the link is cut, and how.
    *
    * - `cut-one-way`: cut only from `from` to `to`.
    * - `cut`: cut in both directions.
    * - `partitioned`: cut in both directions, by a partition that is drawn as a line across the map.
    */
-  readonly state: 'works' | 'partitioned' | 'cut' | 'cut-one-way'
+  readonly state: 'uncut' | 'partitioned' | 'cut' | 'cut-one-way'
   /** Links with the same `bundle` name may merge into one line, as those that fan out of one machine do. */
   readonly bundle: string
   /** Whether the link is part of a bus: one shared line that stands for all links among fully connected machines. */
@@ -22,7 +22,7 @@ export interface MapLink extends LinkEnds {
   readonly isCaptionOnly?: boolean
 }
 
-/** A key for a pair of nodes that is the same in both directions. */
+/** An id for a pair of nodes that is the same in both directions. */
 export const linkIdOf = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
 /**
@@ -130,7 +130,7 @@ export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly 
       isForwardCut !== isBackwardCut
         ? 'cut-one-way'
         : !isForwardCut
-          ? 'works'
+          ? 'uncut'
           : crossesPartition
             ? 'partitioned'
             : 'cut'
@@ -180,7 +180,7 @@ const inRoutingOrder = (
 }
 
 /**
- * Decides which connections merge into one line, by giving them the same `bundle`. Returns them in routing order: those
+ * Decides which links merge into one line, by giving them the same `bundle`. Returns them in routing order: those
  * that are always on the map come before those that come and go, such as cuts.
  */
 export const bundleLinks = (links: readonly MapLink[], view: MapView): readonly MapLink[] => {

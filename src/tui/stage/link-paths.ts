@@ -7,8 +7,7 @@ import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
 
-/** A `MapLink` whose line has been routed. */
-export interface DrawnLink extends MapLink {
+export interface RoutedLink extends MapLink {
   /**
    * The cells from the edge of `from` to the edge of `to`, inclusive. Empty if a caption replaces the line
    * (`isCaptionOnly`), or if no path exists.
@@ -17,7 +16,7 @@ export interface DrawnLink extends MapLink {
 }
 
 /** The links on the map, keyed by `linkIdOf`. */
-export type DrawnLinks = ReadonlyMap<string, DrawnLink>
+export type RoutedLinks = ReadonlyMap<string, RoutedLink>
 
 /**
  * The cells on a card's border where a link may end, each with a cost that `LineRouter` minimises. The cheapest cells
@@ -75,7 +74,7 @@ const routeInOrder = (
   view: MapView,
   placement: MapPlacement,
   router: LineRouter,
-): DrawnLinks => {
+): RoutedLinks => {
   const anchors = new Map([
     ...view.cards.map(({ id, name }) => [id, cardAnchors(placement.cards.get(id)!, name)] as const),
     ...[...placement.clients].map(([id, box]) => [id, clientAnchors(box)] as const),
@@ -93,19 +92,19 @@ const routeInOrder = (
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // Within a bundle, the lowest rank is routed first. The longest working link of a bus becomes its trunk, and its cut
-  // links follow the working ones, so that none of its working links branches off a cut one.
-  const rank = (link: MapLink): number => (link.isBus && link.state === 'works' ? -lengthOf(link) : lengthOf(link))
-  const drawnLinks = new Map<string, DrawnLink>()
+  // Within a bundle, the lowest rank is routed first. The longest uncut link of a bus becomes its trunk, and its cut
+  // links follow the uncut ones, so that none of its uncut links branches off a cut one.
+  const rank = (link: MapLink): number => (link.isBus && link.state === 'uncut' ? -lengthOf(link) : lengthOf(link))
+  const routedLinks = new Map<string, RoutedLink>()
   for (const bundle of new Set(links.map(link => link.bundle)))
     for (const link of links.filter(candidate => candidate.bundle === bundle).sort((a, b) => rank(a) - rank(b))) {
       const path = link.isCaptionOnly
         ? []
         : router.connect(anchorsOf(link.from, bundle), anchorsOf(link.to, bundle), bundle)
       joined.set(`${link.from} ${bundle}`, path[0]).set(`${link.to} ${bundle}`, path.at(-1))
-      drawnLinks.set(linkIdOf(link), { ...link, path })
+      routedLinks.set(linkIdOf(link), { ...link, path })
     }
-  return drawnLinks
+  return routedLinks
 }
 
 const MAX_ATTEMPTS = 4
@@ -120,24 +119,24 @@ const untangle = (
   view: MapView,
   placement: MapPlacement,
   newRouter: () => LineRouter,
-): DrawnLinks => {
-  const attempts: { readonly drawnLinks: DrawnLinks; readonly cost: number }[] = []
+): RoutedLinks => {
+  const attempts: { readonly routedLinks: RoutedLinks; readonly cost: number }[] = []
   const promoted = new Set<string>()
   for (let order = links; attempts.length < MAX_ATTEMPTS; ) {
     const router = newRouter()
-    const drawnLinks = routeInOrder(order, view, placement, router)
+    const routedLinks = routeInOrder(order, view, placement, router)
     const conflicts = [...router.conflictCostByBundle].sort((a, b) => b[1] - a[1])
     const cost = conflicts.reduce((sum, [, conflictCost]) => sum + conflictCost, 0)
-    attempts.push({ drawnLinks, cost })
+    attempts.push({ routedLinks, cost })
     const [worst] = conflicts.find(([bundle]) => !promoted.has(bundle)) ?? []
     if (worst === undefined || cost <= ROUTING_COST.crossing) break
     promoted.add(worst)
     order = order.toSorted((a, b) => Number(b.bundle === worst) - Number(a.bundle === worst))
   }
-  return attempts.sort((a, b) => a.cost - b.cost)[0]!.drawnLinks
+  return attempts.sort((a, b) => a.cost - b.cost)[0]!.routedLinks
 }
 
-const caches = new WeakMap<MapPlacement, KeyedCache<DrawnLinks>>()
+const caches = new WeakMap<MapPlacement, KeyedCache<RoutedLinks>>()
 
 /**
  * Finds the cells of every link's line on the map, avoiding the cards, the clients' names and `textBoxes`. `wall` is
@@ -148,10 +147,10 @@ export const findLinkPaths = (
   placement: MapPlacement,
   wall: PartitionWall | null,
   textBoxes: readonly Box[],
-): DrawnLinks => {
+): RoutedLinks => {
   const links = linksOnMap(view, wall)
   const key = JSON.stringify([links, wall?.box, textBoxes])
-  const cache = caches.get(placement) ?? createKeyedCache<DrawnLinks>()
+  const cache = caches.get(placement) ?? createKeyedCache<RoutedLinks>()
   caches.set(placement, cache)
   return cache(key, () =>
     untangle(bundleLinks(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),

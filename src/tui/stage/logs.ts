@@ -44,17 +44,17 @@ const markCausalPast = (story: StoryView, { trace }: Session, mark: string): Sto
 }
 
 /**
- * Adapts the story to `views`, the entries of a page's `show:` list.
+ * Adapts the story to a page's `show:` list.
  *
  * - `logs` turns the story into the machines' log files. Adding `ids` groups the log lines by request id.
  * - Without `logs`, `causes` marks the story lines that may have caused the current one.
  */
 export const storyForShowList = (
-  views: readonly ShowEntry[],
+  showList: readonly ShowEntry[],
   story: StoryView,
   session: Session,
   theme: Theme,
 ): StoryView => {
-  if (views.includes('logs')) return asLogs(story, session, views.includes('ids'))
-  return views.includes('causes') ? markCausalPast(story, session, theme.glyph.bullet) : story
+  if (showList.includes('logs')) return asLogs(story, session, showList.includes('ids'))
+  return showList.includes('causes') ? markCausalPast(story, session, theme.glyph.bullet) : story
 }

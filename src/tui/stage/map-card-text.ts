@@ -11,27 +11,27 @@ const CARD_LINE_PATTERN = /(.{1,10})(?: |$)/g
 const COUNT_WORDS = ['never', 'once', 'twice']
 
 /**
- * Fills in the placeholders in a line of a machine's card on the map. `translate` applies the lab's text replacements.
+ * Fills in the placeholders in a line of a machine's card on the map. `labelOf` comes from `valueLabelLookupOf`.
  *
  * - `{x}` is the value stored under the key `x`, or else the value labelled `x` in `view.facts`. `{role}` is the role.
  * - An uncommitted value, labelled `x?` in `view.facts`, takes precedence and is shown with a question mark.
- * - A missing `x` is shown as "nothing", unless the lab has a replacement for "no x" or for "nothing".
+ * - A missing `x` is shown as "nothing", unless the lab has a label for "no x" or for "nothing".
  * - `{x|times}` spells a count, such as `twice`, and `{x|wrap}` breaks a long value into lines.
  */
-export const fillCardTemplate = (template: string, view: NodeView, translate: (of: string) => string): string =>
+export const fillCardTemplate = (template: string, view: NodeView, labelOf: (text: string) => string): string =>
   template.replace(/\{([^{}|]+)(?:\|(times|wrap))?\}/g, (_, name: string, form?: string) => {
     const copy = lookup(view.values, name)
     const fact = view.facts.find(({ label }) => label === name)
     const uncommitted = view.facts.find(({ label }) => label === `${name}?`)
-    if (uncommitted !== undefined) return `${translate(uncommitted.value)}?`
+    if (uncommitted !== undefined) return `${labelOf(uncommitted.value)}?`
     const none = `no ${name}`
-    const missing = translate(none) === none ? translate('nothing') : translate(none)
+    const missing = labelOf(none) === none ? labelOf('nothing') : labelOf(none)
     const value = copy
-      ? translate(formatKeyCopy(copy))
+      ? labelOf(formatKeyCopy(copy))
       : name === 'role'
-        ? translate(view.role)
+        ? labelOf(view.role)
         : fact
-          ? translate(fact.value)
+          ? labelOf(fact.value)
           : missing
     if (form === 'wrap') return value.replace(CARD_LINE_PATTERN, '$1\n')
     return form === undefined ? value : (COUNT_WORDS[Number(value)] ?? `${value} times`)
@@ -41,10 +41,10 @@ export const fillCardTemplate = (template: string, view: NodeView, translate: (o
  * Whether to hide a card's line because a value in it is missing. A lab file can set the text for a missing `{price}`
  * with `words: { no price: "sold out" }`. An empty text there means that the whole line should be hidden.
  */
-const isHiddenLine = (template: string, view: NodeView, translate: (of: string) => string): boolean =>
+const isHiddenLine = (template: string, view: NodeView, labelOf: (text: string) => string): boolean =>
   [...template.matchAll(/\{([^{}|]+)/g)].some(
     ([, name = '']) =>
-      translate(`no ${name}`) === '' &&
+      labelOf(`no ${name}`) === '' &&
       lookup(view.values, name) === undefined &&
       !view.facts.some(({ label }) => label === name),
   )
@@ -53,19 +53,22 @@ const isHiddenLine = (template: string, view: NodeView, translate: (of: string) 
  * A card's lines if the lab has no template for it. They show the stored values, the election term if there is one, the
  * first two `facts`, and the role.
  */
-const defaultCardLines = (view: NodeView, translate: (of: string) => string): readonly string[] => [
+const defaultCardLines = (view: NodeView, labelOf: (text: string) => string): readonly string[] => [
   ...(Object.keys(view.values).length === 0 ? ['empty'] : []),
-  ...Object.entries(view.values).map(([key, copy]) => `${key} = ${translate(formatKeyCopy(copy))}`),
+  ...Object.entries(view.values).map(([key, copy]) => `${key} = ${labelOf(formatKeyCopy(copy))}`),
   ...(view.term === undefined ? [] : [`term ${view.term}`]),
   ...view.facts.slice(0, 2).map(({ label, value }) => `${label} ${value}`),
-  translate(view.role),
+  labelOf(view.role),
 ]
 
-/** Looks up a text, such as a role, a value or a message label, in `words`, the lab file's table of replacements. */
-export const wordTranslatorOf =
+/**
+ * Returns a function that looks up a role, a value or a message label in `valueLabels`, which a lab file calls `words`.
+ * A text without an entry is its own label.
+ */
+export const valueLabelLookupOf =
   ({ valueLabels }: Lab) =>
-  (word: string): string =>
-    valueLabels[word] ?? word
+  (text: string): string =>
+    valueLabels[text] ?? text
 
 /** Splits lines at line breaks, sanitises them, and drops the blank ones. */
 export const cleanCardLines = (lines: readonly string[]): readonly string[] =>
@@ -89,10 +92,10 @@ export const cardLinesOf = (lab: Lab, id: NodeId, view: NodeView, templatesByRol
   const templates = templatesByRole[lab.nodes.find(node => node.id === id)?.role ?? '']
   const cached = cardLinesCache.get(view)
   if (cached !== undefined && cached.templates === templates) return cached.lines
-  const translate = wordTranslatorOf(lab)
-  const visibleTemplates = templates?.filter(template => !isHiddenLine(template, view, translate))
+  const labelOf = valueLabelLookupOf(lab)
+  const visibleTemplates = templates?.filter(template => !isHiddenLine(template, view, labelOf))
   const lines = cleanCardLines(
-    visibleTemplates?.map(template => fillCardTemplate(template, view, translate)) ?? defaultCardLines(view, translate),
+    visibleTemplates?.map(template => fillCardTemplate(template, view, labelOf)) ?? defaultCardLines(view, labelOf),
   )
   cardLinesCache.set(view, { templates, lines })
   return lines
@@ -108,10 +111,10 @@ const LINES_PER_WRAPPED_VALUE = 3
 /**
  * How many lines of text to reserve on each machine's card. The estimate ignores the run, so that the map keeps its
  * height. It counts a line for each template such as `price {price}` (more if the template wraps a value), plus the
- * line breaks in the tallest of the lab's replacement texts (`words`).
+ * line breaks in the tallest of the lab's `valueLabels`.
  */
 export const maxCardLines = ({ nodes, valueLabels }: Lab, templatesByRole: Lab['cards']): number => {
-  const breaks = Math.max(0, ...Object.values(valueLabels).map(word => word.split('\n').length - 1))
+  const breaks = Math.max(0, ...Object.values(valueLabels).map(label => label.split('\n').length - 1))
   const count = (role: string): number =>
     templatesByRole[role]?.reduce(
       (sum, line) => sum + (line.includes('|wrap}') ? LINES_PER_WRAPPED_VALUE : 1),

@@ -31,7 +31,7 @@ const BORDERS = { light: '╭╮╰╯─│┴├┬┤', heavy: '┏┓┗┛�
 const FIRST_JOINT_INDEX = 6
 
 /** Draws a border in the outermost cells of the box, for a machine's card or for the frame around a group of nodes. */
-export const drawMapBorder = (
+export const drawBoxBorder = (
   { canvas }: MapDrawContext,
   { x, y, width, height }: Box,
   kind: keyof typeof BORDERS,
@@ -67,13 +67,13 @@ const borderStyle = ({ id, selected, fault, isLeader }: MapCard, { highlightedId
  * a junction such as `├` wherever a link meets it.
  */
 export const drawMapCard = (context: MapDrawContext, card: MapCard, box: Box): void => {
-  const { canvas, theme, view, drawnLinks, placement } = context
+  const { canvas, theme, view, routedLinks, placement } = context
   const { x, y } = box
   const statusGlyph = statusGlyphOf(card, theme)
   const kind = statusGlyph === '' ? 'light' : 'heavy'
   const style = borderStyle(card, view)
-  drawMapBorder(context, box, kind, style)
-  for (const { from, to, path } of drawnLinks.values()) {
+  drawBoxBorder(context, box, kind, style)
+  for (const { from, to, path } of routedLinks.values()) {
     const [anchor, next] = from === card.id ? path : to === card.id ? [path.at(-1), path.at(-2)] : []
     if (anchor && next)
       canvas.text(anchor.x, anchor.y, BORDERS[kind].charAt(FIRST_JOINT_INDEX + directionOf(anchor, next)), style)
@@ -111,7 +111,7 @@ export const drawMapClient = (
   )
   // A downward link starts just below the name, in the row of the status text. Draw a vertical line in that cell, so
   // that the link still reaches the name when the status text is blank.
-  const ends = [...context.drawnLinks.values()].map(({ from, to, path }) =>
+  const ends = [...context.routedLinks.values()].map(({ from, to, path }) =>
     from === client.id ? path[0] : to === client.id ? path.at(-1) : undefined,
   )
   const below = ends.find(end => end?.y === nameAt.y + 1)

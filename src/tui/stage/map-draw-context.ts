@@ -2,7 +2,7 @@ import type { Canvas } from '../canvas.ts'
 import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { FreeSpace, Point } from './free-space.ts'
-import type { DrawnLinks } from './link-paths.ts'
+import type { RoutedLinks } from './link-paths.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
@@ -17,7 +17,7 @@ export interface MapDrawContext {
   readonly canvas: Canvas
   readonly space: FreeSpace
   readonly placement: MapPlacement
-  readonly drawnLinks: DrawnLinks
+  readonly routedLinks: RoutedLinks
   readonly wall: PartitionWall | null
 }
 

@@ -1,10 +1,10 @@
 import { memoizeLast } from '../memoize-last.ts'
 import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { type Box, cellBox, expandBox, type Point } from './free-space.ts'
+import { type Box, expandBox, oneRowBox, type Point } from './free-space.ts'
 import { directionMaskAt, directionOf, HORIZONTAL_MASK, VERTICAL_MASK } from './line-router.ts'
 import { linkIdOf } from './link-bundles.ts'
-import type { DrawnLink, DrawnLinks } from './link-paths.ts'
+import type { RoutedLink, RoutedLinks } from './link-paths.ts'
 import type { MapDrawContext } from './map-draw-context.ts'
 
 /**
@@ -12,25 +12,25 @@ import type { MapDrawContext } from './map-draw-context.ts'
  * a line leaves the cell.
  */
 interface LineCell extends Point {
-  readonly linksThrough: { readonly key: string; readonly drawnLink: DrawnLink; readonly directionMask: number }[]
+  readonly linksThrough: { readonly linkId: string; readonly routedLink: RoutedLink; readonly directionMask: number }[]
 }
 
 /** Packs a position into one number, assuming that a map is less than 1024 columns wide. */
 const cellKey = ({ x, y }: Point): number => y * 1024 + x
 
-const cellsOf = memoizeLast((routes: DrawnLinks): ReadonlyMap<number, LineCell> => {
+const cellsOf = memoizeLast((links: RoutedLinks): ReadonlyMap<number, LineCell> => {
   const cells = new Map<number, LineCell>()
-  for (const [key, drawnLink] of routes)
-    for (const [index, point] of drawnLink.path.slice(1, -1).entries()) {
+  for (const [linkId, routedLink] of links)
+    for (const [index, point] of routedLink.path.slice(1, -1).entries()) {
       const cell = cells.get(cellKey(point)) ?? { ...point, linksThrough: [] }
-      cell.linksThrough.push({ key, drawnLink, directionMask: directionMaskAt(drawnLink.path, index + 1) })
+      cell.linksThrough.push({ linkId, routedLink, directionMask: directionMaskAt(routedLink.path, index + 1) })
       cells.set(cellKey(point), cell)
     }
   return cells
 })
 
-const linksThroughCell = ({ drawnLinks }: MapDrawContext, point: Point): LineCell['linksThrough'] =>
-  cellsOf(drawnLinks).get(cellKey(point))?.linksThrough ?? []
+const linksThroughCell = ({ routedLinks }: MapDrawContext, point: Point): LineCell['linksThrough'] =>
+  cellsOf(routedLinks).get(cellKey(point))?.linksThrough ?? []
 
 /** Box-drawing characters, indexed by a bit mask of directions: up is 1, right 2, down 4 and left 8. */
 const SOLID_GLYPHS = '   ╰ │╭├ ╯─┴╮┤┬┼'
@@ -40,47 +40,50 @@ const DASHED_GLYPHS = '   ╰ ╎╭├ ╯╌┴╮┤┬┼'
  * Draws the lines of all links: bright if in use, dimmed if idle, and in the accent colour if selected. Links can share
  * cells, and a cell is dashed and red only if all the links that are visible in it are cut.
  */
-export const drawMapLinks = ({ canvas, view, drawnLinks }: MapDrawContext): void => {
+export const drawMapLinks = ({ canvas, view, routedLinks }: MapDrawContext): void => {
   const busy = new Set(
     [...view.workingLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(linkIdOf),
   )
   const selected = view.selectableLinks.filter(link => link.selected).map(linkIdOf)
-  for (const { x, y, linksThrough } of cellsOf(drawnLinks).values()) {
+  for (const { x, y, linksThrough } of cellsOf(routedLinks).values()) {
     // Where two lines cross without merging, the vertical one hides the horizontal one, so that they do not seem to
     // join.
-    const topBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.drawnLink.bundle
+    const topBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.routedLink.bundle
     const visibleLinks =
       topBundle === undefined
         ? linksThrough
         : linksThrough.filter(
-            ({ drawnLink, directionMask }) => drawnLink.bundle === topBundle || directionMask !== HORIZONTAL_MASK,
+            ({ routedLink, directionMask }) => routedLink.bundle === topBundle || directionMask !== HORIZONTAL_MASK,
           )
-    const working = visibleLinks.filter(({ drawnLink }) => drawnLink.state === 'works')
+    const uncut = visibleLinks.filter(({ routedLink }) => routedLink.state === 'uncut')
     const directionMask = visibleLinks.reduce((all, pass) => all | pass.directionMask, 0)
-    const style: Style = working.length === 0 ? 'bad' : working.some(({ key }) => busy.has(key)) ? 'strong' : 'dim'
-    const isSelected = visibleLinks.some(({ key }) => selected.includes(key))
+    const style: Style = uncut.length === 0 ? 'bad' : uncut.some(({ linkId }) => busy.has(linkId)) ? 'strong' : 'dim'
+    const isSelected = visibleLinks.some(({ linkId }) => selected.includes(linkId))
     canvas.text(
       x,
       y,
-      (working.length > 0 ? SOLID_GLYPHS : DASHED_GLYPHS).charAt(directionMask),
+      (uncut.length > 0 ? SOLID_GLYPHS : DASHED_GLYPHS).charAt(directionMask),
       isSelected ? 'accent' : style,
     )
   }
 }
 
-/** The indexes of a path's cells without its two ends, sorted by distance from `index` (default: the middle). */
-export const pathIndexesNear = (path: readonly Point[], index: number = (path.length - 1) / 2): readonly number[] =>
+/** The indexes of all of a path's cells except its two ends, those nearest to `index` first. */
+export const innerIndexesByDistance = (path: readonly Point[], index: number): readonly number[] =>
   [...path.keys()].slice(1, -1).sort((a, b) => Math.abs(a - index) - Math.abs(b - index))
+
+const innerIndexesFromMiddle = (path: readonly Point[]): readonly number[] =>
+  innerIndexesByDistance(path, (path.length - 1) / 2)
 
 /**
  * Whether text can go in the box's first row without hiding a link. The text may cover a horizontal stretch of
  * `ownLink`, the link that it labels, or of any link that is merged with `ownLink`.
  */
-export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ownLink?: DrawnLink): boolean => {
+export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ownLink?: RoutedLink): boolean => {
   for (let column = x; column < x + width; column++)
     if (
       linksThroughCell(context, { x: column, y }).some(
-        ({ drawnLink, directionMask }) => drawnLink.bundle !== ownLink?.bundle || directionMask !== HORIZONTAL_MASK,
+        ({ routedLink, directionMask }) => routedLink.bundle !== ownLink?.bundle || directionMask !== HORIZONTAL_MASK,
       )
     )
       return false
@@ -97,24 +100,24 @@ export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): re
     (a, b) => Math.abs(a - half) - Math.abs(b - half),
   )
   return [
-    ...[x + 2, x - width - 1].map(left => cellBox({ x: left, y: y - distance + 1 }, width)),
-    ...[y - distance, y + distance].flatMap(row => shifts.map(shift => cellBox({ x: x - shift, y: row }, width))),
+    ...[x + 2, x - width - 1].map(left => oneRowBox({ x: left, y: y - distance + 1 }, width)),
+    ...[y - distance, y + distance].flatMap(row => shifts.map(shift => oneRowBox({ x: x - shift, y: row }, width))),
   ]
 }
 
 const drawMarker = ({ canvas, space }: MapDrawContext, point: Point, marker: string, style: Style): void => {
   canvas.text(point.x, point.y, marker, style)
-  space.take(cellBox(point))
+  space.take(oneRowBox(point))
 }
 
 /**
  * Writes a caption such as `n1 ╳ n4` near a link's middle. It is used when a marker, such as a cut's cross, cannot go
  * on the line itself, because every cell is taken or is shared with another link.
  */
-const drawLinkCaption = (context: MapDrawContext, { path, from }: DrawnLink, text: string, style: Style): void => {
+const drawLinkCaption = (context: MapDrawContext, { path, from }: RoutedLink, text: string, style: Style): void => {
   const { canvas, space, placement } = context
   const { x, y } = path[path.length >> 1] ?? placement.cards.get(from) ?? { x: 0, y: 0 }
-  const wanted = cellBox({ x: x - (stringWidth(text) >> 1), y }, stringWidth(text) + 1)
+  const wanted = oneRowBox({ x: x - (stringWidth(text) >> 1), y }, stringWidth(text) + 1)
   const everywhere = (): readonly Box[] =>
     Array.from({ length: canvas.width * canvas.height }, (_, cell) => ({
       ...wanted,
@@ -134,29 +137,29 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: DrawnLink, tex
  */
 export const markCutLinks = (context: MapDrawContext): void => {
   const { cut, up, right, down, left } = context.theme.glyph
-  const marked = new Set<DrawnLink>()
-  for (const drawnLink of context.drawnLinks.values()) {
-    const { from, to, state, bundle, path } = drawnLink
-    if (state === 'works' || state === 'partitioned' || marked.has(drawnLink)) continue
-    const isCutAlike = ({ drawnLink: otherLink }: LineCell['linksThrough'][number]): boolean =>
+  const marked = new Set<RoutedLink>()
+  for (const routedLink of context.routedLinks.values()) {
+    const { from, to, state, bundle, path } = routedLink
+    if (state === 'uncut' || state === 'partitioned' || marked.has(routedLink)) continue
+    const isCutAlike = ({ routedLink: otherLink }: LineCell['linksThrough'][number]): boolean =>
       otherLink.state === state &&
       otherLink.bundle === bundle &&
       (state === 'cut' || otherLink.from === from || otherLink.to === to)
     const canHoldMarker = (point: Point): boolean =>
-      context.space.isFree(cellBox(point)) && linksThroughCell(context, point).every(isCutAlike)
-    const [index] = pathIndexesNear(path)
+      context.space.isFree(oneRowBox(point)) && linksThroughCell(context, point).every(isCutAlike)
+    const [index] = innerIndexesFromMiddle(path)
       .filter(
         at => canHoldMarker(path[at]!) && (state === 'cut' || (at + 2 < path.length && canHoldMarker(path[at + 1]!))),
       )
       .sort((a, b) => linksThroughCell(context, path[b]!).length - linksThroughCell(context, path[a]!).length)
     const [point, next, after] = index === undefined ? [] : path.slice(index)
     if (point === undefined) {
-      const captionedLinks = drawnLink.isCaptionOnly
-        ? [...context.drawnLinks.values()].filter(candidate => candidate.isCaptionOnly && candidate.from === from)
-        : [drawnLink]
+      const captionedLinks = routedLink.isCaptionOnly
+        ? [...context.routedLinks.values()].filter(candidate => candidate.isCaptionOnly && candidate.from === from)
+        : [routedLink]
       drawLinkCaption(
         context,
-        drawnLink,
+        routedLink,
         `${from} ${cut}${state === 'cut' ? '' : right} ${captionedLinks.map(grouped => grouped.to).join(', ')}`,
         'bad',
       )
@@ -165,7 +168,7 @@ export const markCutLinks = (context: MapDrawContext): void => {
     }
     drawMarker(context, point, cut, 'bad')
     if (state === 'cut-one-way') drawMarker(context, next!, [up, right, down, left][directionOf(next!, after!)]!, 'bad')
-    for (const pass of linksThroughCell(context, point)) marked.add(pass.drawnLink)
+    for (const pass of linksThroughCell(context, point)) marked.add(pass.routedLink)
   }
 }
 
@@ -176,14 +179,14 @@ export const markCutLinks = (context: MapDrawContext): void => {
 export const markSelectableLinks = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
   for (const link of context.view.selectableLinks) {
-    const drawnLink = context.drawnLinks.get(linkIdOf(link))
-    if (drawnLink === undefined) continue
+    const routedLink = context.routedLinks.get(linkIdOf(link))
+    if (routedLink === undefined) continue
     const marker = link.letter ?? pointer
-    const unsharedCell = pathIndexesNear(drawnLink.path)
-      .map(index => drawnLink.path[index]!)
-      .find(point => linksThroughCell(context, point).length === 1 && context.space.isFree(cellBox(point)))
+    const unsharedCell = innerIndexesFromMiddle(routedLink.path)
+      .map(index => routedLink.path[index]!)
+      .find(point => linksThroughCell(context, point).length === 1 && context.space.isFree(oneRowBox(point)))
     if (unsharedCell) drawMarker(context, unsharedCell, marker, 'key')
-    else drawLinkCaption(context, drawnLink, `${marker} ${link.from}${dash}${link.to}`, 'key')
+    else drawLinkCaption(context, routedLink, `${marker} ${link.from}${dash}${link.to}`, 'key')
   }
 }
 
@@ -192,28 +195,28 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
  * delay. Links that merge into one line and have the same delay share a label.
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
-  const { canvas, view, drawnLinks, space } = context
-  const delays = new Map(view.workingLinks.map(wire => [linkIdOf(wire), wire.delay]))
+  const { canvas, view, routedLinks, space } = context
+  const delays = new Map(view.workingLinks.map(link => [linkIdOf(link), link.delay]))
   const tried = new Set<string>()
-  for (const [key, delay] of delays) {
-    const drawnLink = drawnLinks.get(key)
-    if (delay === undefined || drawnLink === undefined || tried.has(`${drawnLink.bundle} ${delay}`)) continue
+  for (const [linkId, delay] of delays) {
+    const routedLink = routedLinks.get(linkId)
+    if (delay === undefined || routedLink === undefined || tried.has(`${routedLink.bundle} ${delay}`)) continue
     const width = stringWidth(delay)
     const hasOnlyThisDelay = (point: Point): boolean =>
-      linksThroughCell(context, point).every(pass => delays.get(pass.key) === delay)
-    const points = pathIndexesNear(drawnLink.path)
-      .map(index => drawnLink.path[index]!)
+      linksThroughCell(context, point).every(pass => delays.get(pass.linkId) === delay)
+    const points = innerIndexesFromMiddle(routedLink.path)
+      .map(index => routedLink.path[index]!)
       .filter(hasOnlyThisDelay)
     const centred = (rows: number): readonly Box[] =>
-      points.map(({ x, y }) => cellBox({ x: x - (width >> 1), y: y + rows }, width))
-    const beside = points.flatMap(({ x, y }) => [x + 2, x - width - 1].map(left => cellBox({ x: left, y }, width)))
+      points.map(({ x, y }) => oneRowBox({ x: x - (width >> 1), y: y + rows }, width))
+    const beside = points.flatMap(({ x, y }) => [x + 2, x - width - 1].map(left => oneRowBox({ x: left, y }, width)))
     const place =
       space.takeFirst(
         [...centred(1), ...centred(-1), ...beside],
         box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, expandBox(box, 1, 0)),
       ) ??
-      space.takeFirst(centred(0), box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, box, drawnLink))
+      space.takeFirst(centred(0), box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, box, routedLink))
     if (place) canvas.text(place.x, place.y, delay, 'dim')
-    if (points.length > 0) tried.add(`${drawnLink.bundle} ${delay}`)
+    if (points.length > 0) tried.add(`${routedLink.bundle} ${delay}`)
   }
 }

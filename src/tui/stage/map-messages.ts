@@ -1,17 +1,17 @@
 import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { type Box, boxesOverlap, cellBox, expandBox, type Point } from './free-space.ts'
+import { type Box, boxesOverlap, expandBox, oneRowBox, type Point } from './free-space.ts'
 import { directionOf } from './line-router.ts'
 import { linkIdOf } from './link-bundles.ts'
-import type { DrawnLink } from './link-paths.ts'
+import type { RoutedLink } from './link-paths.ts'
 import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
-import { isClearOfLinks, pathIndexesNear, placesForLabel } from './map-links.ts'
+import { innerIndexesByDistance, isClearOfLinks, placesForLabel } from './map-links.ts'
 import type { MapMessage } from './map-view.ts'
 
 /** A message that was drawn on the map, with the cell of its arrowhead. */
 export interface DrawnMessage {
   readonly message: MapMessage
-  readonly drawnLink: DrawnLink
+  readonly routedLink: RoutedLink
   readonly head: Point
 }
 
@@ -29,20 +29,20 @@ const styleOf = ({ state, selected, letter }: MapMessage): Style =>
  * Draws a message's arrowhead on its link, in the free cell that best matches how far it has travelled. A message lost
  * to a partition is drawn on the line that marks the partition. Returns the cell, or undefined if nothing was drawn.
  */
-const drawArrowhead = (context: MapDrawContext, message: MapMessage, drawnLink: DrawnLink): Point | undefined => {
+const drawArrowhead = (context: MapDrawContext, message: MapMessage, routedLink: RoutedLink): Point | undefined => {
   const { canvas, space, wall, theme, view } = context
-  const path = drawnLink.from === message.from ? drawnLink.path : drawnLink.path.toReversed()
+  const path = routedLink.from === message.from ? routedLink.path : routedLink.path.toReversed()
   if (path.length === 0) return undefined
   const wallIndex =
-    wall && message.state === 'lost' ? path.findIndex(point => boxesOverlap(cellBox(point), wall.box)) : -1
+    wall && message.state === 'lost' ? path.findIndex(point => boxesOverlap(oneRowBox(point), wall.box)) : -1
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
-  const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : pathIndexesNear(path, wanted)
-  const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(cellBox(path[at]!)))
+  const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : innerIndexesByDistance(path, wanted)
+  const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(oneRowBox(path[at]!)))
   // A message that is selected, or is offered for selection under a `letter`, must be drawn even if its link has no
   // free cell.
   if (index === undefined && message.letter === null && !message.selected) return undefined
   const at = index ?? wanted
-  const arrowheadCell = index === undefined ? space.takeNear(cellBox(path[at]!)) : space.take(cellBox(path[at]!))
+  const arrowheadCell = index === undefined ? space.takeNear(oneRowBox(path[at]!)) : space.take(oneRowBox(path[at]!))
   const { lost, paused, above, arrowRight, below, arrowLeft } = theme.glyph
   const arrowheadGlyph = [above, arrowRight, below, arrowLeft][directionOf(path[at]!, path[at + 1] ?? path[at]!)]!
   if (arrowheadCell)
@@ -62,19 +62,19 @@ const drawArrowhead = (context: MapDrawContext, message: MapMessage, drawnLink: 
  */
 const placeLabel = (
   context: MapDrawContext,
-  { message, head, drawnLink }: DrawnMessage,
+  { message, head, routedLink }: DrawnMessage,
   labels: readonly Box[],
 ): Box | undefined => {
   const { space } = context
   const width = stringWidth(message.label)
   const isApart = (box: Box): boolean => !labels.some(label => boxesOverlap(expandBox(label, 1, 0), box))
   const isClear = (box: Box): boolean => isApart(box) && isClearOfLinks(context, box)
-  const inline = [head.x - width, head.x + 1].map(x => cellBox({ x, y: head.y }, width))
+  const inline = [head.x - width, head.x + 1].map(x => oneRowBox({ x, y: head.y }, width))
   const around = placesForLabel(head, width)
   return (
     space.takeFirst(around, box => isClear(box) && space.isFree(expandBox(box, 1, 0))) ??
     space.takeFirst(around, isClear) ??
-    space.takeFirst([...inline, ...around], box => isApart(box) && isClearOfLinks(context, box, drawnLink)) ??
+    space.takeFirst([...inline, ...around], box => isApart(box) && isClearOfLinks(context, box, routedLink)) ??
     space.takeFirst([...placesForLabel(head, width, 2), ...placesForLabel(head, width, 3)], isClear)
   )
 }
@@ -86,18 +86,18 @@ const placeLabel = (
  */
 export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[] => {
   const drawn = context.view.messages.flatMap(message => {
-    const drawnLink = context.drawnLinks.get(linkIdOf(message))
-    const head = drawnLink && drawArrowhead(context, message, drawnLink)
-    return drawnLink && head ? [{ message, drawnLink, head }] : []
+    const routedLink = context.routedLinks.get(linkIdOf(message))
+    const head = routedLink && drawArrowhead(context, message, routedLink)
+    return routedLink && head ? [{ message, routedLink, head }] : []
   })
   const written = new Map<string, Box>()
   const labels: Box[] = []
   for (const drawnMessage of drawn.slice(0, MAX_LABELLED_MESSAGES)) {
     const { label, state } = drawnMessage.message
-    const key = `${drawnMessage.drawnLink.bundle} ${state} ${label}`
+    const key = `${drawnMessage.routedLink.bundle} ${state} ${label}`
     const sameLabel = written.get(key)
     const isNearSameLabel =
-      sameLabel !== undefined && boxesOverlap(expandBox(sameLabel, 12, 2), cellBox(drawnMessage.head))
+      sameLabel !== undefined && boxesOverlap(expandBox(sameLabel, 12, 2), oneRowBox(drawnMessage.head))
     const place = label === '' || isNearSameLabel ? undefined : placeLabel(context, drawnMessage, labels)
     if (place === undefined) continue
     writeColoured(context, place, label, styleOf(drawnMessage.message))

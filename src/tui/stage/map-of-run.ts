@@ -17,7 +17,7 @@ import { outcomeNameOf } from '../../lab/story/default-sentences.ts'
 import { wallClockUs } from '../../sim/clock.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
-import { cardLinesOf, cleanCardLines, fillCardTemplate, maxCardLines, wordTranslatorOf } from './map-card-text.ts'
+import { cardLinesOf, cleanCardLines, fillCardTemplate, maxCardLines, valueLabelLookupOf } from './map-card-text.ts'
 import type { LinkEnds, MapCard, MapClient, MapMessage, MapView } from './map-view.ts'
 import { networkLinksOfRun } from './network-of-run.ts'
 import { currentStoryLineIndex, type DrawableRun, setupEndUsOf } from './stage-run.ts'
@@ -146,12 +146,12 @@ const mapClientOf = (
   const op = latestRequestOf(session, id)
   const state = requestStateOf(op)
   const template = cardTemplates[node?.role ?? '']?.[0]
-  const translate = wordTranslatorOf(lab)
+  const labelOf = valueLabelLookupOf(lab)
   // A lab can hide the value that a read returned, by mapping that value to `""` in its `words` table.
-  const readValue = op?.outcome === 'ok' && isRead(op) ? translate(formatStoredValue(op.output)) : ''
-  const readText = readValue === '' ? undefined : `${translate('reads')} ${readValue}`
+  const readValue = op?.outcome === 'ok' && isRead(op) ? labelOf(formatStoredValue(op.output)) : ''
+  const readText = readValue === '' ? undefined : `${labelOf('reads')} ${readValue}`
   const isStale = readValue !== '' && session.findingsOf('stale-read').some(({ ops }) => ops[0] === op?.id)
-  const customText = template === undefined ? undefined : fillCardTemplate(template, session.view(id), translate)
+  const customText = template === undefined ? undefined : fillCardTemplate(template, session.view(id), labelOf)
   return {
     id,
     name: toDisplayName(id),
@@ -212,14 +212,14 @@ const DEFAULT_MESSAGE_WORDS: { readonly [purpose in MessagePurpose]: string } = 
 }
 
 const messageLabelOf = ({ lab }: Session, { word, purpose }: MessageInfo): string =>
-  sanitizeLine(wordTranslatorOf(lab)(word ?? DEFAULT_MESSAGE_WORDS[purpose]))
+  sanitizeLine(valueLabelLookupOf(lab)(word ?? DEFAULT_MESSAGE_WORDS[purpose]))
 
 /** A lost message stays on the map until the story has advanced by this many lines. */
 const LOST_MESSAGE_STORY_LINES = 2
 
-const lostMessagesOf = (running: DrawableRun): readonly MapMessage[] => {
-  const current = currentStoryLineIndex(running)
-  return running.story
+const lostMessagesOf = (run: DrawableRun): readonly MapMessage[] => {
+  const current = currentStoryLineIndex(run)
+  return run.story
     .slice(Math.max(0, current + 1 - LOST_MESSAGE_STORY_LINES), current + 1)
     .flatMap(({ arrows }) => arrows.filter(({ lost }) => lost))
     .map(({ from, to, message }) => ({
@@ -227,15 +227,15 @@ const lostMessagesOf = (running: DrawableRun): readonly MapMessage[] => {
       from,
       to,
       progress: 0.5,
-      label: messageLabelOf(running.session, message.info),
+      label: messageLabelOf(run.session, message.info),
       state: 'lost',
       selected: false,
       letter: null,
     }))
 }
 
-const messagesOf = (running: DrawableRun, selectionState: MapSelectionState): readonly MapMessage[] => {
-  const { session, showsBackgroundTraffic } = running
+const messagesOf = (run: DrawableRun, selectionState: MapSelectionState): readonly MapMessage[] => {
+  const { session, showsBackgroundTraffic } = run
   const { nowUs } = session
   const travelling = session.messagesInFlight
     .filter(({ message }) => showsBackgroundTraffic || !isBackgroundTraffic(message.info))
@@ -251,7 +251,7 @@ const messagesOf = (running: DrawableRun, selectionState: MapSelectionState): re
         ...selectionStateOf(selectionState, { type: 'message', message: message.id }),
       }
     })
-  return [...lostMessagesOf(running), ...travelling]
+  return [...lostMessagesOf(run), ...travelling]
 }
 
 const zonesOf = ({ lab, settings }: Session): readonly Zone[] => {
@@ -272,21 +272,21 @@ const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[])
 }
 
 /**
- * Builds what the map shows of a run at its current moment. If `views` contains `cards=NAME`, the cards use the text
+ * Builds what the map shows of a run at its current moment. If `showList` contains `cards=NAME`, the cards use the text
  * templates in `cardSets[NAME]` of the lab file. `highlightedNames` are the names that the page's text highlights.
  */
 export const buildMapViewOfRun = (
-  running: DrawableRun,
+  run: DrawableRun,
   selectionState: MapSelectionState = NOTHING_SELECTED,
-  views: readonly ShowEntry[] = [],
+  showList: readonly ShowEntry[] = [],
   highlightedNames: readonly string[] = [],
 ): MapView => {
-  const { session } = running
+  const { session } = run
   const { lab, servers } = session
-  const [cardSet] = shownNames(views, 'cards')
+  const [cardSet] = shownNames(showList, 'cards')
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
-  const { workingLinks, cuts } = networkLinksOfRun(session, running.showsBackgroundTraffic)
+  const { workingLinks, cuts } = networkLinksOfRun(session, run.showsBackgroundTraffic)
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
   const withRepresentatives = <Link extends LinkEnds>(link: Link): Link => ({
@@ -297,7 +297,7 @@ export const buildMapViewOfRun = (
   return {
     cards: lab.nodes.filter(({ id }) => isCard(id)).map(({ id }) => cardOf(session, id, selectionState, cardTemplates)),
     clients: mapClientsOf(session, selectionState, cardTemplates),
-    messages: messagesOf(running, selectionState).map(withRepresentatives),
+    messages: messagesOf(run, selectionState).map(withRepresentatives),
     workingLinks: workingLinks.map(withRepresentatives),
     cuts: cuts.map(withRepresentatives),
     selectableLinks: servers.flatMap((from, index) =>

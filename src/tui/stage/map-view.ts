@@ -69,8 +69,8 @@ export interface MapCut extends LinkEnds {
   readonly isBetweenNonNeighbours?: boolean
 }
 
-/** An uncut link between two nodes that are configured to talk to each other, or have exchanged messages. */
-export interface WorkingLink extends LinkEnds {
+/** A link between two nodes that are configured to talk to each other, or have exchanged messages. It may be slow. */
+export interface UncutLink extends LinkEnds {
   /**
    * Whether a message is on the link, or was sent over it within the last simulated second. Background traffic counts
    * only while it is shown.
@@ -93,7 +93,7 @@ export interface MapView {
   readonly clients: readonly MapClient[]
   readonly messages: readonly MapMessage[]
   readonly cuts: readonly MapCut[]
-  readonly workingLinks: readonly WorkingLink[]
+  readonly workingLinks: readonly UncutLink[]
   readonly selectableLinks: readonly SelectableLink[]
   /** Geographical labels, such as cities, spread along the upper edge from left to right. */
   readonly placeNames: readonly string[]

@@ -2,26 +2,26 @@ import { Canvas } from '../canvas.ts'
 import type { Line } from '../line.ts'
 import { createTheme, type Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { type Box, type BoxSize, boxesOverlap, cellBox, expandBox, FreeSpace } from './free-space.ts'
+import { type Box, type BoxSize, boxesOverlap, expandBox, FreeSpace, oneRowBox } from './free-space.ts'
 import { findLinkPaths } from './link-paths.ts'
-import { drawMapBorder, drawMapCard, drawMapClient } from './map-cards.ts'
+import { drawBoxBorder, drawMapCard, drawMapClient } from './map-cards.ts'
 import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
 import { drawMapLinks, labelLinkDelays, markCutLinks, markSelectableLinks } from './map-links.ts'
 import { type DrawnMessage, drawMapMessages } from './map-messages.ts'
 import type { MapClient, MapView } from './map-view.ts'
-import { layOutMap, MAP_CLIENT_SIZE, type MapPlacement } from './place-cards.ts'
+import { CLIENT_BOX_SIZE, layOutMap, type MapPlacement } from './place-cards.ts'
 import { findPartitionWall } from './walls.ts'
 
 /** The place names along the map's upper edge, and the labels of the frames around groups of nodes. */
 const captionsOf = ({ placeNames }: MapView, { size, frames }: MapPlacement) => [
   ...placeNames.map((text, index) => {
     const x = Math.round((index / Math.max(1, placeNames.length - 1)) * (size.width - stringWidth(text)))
-    return { text, style: 'dim' as const, box: cellBox({ x, y: 0 }, stringWidth(text)) }
+    return { text, style: 'dim' as const, box: oneRowBox({ x, y: 0 }, stringWidth(text)) }
   }),
   ...frames.map(({ label, box: { x, y } }) => ({
     text: ` ${label} `,
     style: 'plain' as const,
-    box: cellBox({ x: x + 1, y }, stringWidth(label) + 2),
+    box: oneRowBox({ x: x + 1, y }, stringWidth(label) + 2),
   })),
 ]
 
@@ -35,8 +35,10 @@ const withSelectionMark = (client: MapClient, { glyph }: Theme): MapClient =>
  * links are not rerouted when it changes.
  */
 const placeStatus = ({ statusText }: MapClient, name: Box, space: FreeSpace): Box | undefined => {
-  const wanted = cellBox({ x: name.x, y: name.y + 1 }, stringWidth(statusText))
-  return space.takeFirst([cellBox(wanted, Math.max(wanted.width, MAP_CLIENT_SIZE.width - 1))]) ?? space.takeNear(wanted)
+  const wanted = oneRowBox({ x: name.x, y: name.y + 1 }, stringWidth(statusText))
+  return (
+    space.takeFirst([oneRowBox(wanted, Math.max(wanted.width, CLIENT_BOX_SIZE.width - 1))]) ?? space.takeNear(wanted)
+  )
 }
 
 const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, height }: Box): void => {
@@ -56,10 +58,10 @@ export const drawMapWithPositions = (
   const placement = layOutMap(view, size)
   const wall = findPartitionWall(view, placement)
   const captions = captionsOf(view, placement)
-  const names = [...placement.clients.values()].map(box => expandBox(cellBox(box, box.width), 1, 0))
+  const names = [...placement.clients.values()].map(box => expandBox(oneRowBox(box, box.width), 1, 0))
   const space = new FreeSpace(size, [...placement.cards.values(), ...names, ...captions.map(({ box }) => box)])
   const statuses = view.clients.map(client => placeStatus(client, placement.clients.get(client.id)!, space))
-  const drawnLinks = findLinkPaths(view, placement, wall, [
+  const routedLinks = findLinkPaths(view, placement, wall, [
     ...captions.map(({ box }) => box),
     ...statuses.flatMap(box => box ?? []),
   ])
@@ -69,10 +71,10 @@ export const drawMapWithPositions = (
     canvas: new Canvas(size.width, size.height, theme),
     space,
     placement,
-    drawnLinks,
+    routedLinks,
     wall,
   }
-  for (const { box } of placement.frames) drawMapBorder(context, box, 'dashed', 'dim')
+  for (const { box } of placement.frames) drawBoxBorder(context, box, 'dashed', 'dim')
   drawMapLinks(context)
   if (wall) drawWall(context, space.take(wall.box))
   for (const { box, text, style } of captions) writeColoured(context, box, text, style)
@@ -103,6 +105,6 @@ export const hitTestMap = (view: MapView, width: number, height: number, x: numb
   const within = (columns: number): DrawnMessage | undefined =>
     messages.find(({ message, head }) => message.state !== 'lost' && Math.abs(head.x - x) <= columns && head.y === y)
   const [id = null] =
-    [...placement.cards, ...placement.clients].find(([, box]) => boxesOverlap(box, cellBox({ x, y }))) ?? []
+    [...placement.cards, ...placement.clients].find(([, box]) => boxesOverlap(box, oneRowBox({ x, y }))) ?? []
   return (within(0) ?? within(1))?.message.id ?? id
 }

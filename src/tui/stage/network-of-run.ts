@@ -9,7 +9,7 @@ import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { Distribution } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { linkIdOf } from './link-bundles.ts'
-import type { MapCut, MapView, WorkingLink } from './map-view.ts'
+import type { MapCut, MapView, UncutLink } from './map-view.ts'
 
 type NetworkLinks = Pick<MapView, 'workingLinks' | 'cuts'>
 
@@ -101,7 +101,7 @@ const isFullyMeshed = ({ role, term }: NodeView): boolean =>
   term !== undefined || role === 'replica' || role === 'miner'
 
 /**
- * The working links and the cut links that the map draws now. Two nodes are linked if any of these holds:
+ * The uncut and the cut links that the map draws now. Two nodes are linked if any of these holds:
  *
  * - They have the same role in the lab file, and a machine with that role `isFullyMeshed`.
  * - The configuration of one names the other.
@@ -134,7 +134,7 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
       !neighboursUnderAnyKnobValue.get(b)?.has(a)
     )
   }
-  const workingLinks: WorkingLink[] = []
+  const uncutLinks: UncutLink[] = []
   const cuts: MapCut[] = []
   const add = (from: NodeId, to: NodeId, isLinked: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
@@ -143,7 +143,7 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
     if (isForwardCut) cuts.push({ from, to, isBetweenNonNeighbours })
     if (isBackwardCut) cuts.push({ from: to, to: from, isBetweenNonNeighbours })
     if (!isBetweenNonNeighbours && !isForwardCut && !isBackwardCut)
-      workingLinks.push({
+      uncutLinks.push({
         from,
         to,
         hasRecentTraffic,
@@ -168,5 +168,5 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
   }
   for (const [index, a] of clients.entries())
     for (const b of clients.slice(index + 1)) if (hasSent(a, b) || hasSent(b, a)) add(a, b, true)
-  return { workingLinks, cuts }
+  return { workingLinks: uncutLinks, cuts }
 }

@@ -14,9 +14,12 @@ export interface HeightRange {
   readonly max: number
 }
 
-/** Anything that can be shown on the stage: the map, the story or a chart, as well as one of a lab file's `panels`. */
+/**
+ * Anything that can be drawn in a range of heights: the map, the story, a chart, one of a lab file's `panels`, or a
+ * single shape within one of those `panels`.
+ */
 export interface Panel {
-  /** An optional panel appears only if the required panels can have their ideal height. */
+  /** An optional panel appears only if the mandatory panels can have their ideal height. */
   readonly isOptional?: boolean
   /**
    * The panel's rank when height is shared out (default 0). Lower ranks are served first. The upper panel wins a tie.

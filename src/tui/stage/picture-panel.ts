@@ -7,7 +7,7 @@ import { gaugesPanel } from './shapes/gauges.ts'
 import { gridPanel } from './shapes/grid.ts'
 import { poolPanel } from './shapes/pool.ts'
 import { timeSpansPanel } from './shapes/spans.ts'
-import { statesPanel } from './shapes/states.ts'
+import { stateDiagramPanel } from './shapes/states.ts'
 import { textPanel } from './shapes/text.ts'
 import { treePanel } from './shapes/tree.ts'
 import { drawStack, stackHeightRange } from './stack.ts'
@@ -20,7 +20,7 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
     pool: poolPanel,
     spans: timeSpansPanel,
     text: textPanel,
-    states: statesPanel,
+    states: stateDiagramPanel,
     branches: branchesPanel,
     tree: treePanel,
   }

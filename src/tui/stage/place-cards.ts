@@ -28,7 +28,7 @@ export interface MapPlacement {
 }
 
 /** The size of a client on the map: a name, and below it a status such as `booked ✓`. */
-export const MAP_CLIENT_SIZE: BoxSize = { width: 9, height: 2 }
+export const CLIENT_BOX_SIZE: BoxSize = { width: 9, height: 2 }
 
 /**
  * The widths of a card, in columns. The space between cards takes priority over their width: a card wider than
@@ -84,14 +84,14 @@ const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
   ])
   const clients = new Map(
     view.clients.map(({ id, name, spot }) => {
-      const box = { ...boxAt(spot, MAP_CLIENT_SIZE), width: stringWidth(name) }
+      const box = { ...boxAt(spot, CLIENT_BOX_SIZE), width: stringWidth(name) }
       // Align a client's name with the first line of text in the card beside it, so that the link between them is
       // straight.
       const wanted = view.cards.some(otherCard => otherCard.spot.y === spot.y)
         ? { ...box, y: boxAt(spot, card).y + 1 }
         : box
       const place = space.takeNear(wanted) ?? wanted
-      space.take(expandBox({ ...place, width: Math.max(place.width, MAP_CLIENT_SIZE.width - 2) }, 2, 0))
+      space.take(expandBox({ ...place, width: Math.max(place.width, CLIENT_BOX_SIZE.width - 2) }, 2, 0))
       return [id, place]
     }),
   )
@@ -99,7 +99,7 @@ const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
     const members = zone.nodes.flatMap(id => cards.get(id) ?? clients.get(id) ?? [])
     if (members.length === 0) return []
     const box = expandBox(
-      boundsOf(members.map(member => ({ ...member, width: Math.max(member.width, MAP_CLIENT_SIZE.width) }))),
+      boundsOf(members.map(member => ({ ...member, width: Math.max(member.width, CLIENT_BOX_SIZE.width) }))),
       padding,
       1,
     )

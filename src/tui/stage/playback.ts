@@ -20,20 +20,24 @@ interface PlaybackTimers {
   readonly sinceStoryLineMs: number
 }
 
-/** A run that is playing. For `spaceKeepsPlaying`, see `SPACE_KEEPS_PLAYING_MS`. */
+/** A `Playback` that is playing. While `spaceKeepsPlaying`, space does not pause it (see `SPACE_KEEPS_PLAYING_MS`). */
 export type PlayingRun<Run> = Run & PlaybackTimers & { readonly playing: true; readonly spaceKeepsPlaying: boolean }
 
-/**
- * `autoPaused` is true if the run ran out of things to show, and false if the learner paused it. Only an auto-paused
- * run resumes when the learner presses a key that the lab defines.
- */
-export type PausedRun<Run> = Run & { readonly playing: false; readonly autoPaused: boolean }
+/** A `Playback` that is paused. */
+export type PausedRun<Run> = Run & {
+  readonly playing: false
+  /**
+   * True if the run ran out of things to show, and false if the learner paused it. Only an auto-paused run resumes when
+   * the learner presses a key that the lab defines.
+   */
+  readonly autoPaused: boolean
+}
 
 /** A run with its playback state. `Run` is what is being played: a live simulation, or a position in a replay. */
 export type Playback<Run> = PlayingRun<Run> | PausedRun<Run>
 
 /** How far a run should advance in one tick (one frame of the animation). */
-export interface AdvanceRequest {
+export interface AdvanceOptions {
   /** The most simulated time by which to advance, in microseconds. */
   readonly us: number
   /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
@@ -53,10 +57,8 @@ export interface PlaybackDriver<Run> {
   fixedPaceUsPerS(run: Run): number
   /** The latencies of the visible messages in flight. */
   latenciesUs(run: Run): readonly number[]
-  /**
-   * Advances by at most `request.us`. `isAtVisibleEvent` says that the run reached a new event that shows on screen.
-   */
-  advance(run: Run, request: AdvanceRequest): { readonly run: Run; readonly isAtVisibleEvent: boolean }
+  /** Advances by at most `options.us`. `isAtVisibleEvent` says that the run reached a new event that is shown. */
+  advance(run: Run, options: AdvanceOptions): { readonly run: Run; readonly isAtVisibleEvent: boolean }
   /** Whether there is nothing more to see. */
   isDone(run: PlayingRun<Run>): boolean
   /** Steps to the next or previous event that shows on the screen. */

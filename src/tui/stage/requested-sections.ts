@@ -12,14 +12,17 @@ import type { Lab } from '../../lab/definition/lab.ts'
  */
 type DiagramOrChart = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 
+/** A part of the stage, filled by one or more `Panel`s. Each entry of a page's `show:` asks for at most one. */
 export type StageSection = 'map' | 'story' | DiagramOrChart
 
-export const isDiagramOrChart = (kind: StageSection): kind is DiagramOrChart => kind !== 'map' && kind !== 'story'
+/** Whether the section is neither the map nor the story. */
+export const isDiagramOrChart = (section: StageSection): section is DiagramOrChart =>
+  section !== 'map' && section !== 'story'
 
-const sectionOf = (view: ShowEntry): StageSection | undefined => {
-  if (view === 'story' || view === 'logs' || view === 'ids' || view === 'causes') return 'story'
-  if (view === 'map' || view === 'lanes' || view === 'tradeoff' || view === 'bars') return view
-  return view.startsWith('panel=') ? 'panel' : undefined
+const sectionOf = (entry: ShowEntry): StageSection | undefined => {
+  if (entry === 'story' || entry === 'logs' || entry === 'ids' || entry === 'causes') return 'story'
+  if (entry === 'map' || entry === 'lanes' || entry === 'tradeoff' || entry === 'bars') return entry
+  return entry.startsWith('panel=') ? 'panel' : undefined
 }
 
 /**
@@ -34,10 +37,10 @@ export const requestedSections = (showList: readonly ShowEntry[]): readonly Stag
  * The sections of the stage that a page cannot do without. The rest appear only if there is room.
  *
  * These are the requested sections, except beside `lanes`, `tradeoff` or `bars`. There, the first release drew at most
- * two sections, and just those are required, so that old pages look as their authors saw them. The rule depends only on
- * the `show:` list, so it applies to new pages too, unless they have a `panel=NAME`.
+ * two sections, and just those are mandatory, so that old pages look as their authors saw them. The rule depends only
+ * on the `show:` list, so it applies to new pages too, unless they have a `panel=NAME`.
  */
-export const requiredSections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
+export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
   const requested = requestedSections(showList)
   if (requested.includes('panel')) return requested
   const main = (['lanes', 'tradeoff', 'bars'] as const).find(name => requested.includes(name))
@@ -57,7 +60,7 @@ export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
   definition.panels?.[panel]?.kind === 'still'
 
 /**
- * Whether a page's `show:` list includes something that depends on the run. A page with only static diagrams should not
+ * Whether a page's `show:` list includes something that depends on the run. A page with only still panels should not
  * be given a map or story, because those would show a run left over from an earlier page.
  */
 export const showsRun = (showList: readonly ShowEntry[], lab: Lab): boolean =>

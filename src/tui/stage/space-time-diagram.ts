@@ -9,7 +9,10 @@ import type { Panel } from './panel.ts'
 import type { Lane } from './sequence-diagram.ts'
 import { headingRule } from './story-rows.ts'
 
-/** The data of a space-time diagram (a Lamport diagram): a vertical lane for each node, and the events on the lanes. */
+/**
+ * The data of the space-time (Lamport) diagram that `show: lanes` draws. It shows single events on each node's lane,
+ * whereas a `SequenceDiagramView` only illustrates the story's lines.
+ */
 export interface SpaceTimeView {
   /** `storedValues` are the values that a node currently holds. They are listed below its lane, one per row. */
   readonly lanes: readonly (Lane & { readonly storedValues?: readonly string[] })[]

@@ -3,6 +3,7 @@ import { blankLine, type Line } from '../line.ts'
 import type { Theme } from '../theme.ts'
 import type { HeightRange, Panel } from './panel.ts'
 
+/** A panel with the rows that `layOutPanelStack` has given it. */
 export interface PlacedPanel<P extends Panel = Panel> {
   readonly panel: P
   readonly top: number
@@ -39,7 +40,7 @@ const byPriority = ({ panel: a }: HeightRequest<Panel>, { panel: b }: HeightRequ
 
 /**
  * Chooses the panels that fit, most important first. The most important panel always gets a place, even if it has to be
- * cropped. An optional panel must leave room for the required panels' `ideal` heights, and for blank rows between the
+ * cropped. An optional panel must leave room for the mandatory panels' `ideal` heights, and for blank rows between the
  * panels.
  */
 const selectFittingPanels = <P extends Panel>(

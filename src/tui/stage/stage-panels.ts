@@ -13,8 +13,8 @@ import type { Panel } from './panel.ts'
 import { picturePanel } from './picture-panel.ts'
 import {
   isDiagramOrChart,
+  mandatorySections,
   requestedSections,
-  requiredSections,
   type StageSection,
   showsRun,
 } from './requested-sections.ts'
@@ -45,12 +45,12 @@ export interface StageContext {
   readonly minStoryRows?: number
 }
 
-/** A panel, with the section of the stage that it belongs to. */
-export interface SectionPanel extends Panel {
+export interface PanelWithSection extends Panel {
   readonly section: StageSection
 }
 
-const asksFor = ({ showList }: StageContext, kind: StageSection): boolean => requestedSections(showList).includes(kind)
+const asksFor = ({ showList }: StageContext, section: StageSection): boolean =>
+  requestedSections(showList).includes(section)
 const hasDiagramOrChart = ({ showList }: StageContext): boolean => requestedSections(showList).some(isDiagramOrChart)
 
 /** The height of the map in an 80x24 terminal. The texts on the machines' cards are written to fit this height. */
@@ -100,7 +100,7 @@ const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
  * For each section of the stage, the function that builds its panels. The order of the entries is the order of the
  * sections on the stage, from top to bottom.
  */
-const SECTION_BUILDERS: { readonly [name in StageSection]: (context: StageContext) => readonly Panel[] } = {
+const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
     const view = buildMapViewOfRun(context.running, context.selectionState, context.showList, context.highlightedNames)
     // A map that only fills spare rows is worth showing only if two lines of text fit on each card.
@@ -121,15 +121,15 @@ const SECTION_BUILDERS: { readonly [name in StageSection]: (context: StageContex
   story: context => {
     const { running, story, layout } = context
     if (context.showList.includes('logs')) return [storyPanel(story, null)]
-    const lanes = sequenceDiagramOfRun(running)
-    const isAlone = SECTION_KINDS.every(kind => kind === 'story' || !asksFor(context, kind))
+    const diagram = sequenceDiagramOfRun(running)
+    const isAlone = SECTIONS_IN_ORDER.every(section => section === 'story' || !asksFor(context, section))
     const hasRoom =
-      layout.isWide && minSequenceDiagramWidth(lanes.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')
-    return [storyPanel(story, isAlone || hasRoom ? lanes : null, context.minStoryRows)]
+      layout.isWide && minSequenceDiagramWidth(diagram.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')
+    return [storyPanel(story, isAlone || hasRoom ? diagram : null, context.minStoryRows)]
   },
 }
 
-const SECTION_KINDS = Object.keys(SECTION_BUILDERS) as readonly StageSection[]
+const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection[]
 
 /**
  * The sections to show in addition to those that the page asks for. A page that does not show the run gets none.
@@ -152,25 +152,25 @@ const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly
  * With the stage beside the prose, the map moves up to rank 0, because charts shrink more gracefully than the map. It
  * stays at 1 if the page shows one of the lab's own diagrams (`panel=NAME`).
  */
-const allocationOrderOf = (context: StageContext, kind: StageSection): number => {
-  if (kind === 'story') return 2
-  return kind === 'map' && (asksFor(context, 'panel') || !context.layout.isSideBySide) ? 1 : 0
+const allocationOrderOf = (context: StageContext, section: StageSection): number => {
+  if (section === 'story') return 2
+  return section === 'map' && (asksFor(context, 'panel') || !context.layout.isSideBySide) ? 1 : 0
 }
 
 /**
- * Creates the stage's panels, from top to bottom. Each of the page's `views` asks for a section, a large screen or a
- * screen reader may add more, and each section has one or more panels. `layOutStack` decides which of them fit.
+ * Creates the stage's panels, from top to bottom. Each entry of `showList` asks for a section, a large screen or a
+ * screen reader may add more, and each section has one or more panels. `layOutPanelStack` decides which of them fit.
  */
-export const createStagePanels = (context: StageContext, screenReader: boolean): readonly SectionPanel[] => {
-  const required = requiredSections(context.showList)
+export const createStagePanels = (context: StageContext, screenReader: boolean): readonly PanelWithSection[] => {
+  const mandatory = mandatorySections(context.showList)
   const wanted = [...requestedSections(context.showList), ...addedSectionsOf(context, screenReader)]
-  return SECTION_KINDS.filter(kind => wanted.includes(kind)).flatMap(section =>
+  return SECTIONS_IN_ORDER.filter(section => wanted.includes(section)).flatMap(section =>
     SECTION_BUILDERS[section](context).map(
-      (panel): SectionPanel => ({
+      (panel): PanelWithSection => ({
         ...panel,
         section,
         allocationOrder: allocationOrderOf(context, section),
-        isOptional: !required.includes(section),
+        isOptional: !mandatory.includes(section),
       }),
     ),
   )

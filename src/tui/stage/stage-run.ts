@@ -9,7 +9,7 @@ import { isBackgroundTraffic, isVisibleEvent } from '../../lab/story/background-
 import type { StoryLine } from '../../lab/story/story.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import {
-  type AdvanceRequest,
+  type AdvanceOptions,
   type PausedRun,
   type Playback,
   type PlaybackDriver,
@@ -21,8 +21,8 @@ import {
   tickPlaybackWithoutAutoPause,
 } from './playback.ts'
 
-/** A run of a lab, with what the stage needs to show it. */
-interface DisplayedRun {
+/** A `StageRun` without its playback state: the simulation, and what the stage needs to show it. */
+interface StageRunData {
   /** When the learner starts watching, in simulated time. Earlier events are set-up, and are left out of the story. */
   readonly setupEndUs: number
   /** The simulation, at the moment that is on the screen. */
@@ -37,11 +37,11 @@ interface DisplayedRun {
   readonly story: readonly StoryLine[]
 }
 
-/** A run of a lab on the stage, whether playing or paused. `playLab`, `tickLab` and the like act on this. */
-export type StageRun = Playback<DisplayedRun>
+/** A run of a lab on the stage, whether playing or paused. */
+export type StageRun = Playback<StageRunData>
 
-/** What is needed to draw a `StageRun`. The `PlaybackTimers` are left out, because they change with every frame. */
-export type DrawableRun = Omit<DisplayedRun, 'script'> & { readonly playing: boolean }
+/** The fields of a `StageRun` that are drawn. The `PlaybackTimers` are left out, because they change every frame. */
+export type DrawableRun = Omit<StageRunData, 'script'> & { readonly playing: boolean }
 
 const withoutPlaybackState = ({
   session,
@@ -49,7 +49,7 @@ const withoutPlaybackState = ({
   showsBackgroundTraffic,
   story,
   setupEndUs,
-}: DisplayedRun): DisplayedRun => ({
+}: StageRunData): StageRunData => ({
   session,
   script,
   showsBackgroundTraffic,
@@ -57,18 +57,18 @@ const withoutPlaybackState = ({
   setupEndUs,
 })
 
-/** For `spaceKeepsPlaying`, see `SPACE_KEEPS_PLAYING_MS`. */
-export const playLab = (run: DisplayedRun, spaceKeepsPlaying = false): PlayingRun<DisplayedRun> =>
+/** Starts or resumes playback. For `spaceKeepsPlaying`, see `PlayingRun`. */
+export const playLab = (run: StageRunData, spaceKeepsPlaying = false): PlayingRun<StageRunData> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 
-export const pauseLab = (run: DisplayedRun): PausedRun<DisplayedRun> => pausePlayback(labPlaybackDriver, run)
+/** Pauses playback as the learner would, so `autoPaused` becomes false. */
+export const pauseLab = (run: StageRunData): PausedRun<StageRunData> => pausePlayback(labPlaybackDriver, run)
 
-/** Unlike `pauseLab`, this keeps the `autoPaused` flag of a run that is already paused. */
-export const pauseLabIfPlaying = (running: StageRun): PausedRun<DisplayedRun> =>
-  running.playing ? pauseLab(running) : running
+/** Unlike `pauseStageRun`, this keeps the `autoPaused` flag of a run that is already paused. */
+export const pauseLabIfPlaying = (run: StageRun): PausedRun<StageRunData> => (run.playing ? pauseLab(run) : run)
 
 /** Whether playback paused by itself because there was nothing more to see. */
-export const isAutoPaused = (running: StageRun): boolean => !running.playing && running.autoPaused
+export const isAutoPaused = (run: StageRun): boolean => !run.playing && run.autoPaused
 
 /**
  * The simulated time at which the learner starts watching the run. A lab sets it later than 0 to skip its set-up, such
@@ -81,7 +81,7 @@ const storyAfterSetup = ({ story }: Session, setupEndUs: number): readonly Story
 
 /**
  * Opens a lab on the stage. The run is simulated up to `setupEndUs`, where the learner starts watching, and is paused
- * there. `inputs.commands` are scheduled now, and again whenever `restartLab` restarts the run.
+ * there. `inputs.commands` are scheduled now, and again whenever `restartStageRun` restarts the run.
  */
 export const createStageRun = (
   lab: Lab,
@@ -118,13 +118,13 @@ const openSession = (
 }
 
 /**
- * Replaces the simulation, for example after a step or an undo. The story is updated, except after a plain rewind,
- * where the lines about later events stay visible.
+ * A copy of the run with a new `session`, for example after a step or an undo. The story follows, except that it keeps
+ * its later lines if the session has only moved back in time and has the same commands.
  */
-export const withSession = <Run extends DisplayedRun>(run: Run, session: Session): Run => {
+export const withSession = <Run extends StageRunData>(run: Run, session: Session): Run => {
   const story = storyAfterSetup(session, run.setupEndUs)
-  const isBefore = run.story.length > story.length && areShallowEqual(run.session.commands, session.commands)
-  return { ...run, session, story: isBefore || areShallowEqual(run.story, story) ? run.story : story }
+  const isRewound = run.story.length > story.length && areShallowEqual(run.session.commands, session.commands)
+  return { ...run, session, story: isRewound || areShallowEqual(run.story, story) ? run.story : story }
 }
 
 /** The maximum number of events in one tick, so that a busy lab never delays keyboard input. */
@@ -138,7 +138,7 @@ const MAX_EVENTS_PER_TICK = 400
 const workloadPaceUsPerS = ({ lab, clients }: Session): number =>
   lab.workloads.some(load => load.clients.some(client => clients.includes(client))) ? lab.paceMsPerS * 1000 : 0
 
-const latenciesUs = ({ session, showsBackgroundTraffic }: DisplayedRun): readonly number[] =>
+const latenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonly number[] =>
   session.messagesInFlight.flatMap(({ message, arrivesUs }) =>
     arrivesUs === null || arrivesUs <= session.nowUs || (!showsBackgroundTraffic && isBackgroundTraffic(message.info))
       ? []
@@ -161,7 +161,7 @@ const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
  * Whether nothing worth watching will happen until the learner acts. Simulated time should then stop, or cache entries
  * and the like would expire while the learner reads.
  */
-const shouldAutoPause = ({ session, quietMs }: PlayingRun<DisplayedRun>): boolean => {
+const shouldAutoPause = ({ session, quietMs }: PlayingRun<StageRunData>): boolean => {
   const waiting = session.commandLog.filter(({ state }) => state === 'waiting')
   const timed = waiting.filter(({ command }) => command.when.type === 'at')
   const hasTimedKeyPress = timed.some(({ command }) => command.do.verb === 'key')
@@ -186,32 +186,32 @@ export const willActWithoutInput = ({ session }: StageRun): boolean =>
 type TickEndCondition = (run: RunView) => boolean
 
 const advance = (
-  lab: DisplayedRun,
-  { us, isFastForwarding }: AdvanceRequest,
+  run: StageRunData,
+  { us, isFastForwarding }: AdvanceOptions,
   shouldEndTick?: TickEndCondition,
-): ReturnType<PlaybackDriver<DisplayedRun>['advance']> => {
-  const { session, showsBackgroundTraffic } = lab
+): ReturnType<PlaybackDriver<StageRunData>['advance']> => {
+  const { session, showsBackgroundTraffic } = run
   const next = session.advanceTo(session.nowUs + us, {
     events: MAX_EVENTS_PER_TICK,
-    isAt: (event, run) =>
-      (isFastForwarding && isVisibleEvent(event, showsBackgroundTraffic)) || (shouldEndTick?.(run) ?? false),
+    isAt: (event, runView) =>
+      (isFastForwarding && isVisibleEvent(event, showsBackgroundTraffic)) || (shouldEndTick?.(runView) ?? false),
   })
   const isAtVisibleEvent =
     next.event !== session.event && next.event !== null && isVisibleEvent(next.event, showsBackgroundTraffic)
-  return { run: withSession(lab, next), isAtVisibleEvent }
+  return { run: withSession(run, next), isAtVisibleEvent }
 }
 
-/** Advances a playing lab by `elapsedMs` of real time. Unlike `tickLab`, it plays on if nothing is left to show. */
-export const tickLabWithoutAutoPause = (
-  running: PlayingRun<DisplayedRun>,
-  elapsedMs: number,
-): PlayingRun<DisplayedRun> => tickPlaybackWithoutAutoPause(labPlaybackDriver, running, elapsedMs)
+/**
+ * Advances a playing run by `elapsedMs` of real time. Unlike `tickStageRun`, it plays on if nothing is left to show.
+ */
+export const tickLabWithoutAutoPause = (run: PlayingRun<StageRunData>, elapsedMs: number): PlayingRun<StageRunData> =>
+  tickPlaybackWithoutAutoPause(labPlaybackDriver, run, elapsedMs)
 
-/** Advances a playing lab by `elapsedMs` of real time, and pauses it once there is nothing more to see. */
-export const tickLab = (running: StageRun, elapsedMs: number, shouldEndTick?: TickEndCondition): StageRun =>
-  tickPlayback<DisplayedRun>(
-    { ...labPlaybackDriver, advance: (run, request) => advance(run, request, shouldEndTick) },
-    running,
+/** Advances a playing run by `elapsedMs` of real time, and pauses it once there is nothing more to see. */
+export const tickLab = (run: StageRun, elapsedMs: number, shouldEndTick?: TickEndCondition): StageRun =>
+  tickPlayback<StageRunData>(
+    { ...labPlaybackDriver, advance: (current, options) => advance(current, options, shouldEndTick) },
+    run,
     elapsedMs,
   )
 
@@ -225,7 +225,7 @@ const MAX_EVENTS_PER_ARROW_PRESS = 5000
  * only in the story, so it does not always undo a step forwards. A step forwards leaves the run where it is if neither
  * a visible event nor the end of the run comes within `MAX_EVENTS_PER_ARROW_PRESS` events.
  */
-export const stepToVisibleEvent = (run: DisplayedRun, direction: 1 | -1): StageRun => {
+export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageRun => {
   const isVisible = (event: TraceEvent): boolean => isVisibleEvent(event, run.showsBackgroundTraffic)
   if (direction === 1) {
     const next = run.session.advanceTo(Number.POSITIVE_INFINITY, {
@@ -255,7 +255,7 @@ export const currentStoryLineIndex = ({ story, session }: Pick<StageRun, 'story'
   )
 
 /** Moves the run to the next or previous story line, skipping other lines about the current event. */
-const stepStoryLine = (run: DisplayedRun, direction: 1 | -1): DisplayedRun => {
+const stepStoryLine = (run: StageRunData, direction: 1 | -1): StageRunData => {
   const { story } = run
   const currentEventIndex = story[currentStoryLineIndex(run)]?.index ?? -1
   const line =
@@ -266,14 +266,14 @@ const stepStoryLine = (run: DisplayedRun, direction: 1 | -1): DisplayedRun => {
 }
 
 /** Lets the generic playback functions play a live simulation. */
-export const labPlaybackDriver: PlaybackDriver<DisplayedRun> = {
+export const labPlaybackDriver: PlaybackDriver<StageRunData> = {
   withoutPlaybackState,
   storyLineCount: ({ story }) => story.length,
   showsBackgroundTraffic: ({ showsBackgroundTraffic }) => showsBackgroundTraffic,
   fixedPaceUsPerS: ({ session }) => workloadPaceUsPerS(session),
   latenciesUs,
   advance,
-  isDone: lab => lab.session.ended || shouldAutoPause(lab) || seemsToLoopForever(lab),
+  isDone: run => run.session.ended || shouldAutoPause(run) || seemsToLoopForever(run),
   stepEvent: stepToVisibleEvent,
   stepStoryLine,
 }

@@ -8,12 +8,12 @@ import { stringWidth } from '../width.ts'
 import { buildMapViewOfRun } from './map-of-run.ts'
 import { cardTextWidth, layOutMap } from './place-cards.ts'
 import { drawStack, layOutStack, type PlacedPanel } from './stack.ts'
-import { createStagePanels, type SectionPanel, type StageContext } from './stage-panels.ts'
+import { createStagePanels, type PanelWithSection, type StageContext } from './stage-panels.ts'
 import { currentStoryLineIndex, type DrawableRun, type StageRun } from './stage-run.ts'
 import type { StoryView } from './story-rows.ts'
 
 /**
- * Picks the fields of a running lab that are needed to draw it. This hook returns the same object until one of them
+ * Picks the fields of a run that are needed to draw it. This hook returns the same object until one of them
  * changes, so that a tick that only advances the playback timers redraws nothing.
  */
 export const useDrawableRun = ({
@@ -29,12 +29,12 @@ export const useDrawableRun = ({
   )
 
 /** The run's story, as the story panel shows it. */
-export const storyViewOf = (running: DrawableRun, title = 'what happened'): StoryView => ({
+export const storyViewOf = (run: DrawableRun, title = 'what happened'): StoryView => ({
   title,
-  lines: running.story,
-  current: currentStoryLineIndex(running),
-  nowUs: running.session.nowUs,
-  playing: running.playing,
+  lines: run.story,
+  current: currentStoryLineIndex(run),
+  nowUs: run.session.nowUs,
+  playing: run.playing,
 })
 
 /**
@@ -43,19 +43,19 @@ export const storyViewOf = (running: DrawableRun, title = 'what happened'): Stor
  */
 export type StageOptions = Partial<Omit<StageContext, 'running' | 'layout'>>
 
-const stageContextOf = (running: DrawableRun, layout: Layout, options: StageOptions): StageContext => ({
-  running,
+const stageContextOf = (run: DrawableRun, layout: Layout, options: StageOptions): StageContext => ({
+  running: run,
   layout,
-  story: storyViewOf(running),
+  story: storyViewOf(run),
   showList: DEFAULT_SHOW_LIST,
   highlightedNames: [],
   ...options,
 })
 
 /** Draws the panels of a run, one below the other. */
-export const drawStage = (running: DrawableRun, layout: Layout, theme: Theme, options: StageOptions = {}): Line[] =>
+export const drawStage = (run: DrawableRun, layout: Layout, theme: Theme, options: StageOptions = {}): Line[] =>
   drawStack(
-    createStagePanels(stageContextOf(running, layout, options), theme.screenReader),
+    createStagePanels(stageContextOf(run, layout, options), theme.screenReader),
     layout.stageColumns,
     layout.rows,
     theme,
@@ -63,28 +63,28 @@ export const drawStage = (running: DrawableRun, layout: Layout, theme: Theme, op
 
 /** The panels that `drawStage` shows, each with its top row and its height. */
 export const layOutStage = (
-  running: DrawableRun,
+  run: DrawableRun,
   layout: Layout,
   options: StageOptions,
-): readonly PlacedPanel<SectionPanel>[] =>
-  layOutStack(createStagePanels(stageContextOf(running, layout, options), false), layout.stageColumns, layout.rows)
+): readonly PlacedPanel<PanelWithSection>[] =>
+  layOutStack(createStagePanels(stageContextOf(run, layout, options), false), layout.stageColumns, layout.rows)
 
 /** The height of the map, which is always the top panel, or 0 if it is not shown. */
-export const mapHeightOf = (running: DrawableRun, layout: Layout, options: StageOptions): number =>
-  layOutStage(running, layout, options).find(({ panel }) => panel.section === 'map')?.height ?? 0
+export const mapHeightOf = (run: DrawableRun, layout: Layout, options: StageOptions): number =>
+  layOutStage(run, layout, options).find(({ panel }) => panel.section === 'map')?.height ?? 0
 
 /**
  * The machines whose card on the map is too narrow to hold its first and most important line inside the padding. Each
  * comes with that line (`text`) and the columns available (`room`). Empty if the map is not shown.
  */
 export const cardsWithOverlongText = (
-  running: StageRun,
+  run: StageRun,
   layout: Layout,
   showList: readonly ShowEntry[],
 ): readonly { readonly id: string; readonly text: string; readonly room: number }[] => {
-  const height = mapHeightOf(running, layout, { showList })
+  const height = mapHeightOf(run, layout, { showList })
   if (height === 0) return []
-  const view = buildMapViewOfRun(running, undefined, showList)
+  const view = buildMapViewOfRun(run, undefined, showList)
   const { cards } = layOutMap(view, { width: layout.stageColumns, height })
   return view.cards.flatMap(({ id, lines: [text = ''] }) => {
     const box = cards.get(id)
@@ -94,15 +94,15 @@ export const cardsWithOverlongText = (
 
 /**
  * The id of the machine, client or message at this cell of the stage, or null. Pass the `options` that the stage was
- * drawn with, because `views` and the selection affect the map's layout.
+ * drawn with, because `showList` and the selection affect the map's layout.
  */
 export const hitTestStage = (
-  running: DrawableRun,
+  run: DrawableRun,
   layout: Layout,
   x: number,
   y: number,
   options: StageOptions,
 ): string | null => {
-  const placed = layOutStage(running, layout, options).find(({ top, height }) => y >= top && y < top + height)
+  const placed = layOutStage(run, layout, options).find(({ top, height }) => y >= top && y < top + height)
   return placed?.panel.hitTest?.(layout.stageColumns, placed.height, x, y - placed.top) ?? null
 }

@@ -16,22 +16,25 @@ const drawTimelineRows = memoizeLast(
   (
     lines: StoryView['lines'],
     current: number,
-    lanes: SequenceDiagramView,
+    diagram: SequenceDiagramView,
     width: number,
     height: number,
     theme: Theme,
   ): Line[] => {
-    const minWidth = Math.min(minSequenceDiagramWidth(lanes.lanes), Math.floor(0.6 * width))
+    const minWidth = Math.min(minSequenceDiagramWidth(diagram.lanes), Math.floor(0.6 * width))
     const textColumns = Math.min(MAX_STORY_TEXT_COLUMNS, width - minWidth - 1)
-    const laneColumns = Math.max(minWidth, Math.min(width - textColumns - 1, MAX_LANE_COLUMNS * lanes.lanes.length))
+    const diagramColumns = Math.max(
+      minWidth,
+      Math.min(width - textColumns - 1, MAX_LANE_COLUMNS * diagram.lanes.length),
+    )
     const rows = storyRows({ lines, current }, textColumns, height - 1, theme)
     const texts = Array.from({ length: Math.max(1, height) }, (_, row) => rows[row - 1]?.text ?? blankLine)
     const storyLineByRow = rows.length === 0 && height > 1 ? [null] : rows.map(({ storyLine }) => storyLine)
-    const laneRows = drawSequenceDiagram(lanes, storyLineByRow, lines[current], laneColumns, theme)
+    const diagramRows = drawSequenceDiagram(diagram, storyLineByRow, lines[current], diagramColumns, theme)
     return joinColumns(
       [
         { lines: texts, width: textColumns },
-        { lines: laneRows, width: laneColumns },
+        { lines: diagramRows, width: diagramColumns },
       ],
       theme,
     )
@@ -39,18 +42,18 @@ const drawTimelineRows = memoizeLast(
 )
 
 /**
- * Draws the timeline, which is the story with a sequence diagram beside it. The diagram has a lane for each node, and
- * its arrows line up with the story's lines.
+ * Draws what the footer calls the timeline: the story, with a sequence diagram whose arrows line up with its lines. It
+ * is neither the space-time diagram (`show: lanes`) nor a lab's panel of `kind: timeline`.
  */
 export const drawTimeline = (
   story: StoryView,
-  lanes: SequenceDiagramView,
+  diagram: SequenceDiagramView,
   width: number,
   height: number,
   theme: Theme,
 ): Line[] => [
   storyHeading(story, width, theme),
-  ...drawTimelineRows(story.lines, story.current, lanes, width, height - 1, theme),
+  ...drawTimelineRows(story.lines, story.current, diagram, width, height - 1, theme),
 ]
 
 /** Fits a heading and three rows of text. */
@@ -58,14 +61,14 @@ const MIN_STORY_ROWS = 4
 /** Fits a heading, the lanes' names and four rows of text. */
 const MIN_TIMELINE_ROWS = 6
 
-/** The story as a panel. With `lanes`, a sequence diagram is drawn beside the text. */
+/** The story as a panel. With a `diagram`, it is the timeline (see `drawTimeline`). */
 export const storyPanel = (
   story: StoryView,
-  lanes: SequenceDiagramView | null,
-  minRows = lanes === null ? MIN_STORY_ROWS : MIN_TIMELINE_ROWS,
+  diagram: SequenceDiagramView | null,
+  minRows = diagram === null ? MIN_STORY_ROWS : MIN_TIMELINE_ROWS,
 ): Panel => ({
   heightRange: () => ({ min: minRows, ideal: Math.max(minRows, MIN_STORY_ROWS), max: Number.POSITIVE_INFINITY }),
   draw: (width, height, theme) =>
-    lanes === null ? drawStory(story, width, height, theme) : drawTimeline(story, lanes, width, height, theme),
+    diagram === null ? drawStory(story, width, height, theme) : drawTimeline(story, diagram, width, height, theme),
   describe: theme => describeStory(story, theme),
 })

@@ -15,10 +15,7 @@ export interface StoryView {
   readonly playing: boolean
 }
 
-/**
- * Draws a heading in which a horizontal line fills the width between `title` and `end`, as in `what happened ──────
- * 1.03 s ▶`.
- */
+/** Draws `title` and `end` with a horizontal line between them, as in `what happened ────── 1.03 s ▶`. */
 export const headingRule = (title: string, end: string, width: number, theme: Theme): Line => {
   const used = title.length + end.length + 2
   return line(

@@ -6,7 +6,8 @@ import { layoutOf, type Pane, type ScreenSize } from '../screen/layout.ts'
 import { isDiagramOrChart, requestedSections, showsRun } from './requested-sections.ts'
 
 /**
- * What the stage shows. The `tab` key cycles through these modes, which are named as in the footer.
+ * What the stage shows. The `tab` key cycles through these modes. The help calls them views, and the footer uses these
+ * names.
  *
  * - `page`: the panels that the lesson's page, or the sandbox, asks for.
  * - `map`: the map and the story, instead of a diagram or chart.
@@ -66,14 +67,14 @@ export const tabHints = (
 }
 
 /**
- * The views that the stage draws in this mode, given the views that the page asks for (`showList`).
+ * The show list that the stage draws in this mode, given the page's own.
  *
- * The `timeline` mode needs only `story`, because the story panel adds the nodes' lanes when it is alone on the stage.
- * The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).
+ * The `timeline` mode needs only `story`, because the story panel adds the sequence diagram when it is alone on the
+ * stage. The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).
  */
 export const showListInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
   if (stageMode === 'page') return showList
   return stageMode === 'timeline'
     ? ['story']
-    : [...DEFAULT_SHOW_LIST, ...showList.filter(name => name.startsWith('cards='))]
+    : [...DEFAULT_SHOW_LIST, ...showList.filter(entry => entry.startsWith('cards='))]
 }

@@ -14,7 +14,7 @@ interface ShownPoint extends TradeoffPoint {
   readonly isChosen: boolean
 }
 
-/** The estimated latency and share of stale reads for each value of one knob. Empty if the lab has no such chart. */
+/** The lab's `tradeoffPoints`, with the one for the knob's current value marked. Empty if it has no tradeoff chart. */
 export const shownTradeoffPoints = ({ lab, settings }: Session): readonly ShownPoint[] =>
   tradeoffPoints(lab, settings).map(point => ({
     ...point,
@@ -29,7 +29,7 @@ const formatWait = (ms: number): string => `${Math.round(ms)} ms`
  * Formats a point, as in `2 copies: 50 % stale, 42 ms`. The parts are the knob's value, the share of stale reads, and
  * the time to write and then read (the sum of the two median latencies).
  */
-export const formatTradeoffPoint = ({ label, staleFraction, writePlusReadMs }: TradeoffPoint): string =>
+const formatPoint = ({ label, staleFraction, writePlusReadMs }: TradeoffPoint): string =>
   `${label}: ${formatStaleShare(staleFraction)} stale, ${formatWait(writePlusReadMs)}`
 
 /** The columns to the left of the vertical axis, enough for `100 %`. */
@@ -81,7 +81,12 @@ const findLabelPlace = (
  * Draws a scatter plot with a point for each value of one knob. Latency increases from left to right, and the share of
  * stale reads from bottom to top.
  */
-export const drawTradeoff = (points: readonly ShownPoint[], width: number, height: number, theme: Theme): Line[] => {
+export const drawTradeoffChart = (
+  points: readonly ShownPoint[],
+  width: number,
+  height: number,
+  theme: Theme,
+): Line[] => {
   const { glyph } = theme
   const bounds = { left: AXIS_LABEL_COLUMNS + 2, right: width, bottom: height - 4 }
   const canvas = new Canvas(width, height - 1, theme)
@@ -113,7 +118,7 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
     const [point, mark] = [points[index], marks[index]]
     if (point === undefined || mark === undefined) continue
     const { isChosen } = point
-    const text = isChosen ? formatTradeoffPoint(point) : point.label
+    const text = isChosen ? formatPoint(point) : point.label
     const place = findLabelPlace(mark, stringWidth(text), bounds, taken)
     if (place !== undefined) {
       taken.push(place)
@@ -124,9 +129,9 @@ export const drawTradeoff = (points: readonly ShownPoint[], width: number, heigh
   return [headingRule('share of stale reads', '', width, theme), ...canvas.lines()]
 }
 
-/** The plot of stale reads against latency, as a panel. */
-export const tradeoffPanel = (points: ReturnType<typeof shownTradeoffPoints>): Panel => ({
+/** The panel for `show: tradeoff`, which plots stale reads against latency. */
+export const tradeoffPanel = (points: readonly ShownPoint[]): Panel => ({
   heightRange: () => ({ min: 7, max: 19 }),
-  draw: (width, height, theme) => drawTradeoff(points, width, height, theme),
-  describe: () => points.map(point => line(formatTradeoffPoint(point))),
+  draw: (width, height, theme) => drawTradeoffChart(points, width, height, theme),
+  describe: () => points.map(point => line(formatPoint(point))),
 })

@@ -1,5 +1,5 @@
 import { plainText } from '../../../src/tui/line.ts'
-import { type BoxSize, boxesOverlap, cellBox, expandBox, type Point } from '../../../src/tui/stage/free-space.ts'
+import { type BoxSize, boxesOverlap, expandBox, oneRowBox, type Point } from '../../../src/tui/stage/free-space.ts'
 import { directionMaskAt } from '../../../src/tui/stage/line-router.ts'
 import { drawMapWithPositions } from '../../../src/tui/stage/map.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
@@ -9,21 +9,21 @@ const theme = createTheme({ colour: false, unicode: true })
 
 /** Lines that miss an end, break off or run into an unrelated line, and text that something covers. */
 export const mapFaults = (view: MapView, size: BoxSize): readonly string[] => {
-  const { canvas, placement, drawnLinks, messages } = drawMapWithPositions(view, size, theme)
+  const { canvas, placement, routedLinks, messages } = drawMapWithPositions(view, size, theme)
   const rows = canvas.lines().map(plainText)
   const faults = new Set<string>()
   const touches = (id: string, point: Point | undefined): boolean =>
     point !== undefined &&
-    boxesOverlap(placement.cards.get(id) ?? expandBox(placement.clients.get(id)!, 1, 0), cellBox(point))
+    boxesOverlap(placement.cards.get(id) ?? expandBox(placement.clients.get(id)!, 1, 0), oneRowBox(point))
   const taken = new Map<string, { readonly bundle: string; readonly directionMask: number }>()
-  for (const [name, { from, to, bundle, path, isCaptionOnly }] of drawnLinks) {
+  for (const [name, { from, to, bundle, path, isCaptionOnly }] of routedLinks) {
     if (isCaptionOnly) continue
     if (!touches(from, path[0]) || !touches(to, path.at(-1))) faults.add(`${name} misses an end`)
     for (const [index, { x, y }] of path.slice(1, -1).entries()) {
       const isAdjacent = Math.abs(x - path[index]!.x) + Math.abs(y - path[index]!.y) === 1
       const isBlank = rows[y]?.[x] === ' ' && !/\S \S/.test(rows[y].slice(x - 1, x + 2))
       if (!isAdjacent || isBlank) faults.add(`${name} breaks off`)
-      if ([...placement.cards.values()].some(box => boxesOverlap(box, cellBox({ x, y }))))
+      if ([...placement.cards.values()].some(box => boxesOverlap(box, oneRowBox({ x, y }))))
         faults.add(`${name} crosses a card`)
       const [arms, other] = [directionMaskAt(path, index + 1), taken.get(`${x} ${y}`)]
       if (other && other.bundle !== bundle && other.directionMask & arms)
@@ -31,9 +31,9 @@ export const mapFaults = (view: MapView, size: BoxSize): readonly string[] => {
       taken.set(`${x} ${y}`, { bundle, directionMask: arms })
     }
   }
-  for (const { head, drawnLink } of messages)
-    if (!drawnLink.path.some(({ x, y }) => x === head.x && y === head.y))
-      faults.add(`a message is off ${drawnLink.bundle}`)
+  for (const { head, routedLink } of messages)
+    if (!routedLink.path.some(({ x, y }) => x === head.x && y === head.y))
+      faults.add(`a message is off ${routedLink.bundle}`)
   const texts = [
     ...view.cards.map(({ name }) => name),
     ...view.clients.flatMap(({ name, statusText }) => [name, statusText]),

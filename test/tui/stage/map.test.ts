@@ -75,7 +75,7 @@ describe.each([3, 5, 7])('a mesh of %i', count => {
   })
 
   test('is routed once, and does not stretch', () => {
-    const routesAt = (ms: number) => drawMapWithPositions(viewOf(mesh(count), '', ms), SIZE, theme).drawnLinks
+    const routesAt = (ms: number) => drawMapWithPositions(viewOf(mesh(count), '', ms), SIZE, theme).routedLinks
     expect(routesAt(20)).toBe(routesAt(1000))
     expect(textOf(viewOf(mesh(count)), 154)).toBe(textOf(viewOf(mesh(count)), 100))
   })

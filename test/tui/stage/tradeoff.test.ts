@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { plainText } from '../../../src/tui/line.ts'
-import { drawTradeoff } from '../../../src/tui/stage/tradeoff.ts'
+import { drawTradeoffChart } from '../../../src/tui/stage/tradeoff.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
 const point = (label: string, writePlusReadMs: number, staleFraction: number, isChosen = false) => ({
@@ -12,8 +12,8 @@ const point = (label: string, writePlusReadMs: number, staleFraction: number, is
 })
 
 describe('the picture of waiting against old reads', () => {
-  const draw = (points: Parameters<typeof drawTradeoff>[0]): string =>
-    drawTradeoff(points, 46, 12, createTheme({ colour: false, unicode: true }))
+  const draw = (points: Parameters<typeof drawTradeoffChart>[0]): string =>
+    drawTradeoffChart(points, 46, 12, createTheme({ colour: false, unicode: true }))
       .map(plainText)
       .join('\n')
 

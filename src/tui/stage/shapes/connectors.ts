@@ -1,14 +1,15 @@
 import type { Canvas } from '../../canvas.ts'
 import { prominenceOf, type Style } from '../../theme.ts'
 
-export type CellPosition = readonly [x: number, y: number]
+/** A `Point` on the canvas, written as a pair. */
+export type PointTuple = readonly [x: number, y: number]
 
 /**
  * A line that joins the nodes of a diagram. `cells` lists its start, any waypoints and its end. Between two consecutive
  * entries, the line runs horizontally first and then vertically.
  */
 export interface Connector {
-  readonly cells: readonly CellPosition[]
+  readonly cells: readonly PointTuple[]
   readonly style: Style
 }
 

@@ -5,16 +5,15 @@ import { sanitizeLine } from '../../sanitize.ts'
 import type { Style, Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import { chipOfLabel } from './label.ts'
-import { type BarBox, maxTextWidth, type SpansScale } from './spans-scale.ts'
+import { maxTextWidth, type PlacedSpanBar, type SpansScale } from './spans-scale.ts'
 
 /**
- * A canvas for a chart of time intervals (spans), which are drawn as bars. It tracks which cells are taken, so that
- * `tryPut` can place a label without covering anything.
+ * A canvas that tracks which cells are taken, so that `tryPut` can place a label without covering anything.
  *
  * `put` writes text and marks its cells as taken. The inherited `text` method marks nothing, so use it for background
  * that a label may cover.
  */
-export class SpansPlot extends Canvas {
+export class PlotCanvas extends Canvas {
   readonly #taken = new Uint8Array(this.width * this.height)
 
   #cells(x: number, y: number, columns: number): Uint8Array {
@@ -49,19 +48,19 @@ export class SpansPlot extends Canvas {
  * One line of bars within a chart's row. A row whose bars overlap in time is split into several subrows, if there is
  * room. Only the first has the row's label and its marks (symbols for single moments).
  */
-export interface SpanSubrow {
+export interface BarSubrow {
   readonly label: Label
-  readonly boxes: readonly BarBox[]
+  readonly placedBars: readonly PlacedSpanBar[]
   readonly marks: readonly PointMark[]
 }
 
-const fitsText = ({ left, right, lines }: BarBox): boolean => maxTextWidth(lines) + 2 <= right - left
+const fitsText = ({ left, right, lines }: PlacedSpanBar): boolean => maxTextWidth(lines) + 2 <= right - left
 
 /**
  * A bar's text with its `note` right-aligned inside the bar, or undefined if the note has to go outside. Only a dim
  * note can go inside, because it loses its own colour there.
  */
-const textWithNote = ({ bar, left, right, lines: [text = '', second] }: BarBox): string | undefined => {
+const textWithNote = ({ bar, left, right, lines: [text = '', second] }: PlacedSpanBar): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
   const blanks = right - left - 2 - stringWidth(text + note)
   const isUnfinishedBlock = bar.isOpen && !bar.isThin
@@ -69,18 +68,18 @@ const textWithNote = ({ bar, left, right, lines: [text = '', second] }: BarBox):
   return isUnfinishedBlock && fitsOnOneLine && bar.note?.tint === 'dim' ? text + ' '.repeat(blanks) + note : undefined
 }
 
-const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void => {
-  const { bar, left, right, lines } = box
+const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Theme): void => {
+  const { bar, left, right, lines } = placed
   const { tint = 'plain' } = bar
   const { glyph } = theme
   const width = right - left
   for (const [index, lineText] of lines.entries()) {
-    const text = fitsText(box) ? (textWithNote(box) ?? lineText) : ''
+    const text = fitsText(placed) ? (textWithNote(placed) ?? lineText) : ''
     const y = top + index
     if (bar.isThin) {
       plot.put(left, y, (index === 0 ? glyph.horizontal : ' ').repeat(width), tint)
       if (text !== '') plot.put(left + Math.floor((width - stringWidth(text)) / 2) - 1, y, ` ${text} `, tint)
-    } else if ((bar.text === '' || !fitsText(box)) && (bar.isShaded || !theme.colour || tint === 'dim')) {
+    } else if ((bar.text === '' || !fitsText(placed)) && (bar.isShaded || !theme.colour || tint === 'dim')) {
       plot.put(left, y, (bar.isShaded || tint === 'dim' ? glyph.shade : glyph.block).repeat(width), tint)
     } else if (width < 2) {
       plot.put(left, y, ' ', [tint, 'filled'])
@@ -99,15 +98,15 @@ const drawBox = (plot: SpansPlot, box: BarBox, top: number, theme: Theme): void 
  * Labels outside the bars compete for space. The bars' remarks (`note`) are placed first, and then any bar's own `text`
  * that does not fit inside it. In both groups, later bars go first.
  */
-export const drawSpanSubrow = (
-  plot: SpansPlot,
-  subrow: SpanSubrow,
+export const drawBarSubrow = (
+  plot: PlotCanvas,
+  subrow: BarSubrow,
   scale: SpansScale,
   top: number,
   height: number,
   theme: Theme,
 ): void => {
-  const rowBelowBars = top + Math.min(height - 1, subrow.boxes[0]?.lines.length ?? 1)
+  const rowBelowBars = top + Math.min(height - 1, subrow.placedBars[0]?.lines.length ?? 1)
   const annotate = (label: Label | undefined, left: number, right: number, y: number): boolean => {
     const text = sanitizeLine(label?.text ?? '')
     if (text === '') return false
@@ -125,9 +124,9 @@ export const drawSpanSubrow = (
     ]
     return candidatePlaces.some(([column, row, shown]) => plot.tryPut(column, row, { ...label, text: shown }))
   }
-  for (const box of subrow.boxes) {
-    drawBox(plot, box, top, theme)
-    const point = box.bar.pointUs === undefined ? undefined : scale.columnOf(box.bar.pointUs)
+  for (const placed of subrow.placedBars) {
+    drawBar(plot, placed, top, theme)
+    const point = placed.bar.pointUs === undefined ? undefined : scale.columnOf(placed.bar.pointUs)
     if (point !== undefined && rowBelowBars > top) plot.put(point, rowBelowBars, theme.glyph.above, 'strong')
   }
   const marks = subrow.marks.flatMap(mark => {
@@ -136,12 +135,12 @@ export const drawSpanSubrow = (
   })
   const markRow = marks.every(({ x }) => plot.isFree(x, top)) ? top : rowBelowBars
   for (const { mark, x } of marks) plot.put(x, markRow, theme.glyph[mark.sign], mark.tint)
-  const annotateBox = (label: Label | undefined, { bar, left, right }: BarBox): boolean =>
+  const annotateBar = (label: Label | undefined, { bar, left, right }: PlacedSpanBar): boolean =>
     annotate(label, left, right + (bar.isOpen ? 1 : 0), top)
-  for (const box of subrow.boxes.toReversed())
-    if (textWithNote(box) === undefined && !annotateBox(box.bar.note, box) && rowBelowBars === top)
-      annotate(box.bar.note, subrow.boxes[0]?.left ?? 0, box.right, top)
-  for (const box of subrow.boxes.toReversed()) if (!fitsText(box)) annotateBox(box.bar, box)
+  for (const placed of subrow.placedBars.toReversed())
+    if (textWithNote(placed) === undefined && !annotateBar(placed.bar.note, placed) && rowBelowBars === top)
+      annotate(placed.bar.note, subrow.placedBars[0]?.left ?? 0, placed.right, top)
+  for (const placed of subrow.placedBars.toReversed()) if (!fitsText(placed)) annotateBar(placed.bar, placed)
   const labelledMarkTexts = new Set<string>()
   for (const { mark, x } of marks.toReversed())
     if (!labelledMarkTexts.has(mark.text) && annotate(mark, x, x + 1, markRow)) labelledMarkTexts.add(mark.text)

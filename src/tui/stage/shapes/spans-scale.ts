@@ -3,7 +3,7 @@ import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 
 /** A bar with the columns that it covers. `right` is exclusive. */
-export interface BarBox {
+export interface PlacedSpanBar {
   readonly bar: SpanBar
   readonly left: number
   readonly right: number
@@ -12,11 +12,11 @@ export interface BarBox {
 }
 
 /**
- * Maps bars (time intervals) and moments to the columns of a plot. A bar that is out of view has no entry in `boxes`.
- * For a moment that is out of view, `columnOf` returns undefined.
+ * Maps bars (time intervals) and moments to the columns of a plot. A bar that is out of view has no entry in
+ * `placedBars`. For a moment that is out of view, `columnOf` returns undefined.
  */
 export interface SpansScale {
-  readonly boxes: ReadonlyMap<SpanBar, BarBox>
+  readonly placedBars: ReadonlyMap<SpanBar, PlacedSpanBar>
   /**
    * How many bars are left out. On a time axis, these are the bars that ended before the axis starts. On an axis that
    * shows only order, they are the bars that do not fit.
@@ -52,10 +52,10 @@ export const timeScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): 
       ? width - 2
       : Math.round((Math.min(axis.toUs, Math.max(fromUs, atUs)) - fromUs) * factor)
   const bars = rows.flatMap(row => row.bars)
-  const boxes = new Map<SpanBar, BarBox>()
+  const placedBars = new Map<SpanBar, PlacedSpanBar>()
   for (const bar of bars.filter(candidate => candidate.toUs >= fromUs && candidate.fromUs <= toUs)) {
     const left = column(bar.fromUs)
-    boxes.set(bar, {
+    placedBars.set(bar, {
       bar: bar.toUs > toUs ? { ...bar, isOpen: true } : bar,
       left,
       right: Math.max(left + 1, column(bar.toUs)),
@@ -63,7 +63,7 @@ export const timeScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): 
     })
   }
   return {
-    boxes,
+    placedBars,
     hiddenBarCount: bars.filter(bar => bar.toUs < fromUs).length,
     columnOf: atUs => (atUs < fromUs || atUs > toUs ? undefined : column(atUs)),
   }
@@ -109,11 +109,11 @@ const packLeft = (
     columns.set(atUs, column)
     column += bars.some(bar => bar.fromUs === atUs) ? 2 : 1
   }
-  const boxes = bars.map((bar, index): [SpanBar, BarBox] => [
+  const placedBars = bars.map((bar, index): [SpanBar, PlacedSpanBar] => [
     bar,
     { bar, left: columns.get(bar.fromUs)!, right: columns.get(tieBrokenEndUs(bar))!, lines: texts[index]! },
   ])
-  return { boxes: new Map(boxes), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
+  return { placedBars: new Map(placedBars), hiddenBarCount, columnOf: atUs => columns.get(atUs) }
 }
 
 /** A low estimate of a bar's width in columns, which caps the number of bars that `ordinalScale` tries to fit. */
@@ -131,7 +131,7 @@ export const ordinalScale = (shape: SpansShape, width: number, allowsTwoLines: b
   for (let count = Math.min(bars.length, Math.ceil(width / ESTIMATED_MIN_BAR_COLUMNS)); count > 0; count--)
     for (const usesTwoLines of allowsTwoLines ? [false, true] : [false]) {
       const scale = packLeft(shape, bars.slice(0, count), bars.length - count, usesTwoLines)
-      if ([...scale.boxes.values()].every(({ bar, right }) => right + (bar.isOpen ? 1 : 0) <= width)) return scale
+      if ([...scale.placedBars.values()].every(({ bar, right }) => right + (bar.isOpen ? 1 : 0) <= width)) return scale
     }
   return packLeft(shape, bars.slice(0, 1), Math.max(0, bars.length - 1), false)
 }

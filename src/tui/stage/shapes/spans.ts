@@ -14,8 +14,15 @@ import type { Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
 import { spanOfLabel } from './label.ts'
-import { drawSpanSubrow, type SpanSubrow, SpansPlot } from './spans-plot.ts'
-import { type BarBox, maxTextWidth, ordinalScale, type SpansScale, tieBrokenEndUs, timeScale } from './spans-scale.ts'
+import { type BarSubrow, drawBarSubrow, PlotCanvas } from './spans-plot.ts'
+import {
+  maxTextWidth,
+  ordinalScale,
+  type PlacedSpanBar,
+  type SpansScale,
+  tieBrokenEndUs,
+  timeScale,
+} from './spans-scale.ts'
 
 const MAX_PLOT_COLUMNS = 100
 const MAX_SUBROWS_PER_ROW = 3
@@ -31,15 +38,15 @@ const headerAndAxisRows = (shape: SpansShape): number => headerRows(shape) + (sh
 const rowCount = ({ rows, reservedRows = 0 }: SpansShape): number => Math.max(rows.length, reservedRows)
 const maxSubrowHeight = ({ isDense, axis }: SpansShape): number => (isDense ? 1 : axis.kind === 'time' ? 2 : 3)
 
-const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max: number): readonly SpanSubrow[] => {
-  const subrows: BarBox[][] = [[]]
-  for (const box of bars.flatMap(bar => scale.boxes.get(bar) ?? [])) {
-    const free = subrows.find(subrow => subrow.length === 0 || tieBrokenEndUs(subrow.at(-1)!.bar) < box.bar.fromUs)
-    if (free === undefined && subrows.length < max) subrows.push([box])
-    else (free ?? subrows.at(-1)!).push(box)
+const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max: number): readonly BarSubrow[] => {
+  const subrows: PlacedSpanBar[][] = [[]]
+  for (const placed of bars.flatMap(bar => scale.placedBars.get(bar) ?? [])) {
+    const free = subrows.find(subrow => subrow.length === 0 || tieBrokenEndUs(subrow.at(-1)!.bar) < placed.bar.fromUs)
+    if (free === undefined && subrows.length < max) subrows.push([placed])
+    else (free ?? subrows.at(-1)!).push(placed)
   }
-  return subrows.map((boxes, index) =>
-    index === 0 ? { label, boxes, marks } : { label: { text: '' }, boxes, marks: [] },
+  return subrows.map((placedBars, index) =>
+    index === 0 ? { label, placedBars, marks } : { label: { text: '' }, placedBars, marks: [] },
   )
 }
 
@@ -56,7 +63,7 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
 
 interface Arrangement {
   readonly scale: SpansScale
-  readonly subrows: readonly SpanSubrow[]
+  readonly subrows: readonly BarSubrow[]
   readonly subrowHeight: number
 }
 
@@ -66,15 +73,15 @@ const arrangeSubrows = (shape: SpansShape, width: number, height: number, allows
   const spread = rows.flatMap(row => subrowsOf(row, scale, MAX_SUBROWS_PER_ROW))
   const subrows = spread.length <= height ? spread : rows.flatMap(row => subrowsOf(row, scale, 1))
   const subrowHeight = Math.min(maxSubrowHeight(shape), Math.floor(height / Math.max(1, subrows.length)))
-  const isTooTall = ({ bar, lines }: BarBox): boolean =>
+  const isTooTall = ({ bar, lines }: PlacedSpanBar): boolean =>
     lines.length > 1 && subrowHeight < (bar.note === undefined && bar.pointUs === undefined ? 2 : 3)
-  return [...scale.boxes.values()].some(isTooTall)
+  return [...scale.placedBars.values()].some(isTooTall)
     ? arrangeSubrows(shape, width, height, false)
     : { scale, subrows, subrowHeight }
 }
 
 const drawTicks = (
-  plot: SpansPlot,
+  plot: PlotCanvas,
   { fromUs, toUs, endAfterBreakUs }: TimeAxis,
   scale: SpansScale,
   y: number,
@@ -95,7 +102,7 @@ const drawTicks = (
  * labels the time at the end of the axis.
  */
 const drawBreak = (
-  plot: SpansPlot,
+  plot: PlotCanvas,
   axis: TimeAxis,
   arranged: Arrangement,
   top: number,
@@ -107,8 +114,8 @@ const drawBreak = (
   if (endAfterBreakUs === undefined) return
   const [start = 0, end = 0] = [toUs, endAfterBreakUs].map(scale.columnOf)
   const x = Math.floor((start + end) / 2) - 2
-  for (const [index, { boxes }] of subrows.entries())
-    for (const { bar, left, right } of boxes)
+  for (const [index, { placedBars }] of subrows.entries())
+    for (const { bar, left, right } of placedBars)
       if (!bar.isThin && left < x && right > x + BREAK.length) plot.put(x, top + index * subrowHeight, BREAK, bar.tint)
   plot.put(x, bottom, BREAK, 'dim')
   plot.put(end, bottom, theme.glyph.teeDown, 'dim')
@@ -121,7 +128,7 @@ const drawBreak = (
  * the two bars down to the axis. Its text goes on the axis, unless time ticks take that space.
  */
 const drawPrecedenceLine = (
-  plot: SpansPlot,
+  plot: PlotCanvas,
   shape: SpansShape,
   arranged: Arrangement,
   bottom: number,
@@ -129,10 +136,10 @@ const drawPrecedenceLine = (
 ): void => {
   const { scale, subrows, subrowHeight } = arranged
   const { gap, axis } = shape
-  const [earlier, later] = gap ? [scale.boxes.get(gap.earlierBar), scale.boxes.get(gap.laterBar)] : []
+  const [earlier, later] = gap ? [scale.placedBars.get(gap.earlierBar), scale.placedBars.get(gap.laterBar)] : []
   if (gap === undefined || earlier === undefined) return
   const x = earlier.right
-  const first = subrows.findIndex(({ boxes }) => boxes.some(box => box === earlier || box === later))
+  const first = subrows.findIndex(({ placedBars }) => placedBars.some(placed => placed === earlier || placed === later))
   for (let y = headerRows(shape) + Math.max(0, first) * subrowHeight; y < bottom; y++)
     if (plot.isFree(x, y)) plot.put(x, y, theme.glyph.dashedVertical, 'dim')
   plot.put(x, bottom, theme.glyph.teeUp, 'dim')
@@ -144,18 +151,18 @@ const drawPrecedenceLine = (
   if (left !== undefined && left + stringWidth(text) <= plot.width) plot.put(left, bottom, text, 'dim')
 }
 
-const drawOrderAxis = (plot: SpansPlot, { text }: OrderAxis, scale: SpansScale, y: number, theme: Theme): void => {
+const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: SpansScale, y: number, theme: Theme): void => {
   if (text !== undefined) {
     const name = ` ${sanitizeLine(text)} ${theme.glyph.right}`
     plot.put(plot.clampColumn(plot.width, name), y, name, 'dim')
     return
   }
-  for (const [index, { left }] of [...scale.boxes.values()].sort((a, b) => a.left - b.left).entries())
+  for (const [index, { left }] of [...scale.placedBars.values()].sort((a, b) => a.left - b.left).entries())
     plot.put(left, y, ` step ${scale.hiddenBarCount + index + 1} `, 'dim')
 }
 
 const drawVerticalLines = (
-  plot: SpansPlot,
+  plot: PlotCanvas,
   shape: SpansShape,
   scale: SpansScale,
   bottom: number,
@@ -183,12 +190,12 @@ const drawSpans = (shape: SpansShape, width: number, height: number, theme: Them
   const arranged = arrangeSubrows({ ...shape, rows }, plotWidth, room)
   const { scale, subrows, subrowHeight } = arranged
   const bodyHeight = Math.max(subrows.length * subrowHeight, Math.min(room, shape.reservedRows ?? 0))
-  const plot = new SpansPlot(plotWidth, bodyHeight + headerAndAxisRows(shape), theme)
+  const plot = new PlotCanvas(plotWidth, bodyHeight + headerAndAxisRows(shape), theme)
   const labels: Line[] = []
   for (const [index, subrow] of subrows.entries()) {
     const top = headerRows(shape) + index * subrowHeight
     labels[top] = [spanOfLabel(subrow.label)]
-    drawSpanSubrow(plot, subrow, scale, top, subrowHeight, theme)
+    drawBarSubrow(plot, subrow, scale, top, subrowHeight, theme)
   }
   const y = headerRows(shape) + bodyHeight
   plot.text(0, y, theme.glyph.horizontal.repeat(plotWidth), 'dim')

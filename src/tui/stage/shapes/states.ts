@@ -4,7 +4,7 @@ import type { Line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
 import { stringWidth } from '../../width.ts'
 import type { Panel } from '../panel.ts'
-import { type CellPosition, drawConnectors } from './connectors.ts'
+import { drawConnectors, type PointTuple } from './connectors.ts'
 import { spanOfLabel } from './label.ts'
 import { drawTextFallback } from './text-fallback.ts'
 
@@ -17,16 +17,16 @@ type Area = { readonly left: number; readonly right: number; readonly top: numbe
 type Box = StateBox & Area
 type Arrow = {
   readonly transition: StateArrow
-  readonly cells: readonly CellPosition[]
+  readonly cells: readonly PointTuple[]
   readonly head: string
-  readonly labelAt: CellPosition
+  readonly labelAt: PointTuple
 }
 type Diagram = { readonly boxes: readonly Box[]; readonly arrows: readonly Arrow[]; readonly height: number }
 
 const widthOf = (text: string): number => stringWidth(sanitizeLine(text))
 const overlaps = (a: Area, b: Area): boolean =>
   a.left <= b.right && b.left <= a.right && a.top <= b.bottom && b.top <= a.bottom
-const areaBetween = ([x0, y0]: CellPosition, [x1, y1]: CellPosition): Area => ({
+const areaBetween = ([x0, y0]: PointTuple, [x1, y1]: PointTuple): Area => ({
   left: Math.min(x0, x1),
   right: Math.max(x0, x1),
   top: Math.min(y0, y1),
@@ -70,11 +70,8 @@ const candidateArrows = (transition: StateArrow, from: Box, to: Box): readonly A
   const [horizontalHead, verticalHead] = [isRight ? '▶' : '◀', isDown ? '▼' : '▲']
   const xAt = (box: Box): number => ((box.left + box.right) >> 1) - (isDown ? 2 : 0)
   const yAt = (box: Box): number => (isRight ? box.top + 1 : box.bottom - 1)
-  const labelAlong = (a: number, b: number, y: number): CellPosition => [
-    (a + b + 1 - width) >> 1,
-    y + (isRight ? -1 : 1),
-  ]
-  const arrow = (head: string, labelAt: CellPosition, ...cells: CellPosition[]): Arrow => ({
+  const labelAlong = (a: number, b: number, y: number): PointTuple => [(a + b + 1 - width) >> 1, y + (isRight ? -1 : 1)]
+  const arrow = (head: string, labelAt: PointTuple, ...cells: PointTuple[]): Arrow => ({
     transition,
     head,
     labelAt,
@@ -168,7 +165,7 @@ const outline = ({ states, transitions }: StatesShape): readonly Line[] =>
     ])
 
 /** Draws a state machine as boxes and arrows, or as a text outline if they do not fit. */
-export const statesPanel = (shape: StatesShape): Panel => ({
+export const stateDiagramPanel = (shape: StatesShape): Panel => ({
   heightRange: width => {
     const rows = layOut(shape, width)?.height ?? outline(shape).length
     return { min: rows, max: rows }

@@ -5,7 +5,7 @@ import { lineWidth, plainText } from '../../../../src/tui/line.ts'
 import type { Panel } from '../../../../src/tui/stage/panel.ts'
 import { branchesPanel } from '../../../../src/tui/stage/shapes/branches.ts'
 import { poolPanel } from '../../../../src/tui/stage/shapes/pool.ts'
-import { statesPanel } from '../../../../src/tui/stage/shapes/states.ts'
+import { stateDiagramPanel } from '../../../../src/tui/stage/shapes/states.ts'
 import { treePanel } from '../../../../src/tui/stage/shapes/tree.ts'
 import { createTheme } from '../../../../src/tui/theme.ts'
 
@@ -170,7 +170,7 @@ it('every diagram stays in its room and lets no control character through', () =
           bulkhead: { limit: 1, label: { text: name(0) } },
           queuedCallerIndexes: all.flatMap(({ b }, caller) => new Array<number>(b).fill(caller)),
         }),
-        statesPanel({
+        stateDiagramPanel({
           kind: 'states',
           states: all.map(({ text }, i) => ({
             name: name(i),
