@@ -16,11 +16,8 @@ export class LabError extends Error {
   }
 }
 
-/**
- * Runs `parse`. If it throws a ScriptError, throws a LabError instead. `path` is where the parsed text stands in the
- * lab definition.
- */
-export const parseAt = <T>(path: DefinitionPath, parse: () => T): T => {
+/** Runs `parse`, and turns a ScriptError into a LabError. `path` is where the parsed text stands in the lab file. */
+export const withLabErrorPath = <T>(path: DefinitionPath, parse: () => T): T => {
   try {
     return parse()
   } catch (error) {

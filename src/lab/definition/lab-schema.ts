@@ -5,7 +5,7 @@ import type { Json } from '../../kernel/json.ts'
 import { CATEGORICAL_COLOURS } from '../panels/label.ts'
 import type { DeepReadonly } from './deep-readonly.ts'
 import { labDefaults, nodeDefaults } from './defaults.ts'
-import { durationSchema, linkSchema, linksSchema, networkSchema } from './network-schema.ts'
+import { durationSchema, linkPropertiesSchema, linksSchema, networkSchema } from './network-schema.ts'
 import { chartSchema, pricesSchema, tradeoffChartSchema } from './numbers-schema.ts'
 import { panelSchema } from './panels/panel-schema.ts'
 import { claimSchema, goalSchema, predictionSchema, puzzleSchema } from './task-schema.ts'
@@ -74,7 +74,7 @@ const knobValue = z.strictObject({
     .record(z.string(), role.pick({ protocol: true, config: true }))
     .exactOptional()
     .describe('Roles that run another protocol. Such a knob can only be turned before a run.'),
-  network: linkSchema.exactOptional().describe('Changes to every link: `{loss: 0.1}`.'),
+  network: linkPropertiesSchema.exactOptional().describe('Changes to every link: `{loss: 0.1}`.'),
   links: linksSchema.exactOptional(),
   zones: zones.describe("Replaces the lab's `zones`, where this value moves a machine."),
   without: nodes
@@ -138,6 +138,7 @@ const key = z.union([
   }),
 ])
 
+/** The shape of a lab file. Its names, commands and conditions are checked later, by `resolveLab`. */
 export const labSchema = z.strictObject({
   title: text.exactOptional().describe("Its name in lists. A lesson's lab takes the lesson's title."),
   about: text.exactOptional().describe('What you can do with it, in a sentence.'),

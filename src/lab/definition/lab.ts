@@ -16,8 +16,11 @@ import type { PanelDefinition } from './panels/panel-schema.ts'
 
 /** The name of each knob's chosen value, keyed by the knob's name. */
 export type KnobSettings = { readonly [knob: string]: string }
+
+/** The protocol options that one role, node or knob value sets, by name. `buildSimSpec` merges them for each node. */
 export type ProtocolConfig = { readonly [option: string]: Json }
 
+/** The protocols that a lab file can name, by that name. */
 export type ProtocolRegistry = ReadonlyMap<string, ProtocolWithOptions>
 
 /** A server or client of a lab, with the defaults filled in. */
@@ -60,7 +63,7 @@ export interface Zone {
   readonly nodes: readonly string[]
 }
 
-/** A unit price, such as dollars per GB of traffic between two regions, from which a run's cost is computed. */
+/** A billing rate, such as dollars per GB, and the links or nodes that it applies to. A run's cost adds these up. */
 export interface Price {
   readonly id: string
   readonly usdPerUnit: number
@@ -147,7 +150,10 @@ export interface Workload {
   readonly maxOperationsPerClient: number
 }
 
-/** A run that a lab file declares, such as a goal's solution. It can be passed as `RunInputs`. */
+/**
+ * A run that a lab file declares, such as a goal's solution: a `RunDefinition` with its commands parsed and its
+ * defaults filled in. It can be passed as `RunInputs`.
+ */
 export interface DeclaredRun {
   /**
    * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
@@ -185,7 +191,10 @@ export interface Prediction {
   }[]
 }
 
-/** One of the conditions that make up a goal, shown with its own check mark. A lab file calls it a step. */
+/**
+ * One of the conditions that make up a goal, shown with its own check mark. A lab file calls it a step, but the parts
+ * have no order: they must all hold at the same moment.
+ */
 export interface GoalPart {
   readonly description: string
   readonly when: Condition
@@ -210,8 +219,9 @@ export interface Goal {
    */
   readonly knobsThatMustChange: readonly string[]
   /**
-   * The lab file's `tradeoff: true`. `lesson check` then fails if a learner can reach the goal without thinking: by
-   * turning everything on (each offered knob to its last value), or by pressing each offered key once.
+   * The goal's `tradeoff: true`, which is unrelated to the `TradeoffChart`. `lesson check` then fails if a learner can
+   * reach the goal without thinking: by turning everything on (each offered knob to its last value), or by pressing
+   * each offered key once.
    */
   readonly mustResistShortcuts: boolean
   /** Must be true of every run that reaches the goal. */
@@ -244,11 +254,9 @@ export interface Puzzle extends Goal {
    * knobs so that the goal holds in every scenario.
    */
   readonly kind: 'break' | 'hold'
-  /**
-   * The scripted runs on which the learner's knob settings are tried. Empty if the learner solves the puzzle by
-   * pressing keys in a single run.
-   */
+  /** The scripted runs on which the learner's knob settings are tried. Empty exactly if `kind` is `break`. */
   readonly scenarios: readonly PuzzleScenario[]
+  /** Null if the puzzle has no `why` in the lab file. */
   readonly why: PuzzleExplanation | null
 }
 
@@ -325,8 +333,8 @@ export interface LabChart {
 }
 
 /**
- * The experiment behind the chart of request latency against stale reads. `writer` writes `key` to a quorum store, and
- * `readers` read it `afterMs` after the write is acknowledged. Each value of `knob` gives one point in the chart.
+ * The chart of request latency against stale reads (a lab file's top-level `tradeoff`). Each value of `knob` gives one
+ * point: `writer` writes `key` to a quorum store, and `readers` read it `afterMs` after the write is acknowledged.
  */
 export interface TradeoffChart {
   readonly knob: Knob
@@ -388,7 +396,6 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The panels by name: those of the lab file, or else the default ones of the lab's protocols. */
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
-  /** The experiment behind the chart of request latency against stale reads. Null if the lab has no such chart. */
   readonly tradeoff: TradeoffChart | null
   readonly prices: readonly Price[]
   readonly predictions: readonly Prediction[]

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { Json } from '../../kernel/json.ts'
 import type { ProtocolOption } from '../../protocols/options.ts'
 import type { LinkSpec } from '../../sim/spec.ts'
-import { durationOption, linkProperties } from '../language/link-properties.ts'
+import { durationDistributionOption, linkProperties } from '../language/link-properties.ts'
 import { defaultLocalLink } from './defaults.ts'
 
 /**
@@ -23,11 +23,11 @@ const optionSchema = <Value extends Json>({ accepts, expects, doc }: ProtocolOpt
  * `defaultValue` only go into its description. Whoever reads the field has to apply the default.
  */
 export const durationSchema = (doc: string, defaultValue?: number) =>
-  optionSchema(durationOption({ default: 0, doc }), defaultValue)
+  optionSchema(durationDistributionOption({ default: 0, doc }), defaultValue)
 
 const property = <Value extends Json>(option: ProtocolOption<Value>) => optionSchema(option, option.default)
 
-const link = {
+const linkFields = {
   latencyMs: property(linkProperties.latencyMs),
   minMs: property(linkProperties.minMs),
   loss: property(linkProperties.loss),
@@ -41,11 +41,11 @@ const link = {
   line: property(linkProperties.line),
 } satisfies { readonly [name in keyof LinkSpec]-?: z.ZodType }
 
-export const linkSchema = z.strictObject(link)
+export const linkPropertiesSchema = z.strictObject(linkFields)
 
 /** The schema of link overrides, keyed by the link's ends: `n1|n2` for both directions, `n1>n2` for one. */
 export const linksSchema = z
-  .record(z.string(), linkSchema)
+  .record(z.string(), linkPropertiesSchema)
   .describe(
     'Links that differ, by the nodes at their ends: `n1|n2` both ways, `gate>p1..p5` one way, `eu|us` between two groups. ' +
       'Where two entries set the same property of a link, the later one wins.',
@@ -56,9 +56,9 @@ export const linksSchema = z
  * the `local` link between a client and its home server.
  */
 export const networkSchema = z.strictObject({
-  ...link,
+  ...linkFields,
   links: linksSchema.exactOptional(),
-  local: linkSchema
+  local: linkPropertiesSchema
     .exactOptional()
     .describe(
       `The link between a client and the node that it is located next to (default ${defaultLocalLink.latencyMs} ms). Its links to other nodes are the same as that node's.`,

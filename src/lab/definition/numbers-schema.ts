@@ -77,7 +77,7 @@ export const chartSchema = z
     'a chart has either bars or a table or rates',
   )
 
-/** The schema of a lab's `tradeoff`: the experiment behind the chart of latency against stale reads. */
+/** The schema of a lab's top-level `tradeoff`, the chart of latency against stale reads. */
 export const tradeoffChartSchema = z
   .strictObject({
     knob: z.string().describe('The knob that is turned: each of its values is a point in the picture.'),
@@ -119,7 +119,7 @@ export const pricesSchema = z
 
 /** An entry of a lab file's `charts`, as written. */
 export type ChartDefinition = DeepReadonly<z.infer<typeof chartSchema>>
-/** A lab file's `tradeoff`, as written: the experiment behind the chart of latency against stale reads. */
+/** A lab file's top-level `tradeoff`, as written. A goal's `tradeoff` is unrelated. */
 export type TradeoffChartDefinition = DeepReadonly<z.infer<typeof tradeoffChartSchema>>
 /** The unit in which a chart writes its numbers, such as `count` or `usd`. */
 export type ChartUnit = z.infer<typeof unit>

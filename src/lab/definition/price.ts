@@ -6,9 +6,9 @@ import type { NodeNames } from '../language/lab-names.ts'
 import { parseLinks } from '../language/link-text.ts'
 import type { RunCounters } from '../run/counters.ts'
 import type { Price } from './lab.ts'
-import { parseAt } from './lab-error.ts'
+import { withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
-import { parseFixedNodeSets } from './resolve-nodes.ts'
+import { parseStaticNodeList } from './resolve-nodes.ts'
 
 /** Resolves a lab's prices in file order, and expands the links and nodes to which each applies. Throws LabError. */
 export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly Price[] =>
@@ -20,8 +20,8 @@ export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): read
       id,
       usdPerUnit: price.usd,
       unit: price.per,
-      links: links.flatMap((text, index) => parseAt([...path, 'links', index], () => parseLinks(text, names))),
-      nodes: parseFixedNodeSets(nodes, names, [...path, 'nodes']),
+      links: links.flatMap((text, index) => withLabErrorPath([...path, 'links', index], () => parseLinks(text, names))),
+      nodes: parseStaticNodeList(nodes, names, [...path, 'nodes']),
     }
   })
 

@@ -1,9 +1,9 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { type MeasureSelector, parseMeasure } from '../language/measure-selector.ts'
-import { COUNTED_NODES_BY_MEASURE } from '../story/rate-counts.ts'
+import { RATE_COUNTER_BY_MEASURE } from '../story/rate-counts.ts'
 import type { Lab, LabChart, TradeoffChart } from './lab.ts'
-import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
+import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { ChartDefinition, TradeoffChartDefinition } from './numbers-schema.ts'
 import { requireNode } from './resolve-nodes.ts'
 
@@ -16,21 +16,21 @@ const resolveTable = (
   rows: Object.entries(rows).map(([nodes, label]) => ({
     label,
     measures: columns.map(({ measure }, column) =>
-      parseAt([...path, 'columns', column, 'measure'], () => parseMeasure(measure.replace('*', nodes), names)),
+      withLabErrorPath([...path, 'columns', column, 'measure'], () => parseMeasure(measure.replace('*', nodes), names)),
     ),
   })),
 })
 
 /**
- * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of `COUNTED_NODES_BY_MEASURE`,
+ * Parses the measure of a series in a chart of rates. Throws LabError unless it is one of `RATE_COUNTER_BY_MEASURE`,
  * without a statistic such as `p99`.
  */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureSelector => {
-  const selector = parseAt(path, () => parseMeasure(measure, names))
-  if (selector.name in COUNTED_NODES_BY_MEASURE && selector.statistic === undefined) return selector
+  const selector = withLabErrorPath(path, () => parseMeasure(measure, names))
+  if (selector.name in RATE_COUNTER_BY_MEASURE && selector.statistic === undefined) return selector
   throw new LabError(
     path,
-    `"${measure}" has no rate; use one of ${Object.keys(COUNTED_NODES_BY_MEASURE).join(', ')}, without a statistic.`,
+    `"${measure}" has no rate; use one of ${Object.keys(RATE_COUNTER_BY_MEASURE).join(', ')}, without a statistic.`,
   )
 }
 
@@ -51,14 +51,11 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
       quantity:
         measure === undefined
           ? value
-          : parseAt(['charts', chart, 'bars', bar, 'measure'], () => parseMeasure(measure, names)),
+          : withLabErrorPath(['charts', chart, 'bars', bar, 'measure'], () => parseMeasure(measure, names)),
     })),
   }))
 
-/**
- * Resolves a lab file's `tradeoff`, the experiment that plots latency against stale reads, by looking up its knob and
- * its clients. Each client needs a home server (`at`). Throws LabError.
- */
+/** Looks up the chart's knob and clients. Each client needs a home server (`at`). Throws LabError. */
 export const resolveTradeoffChart = (
   { knob: name, writer, readers, afterMs = 0, key = 'x' }: TradeoffChartDefinition,
   { nodes, knobs }: Pick<Lab, 'nodes' | 'knobs'>,

@@ -6,7 +6,7 @@ import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { KnobDefinition, KnobValueDefinition, LabDefinition } from './lab-schema.ts'
 import { resolveZones } from './resolve-map.ts'
 import { resolveLinks } from './resolve-network.ts'
-import { parseFixedNodeSet, parseFixedNodeSets } from './resolve-nodes.ts'
+import { parseFixedNodeSet, parseStaticNodeList } from './resolve-nodes.ts'
 import {
   protocolsOfLabRole,
   requireProtocolByName,
@@ -88,7 +88,7 @@ const resolveValue = (
   ...protocolOverridesOf(definition, context, path),
   network: definition.network ?? {},
   links: resolveLinks(definition.links, context.names, [...path, 'links']),
-  without: parseFixedNodeSets(definition.without ?? [], context.names, [...path, 'without']),
+  without: parseStaticNodeList(definition.without ?? [], context.names, [...path, 'without']),
   zones: definition.zones === undefined ? null : resolveZones(definition.zones, context.names, [...path, 'zones']),
 })
 

@@ -7,7 +7,7 @@ import { parseScript } from '../language/script-text.ts'
 import { panelDataSourcesOf, panelDefinitionsOf } from '../panels/resolve-panels.ts'
 import { labDefaults } from './defaults.ts'
 import type { Knob, Lab, LabKey, ProtocolRegistry } from './lab.ts'
-import { LabError, parseAt } from './lab-error.ts'
+import { LabError, withLabErrorPath } from './lab-error.ts'
 import { labHash } from './lab-hash.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { resolvePrices } from './price.ts'
@@ -26,7 +26,7 @@ const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKe
   Object.entries(definition.keys ?? {}).map(([letter, key]) => {
     const { do: text, label, tells = null } = typeof key === 'string' ? { do: key, label: key } : key
     const path = typeof key === 'string' ? ['keys', letter] : ['keys', letter, 'do']
-    const commands = parseAt(path, () => parseScript(text, names))
+    const commands = withLabErrorPath(path, () => parseScript(text, names))
     if (commands.length === 0)
       throw new LabError(path, `the key ${letter} does nothing; write commands like crash(n1).`)
     if (commands.some(command => command.do.verb === 'key'))
@@ -47,7 +47,7 @@ const boundLettersOf = (definition: LabDefinition, knobs: readonly Knob[]): read
 }
 
 /** Rejects unknown roles and nodes in the lab's cards and display names (`called`), where typos would go unnoticed. */
-const checkDisplaySettings = (
+const validateDisplaySettings = (
   { cards, cardSets, called }: LabDefinition,
   nodes: Lab['nodes'],
   roles: readonly string[],
@@ -103,7 +103,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
   const roles = resolveRoles(definition, registry)
   const nodes = resolveNodes(definition, roles, registry)
   const nodeNames = resolveNodeNames(definition, nodes)
-  checkDisplaySettings(definition, nodes, Object.keys(roles))
+  validateDisplaySettings(definition, nodes, Object.keys(roles))
   const knobs = resolveKnobs({ definition, nodes, names: nodeNames, registry })
   const prices = resolvePrices(definition, nodeNames)
   const names: LabNames = {
@@ -115,7 +115,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
   const runContext = { names, seed: withDefaults.seed, untilUs: msToUs(withDefaults.untilMs) }
   // Resolve the keyboard bindings before the runs that use them, so that a mistake is reported at its definition.
   const keys = resolveKeys(definition, names)
-  const script = parseAt(['script'], () => parseScript(withDefaults.script ?? '', names))
+  const script = withLabErrorPath(['script'], () => parseScript(withDefaults.script ?? '', names))
   const workloads = resolveWorkloads(definition, names)
   const tasks = resolvePredictionsGoalsAndClaims(definition, runContext)
   const puzzle =

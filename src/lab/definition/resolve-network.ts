@@ -4,7 +4,7 @@ import { defaultLinkSpec } from '../language/link-properties.ts'
 import { parseLinks } from '../language/link-text.ts'
 import { defaultLocalLink } from './defaults.ts'
 import type { LabNode } from './lab.ts'
-import { type DefinitionPath, parseAt } from './lab-error.ts'
+import { type DefinitionPath, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 
 /**
@@ -24,7 +24,7 @@ export const resolveLinks = (
 ): LinkOverrides => {
   const resolved: { [link: string]: Partial<LinkSpec> } = {}
   for (const [text, overrides] of Object.entries(links ?? {})) {
-    for (const link of parseAt([...path, text], () => parseLinks(text, names)))
+    for (const link of withLabErrorPath([...path, text], () => parseLinks(text, names)))
       resolved[link] = { ...resolved[link], ...overrides }
   }
   return resolved

@@ -1,11 +1,11 @@
 import { type NodeId, nodeId } from '../../kernel/ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { NodeNames } from '../language/lab-names.ts'
-import { scanFixedNodes, scanNodeSet } from '../language/node-set.ts'
+import { scanNodeSet, scanStaticNodes } from '../language/node-set.ts'
 import { Scanner } from '../language/scanner.ts'
 import { nodeDefaults } from './defaults.ts'
 import type { LabNode, LabRole, ProtocolConfig, ProtocolRegistry } from './lab.ts'
-import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
+import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition, NodeDefinition } from './lab-schema.ts'
 import { protocolsOfLabRole, resolveProtocolConfig } from './resolve-roles.ts'
 
@@ -13,7 +13,7 @@ import { protocolsOfLabRole, resolveProtocolConfig } from './resolve-roles.ts'
 const RESERVED_WORDS =
   'servers clients all others none and or not from to like see measure did faulty calm ended knob sent delivered lost'
 
-const checkName = (name: string, path: DefinitionPath): void => {
+const validateName = (name: string, path: DefinitionPath): void => {
   if (!/^[A-Za-z][A-Za-z0-9-]*$/.test(name))
     throw new LabError(path, `"${name}" cannot name a node; use a letter, then letters, digits and dashes.`)
   if (RESERVED_WORDS.split(' ').includes(name))
@@ -29,19 +29,19 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
 }
 
 /**
- * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name. Throws a LabError at `path`, also for
- * a changing role such as `leader`.
+ * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name. Static means known before the run, so
+ * a role such as `leader` is an error. Throws a LabError at `path`.
  */
 export const parseFixedNodeSet = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
-  parseAt(path, () => {
+  withLabErrorPath(path, () => {
     const scanner = new Scanner(text)
-    const nodes = scanFixedNodes(scanner, names)
+    const nodes = scanStaticNodes(scanner, names)
     scanner.expectEnd('the nodes end here; separate them with commas.')
     return nodes
   })
 
-/** Parses a list of node sets in a lab definition, such as `[n1..n3, gate]`. Throws LabError. */
-export const parseFixedNodeSets = (
+/** Like `parseStaticNodes` for a YAML list such as `[n1..n3, gate]`. Returns the nodes of all entries in one list. */
+export const parseStaticNodeList = (
   texts: readonly string[],
   names: NodeNames,
   path: DefinitionPath,
@@ -86,8 +86,8 @@ export const resolveNodes = (
       protocolsOfLabRole(nodeDefinition.role, definition, registry),
       [...path, 'config'],
     )
-    return parseAt(path, () => scanNodeSet(new Scanner(pattern), 'a node')).map(name => {
-      checkName(name, path)
+    return withLabErrorPath(path, () => scanNodeSet(new Scanner(pattern), 'a node')).map(name => {
+      validateName(name, path)
       if (seen.has(name)) throw new LabError(path, `the node ${name} appears twice; remove one.`)
       seen.add(name)
       return { node: createNode(name, nodeDefinition, role, config), homeName: nodeDefinition.at, path }
@@ -108,10 +108,10 @@ export const resolveNodeNames = (definition: LabDefinition, nodes: readonly LabN
   let names: NodeNames = { servers: idsOfKind('server'), clients: idsOfKind('client'), groups: {} }
   for (const [group, texts] of Object.entries(definition.groups ?? {})) {
     const path = ['groups', group]
-    checkName(group, path)
+    validateName(group, path)
     if (nodes.some(node => node.id === group))
       throw new LabError(path, `"${group}" is a node already; give the group another name.`)
-    names = { ...names, groups: { ...names.groups, [group]: parseFixedNodeSets(texts, names, path) } }
+    names = { ...names, groups: { ...names.groups, [group]: parseStaticNodeList(texts, names, path) } }
   }
   return names
 }

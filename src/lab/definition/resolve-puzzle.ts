@@ -2,14 +2,14 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { DeclaredRun, Puzzle, PuzzleExplanation, PuzzleScenario } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
-import { parseConditionAt, type RunDefinitionContext, resolveDeclaredRun, resolveGoal } from './resolve-tasks.ts'
+import { parseConditionField, type RunDefinitionContext, resolveGoal, resolveRunDefinition } from './resolve-tasks.ts'
 import type { PuzzleDefinition } from './task-schema.ts'
 
 /**
  * Rejects commands that a learner could not enter on the screen. Only key presses are allowed, with fixed times in
  * ascending order.
  */
-const checkPresses = (commands: readonly ScheduledCommand[], openAtMs: number, path: DefinitionPath): void => {
+const validatePresses = (commands: readonly ScheduledCommand[], openAtMs: number, path: DefinitionPath): void => {
   let lastUs = openAtMs * 1000
   for (const { do: command, when } of commands) {
     if (command.verb !== 'key' || when.type !== 'at')
@@ -41,7 +41,7 @@ const resolveExplanation = (
     ...texts,
     // `day` is the lab file's word for a scenario, and counts from 1.
     scenarioIndex: Math.max(0, day - 1),
-    decisiveMoment: at === undefined ? null : parseConditionAt(at, names, ['puzzle', 'why', 'at']),
+    decisiveMoment: at === undefined ? null : parseConditionField(at, names, ['puzzle', 'why', 'at']),
   }
 }
 
@@ -68,18 +68,18 @@ export const resolvePuzzle = (
         `there is no day "${unknown}"; ${formatSuggestion(unknown, scenarioNames)}`,
       )
   }
-  const checkAttempt = ({ commands }: DeclaredRun, path: DefinitionPath): void => {
+  const validateAttempt = ({ commands }: DeclaredRun, path: DefinitionPath): void => {
     if (scenarioNames.length > 0 && commands.length > 0)
       throw new LabError(path, 'in a puzzle with days the learner only sets switches; write "knobs" and no commands.')
-    checkPresses(commands, openAtMs, path)
+    validatePresses(commands, openAtMs, path)
   }
-  checkAttempt(goal.solution, ['puzzle', 'solution'])
-  for (const [index, wrong] of goal.wrongAttempts.entries()) checkAttempt(wrong, ['puzzle', 'wrong', index])
+  validateAttempt(goal.solution, ['puzzle', 'solution'])
+  for (const [index, wrong] of goal.wrongAttempts.entries()) validateAttempt(wrong, ['puzzle', 'wrong', index])
   const scenarios = Object.entries(definition.days ?? {}).map(([name, scenario]): PuzzleScenario => {
     const parts = goal.parts.filter((_, index) => definition.steps[index]?.on?.includes(name) ?? true)
     return {
       description: scenario.say,
-      run: resolveDeclaredRun(scenario, context, ['puzzle', 'days', name]),
+      run: resolveRunDefinition(scenario, context, ['puzzle', 'days', name]),
       goal: { ...goal, parts, when: { type: 'all', of: [{ type: 'ended' }, ...parts.map(({ when }) => when)] } },
     }
   })

@@ -9,7 +9,7 @@ import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts
 import { parseScript } from '../language/script-text.ts'
 import { findingsMentionedIn } from '../run/condition-holds.ts'
 import type { Claim, DeclaredRun, Goal, KnobSettings, Lab, Prediction } from './lab.ts'
-import { type DefinitionPath, LabError, parseAt } from './lab-error.ts'
+import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
 
@@ -20,12 +20,12 @@ import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefiniti
 export type RunDefinitionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
 /** Parses a condition in a lab definition. If it is invalid, throws a LabError at `path`. */
-export const parseConditionAt = (text: string, names: LabNames, path: DefinitionPath): Condition =>
-  parseAt(path, () => parseCondition(text, names))
+export const parseConditionField = (text: string, names: LabNames, path: DefinitionPath): Condition =>
+  withLabErrorPath(path, () => parseCondition(text, names))
 
 const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: DefinitionPath): KnobSettings => {
   for (const [knob, value] of Object.entries(settings))
-    parseAt([...path, knob], () => parseKnobSettings(`${knob}=${value}`, names))
+    withLabErrorPath([...path, knob], () => parseKnobSettings(`${knob}=${value}`, names))
   return settings
 }
 
@@ -36,7 +36,7 @@ const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: De
 type VariantValues = { readonly [knobOrPlaceholder: string]: string }
 
 /** Turns a run as written in a lab file into one that can be simulated. Throws LabError. */
-export const resolveDeclaredRun = (
+export const resolveRunDefinition = (
   run: RunDefinition,
   { names, seed, untilUs }: RunDefinitionContext,
   path: DefinitionPath,
@@ -53,7 +53,7 @@ export const resolveDeclaredRun = (
       ...path,
       'knobs',
     ]),
-    commands: parseAt([...path, 'do'], () => parseScript(text, names)),
+    commands: withLabErrorPath([...path, 'do'], () => parseScript(text, names)),
     text,
     seed: run.seed ?? seed,
     untilUs: run.untilMs === undefined ? untilUs : msToUs(run.untilMs),
@@ -77,7 +77,7 @@ const resolvePrediction = (
 ): Prediction => ({
   id: definition.id,
   question: definition.ask,
-  run: resolveDeclaredRun(definition.run, context, [...path, 'run']),
+  run: resolveRunDefinition(definition.run, context, [...path, 'run']),
   options: definition.options.map(({ id, say, why, truth, misconceptions = [] }, index) => ({
     id:
       id ??
@@ -88,7 +88,7 @@ const resolvePrediction = (
     say,
     why,
     rightWhen:
-      truth === undefined ? null : parseConditionAt(truth, context.names, [...path, 'options', index, 'truth']),
+      truth === undefined ? null : parseConditionField(truth, context.names, [...path, 'options', index, 'truth']),
     misconceptions,
   })),
 })
@@ -97,13 +97,13 @@ const resolvePrediction = (
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
   const runOf = (run: RunDefinition, ...subPath: DefinitionPath): DeclaredRun =>
-    resolveDeclaredRun({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
+    resolveRunDefinition({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
   const parts = (definition.steps ?? []).map(({ say: description, when, now: progressTemplate = null }, index) => {
-    const stepPath = [...path, 'steps', index]
-    // The parts at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
-    for (const [position, part] of splitPlaceholders(progressTemplate ?? '').entries())
-      if (position % 2 === 1) parseAt([...stepPath, 'now'], () => parseMeasure(part, context.names))
-    return { description, when: parseConditionAt(when, context.names, [...stepPath, 'when']), progressTemplate }
+    const partPath = [...path, 'steps', index]
+    // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
+    for (const [position, piece] of splitPlaceholders(progressTemplate ?? '').entries())
+      if (position % 2 === 1) withLabErrorPath([...partPath, 'now'], () => parseMeasure(piece, context.names))
+    return { description, when: parseConditionField(when, context.names, [...partPath, 'when']), progressTemplate }
   })
   const knobs = Object.keys(context.names.knobs)
   const unknown = definition.needs?.find(name => !knobs.includes(name))
@@ -118,11 +118,11 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     parts,
     when:
       definition.when === undefined
-        ? { type: 'all', of: parts.map(step => step.when) }
-        : parseConditionAt(definition.when, context.names, [...path, 'when']),
+        ? { type: 'all', of: parts.map(part => part.when) }
+        : parseConditionField(definition.when, context.names, [...path, 'when']),
     requiredSettings,
     deadEnds: (definition.lost ?? []).map(({ when, because }, index) => ({
-      when: parseConditionAt(when, context.names, [...path, 'lost', index, 'when']),
+      when: parseConditionField(when, context.names, [...path, 'lost', index, 'when']),
       because,
     })),
     tips: definition.tips ?? [],
@@ -141,9 +141,9 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
   const { names } = context
   const { measure } = definition
   const expect =
-    definition.expect === undefined ? null : parseConditionAt(definition.expect, names, [...path, 'expect'])
+    definition.expect === undefined ? null : parseConditionField(definition.expect, names, [...path, 'expect'])
   const variants = valueCombinations(definition.run.over ?? {}).map(chosen =>
-    resolveDeclaredRun(definition.run, context, [...path, 'run'], chosen),
+    resolveRunDefinition(definition.run, context, [...path, 'run'], chosen),
   )
   const finding =
     expect !== null && /^see \S+$/.test(definition.expect ?? '') ? findingsMentionedIn(expect)[0] : undefined
@@ -159,7 +159,7 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
     findingInAllInterleavings: definition.orders ? (finding ?? null) : null,
     expect,
     expectedFrequency: definition.in ?? 'always',
-    measure: measure === undefined ? null : parseAt([...path, 'measure'], () => parseMeasure(measure, names)),
+    measure: measure === undefined ? null : withLabErrorPath([...path, 'measure'], () => parseMeasure(measure, names)),
     atLeast: definition.atLeast ?? null,
     atMost: definition.atMost ?? null,
   }

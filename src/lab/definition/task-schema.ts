@@ -84,6 +84,7 @@ export const goalSchema = z
       .describe(
         'The names of knobs that the learner must change: `[repair]`. Only `lesson check` uses them, to test that the goal needs each.',
       ),
+    // Unrelated to the lab's top-level `tradeoff`, which is a chart.
     tradeoff: z
       .boolean()
       .exactOptional()
@@ -217,10 +218,10 @@ export type PuzzleDefinition = DeepReadonly<z.infer<typeof puzzleSchema>>
 /** A statement to verify by simulation, as written in a lab file, with its commands and conditions still unparsed. */
 export type ClaimDefinition = DeepReadonly<z.infer<typeof claimSchema>>
 /**
- * A run as a lab file writes it: knobs, commands, seed and end time. The type is taken from a claim's run, which has
- * every field that other runs have.
+ * A run as a lab file writes it, before `resolveRunDefinition` parses it into a `DeclaredRun`. The type is taken from a
+ * claim's run, which has every field that other runs have.
  *
- * Only a claim's run may also have `over`, which repeats the run over several values of a knob or a placeholder. For
- * example, `over: {who: [alice, bob]}` runs once with `alice` and once with `bob` as `$who`.
+ * Only a claim's run may also have `over`, and then it resolves to several runs. For example, `over: {who: [alice,
+ * bob]}` runs once with `alice` and once with `bob` as `$who`.
  */
 export type RunDefinition = ClaimDefinition['run']

@@ -27,7 +27,7 @@
  *
  * **A counterexample** counts only if the simulator reproduces it. Its transitions become commands that hold and
  * release messages (replay-path.ts), the simulator runs the commands with its usual latencies, and the checkers must
- * report the same finding. The run is then shortened (session/shrink-commands.ts).
+ * report the same finding. The run is then shrunk (session/shrink-commands.ts).
  *
  * **Complete** has two meanings. Without a counterexample, it means that the search visited every reachable state
  * within the depth limit. With a counterexample, it means that there is no shorter one.
@@ -246,9 +246,9 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
 }
 
 /**
- * Removes the commands that a run does not need to show the finding. The result is an `Exploration` of that one run, so
- * that callers can report it like the result of `explore`. It is `complete` unless the caller stops the work, and
- * `found` is null if the run does not show the finding at all.
+ * Wraps `shrinkCommandsStepwise` as an `Exploration` of one run, so that callers can report it like the result of
+ * `explore`. It is `complete` unless the caller stops the work, and `found` is null if the run does not reproduce the
+ * finding.
  */
 export function* shrinkCounterexample(
   lab: Lab,

@@ -4,9 +4,9 @@ import type { MessageRecord } from '../../kernel/trace.ts'
 
 /**
  * A message in the model checker, reduced to its content and endpoints. Sending the same content over the same link
- * twice gives the same `SearchMessage`. `from` and `to` are indexes into the spec's nodes.
+ * twice gives the same `ModelCheckerMessage`. `from` and `to` are indexes into the spec's nodes.
  */
-export interface SearchMessage {
+export interface ModelCheckerMessage {
   /**
    * The message as detectors see it. The model checker does not track individual sends, so the id and the sending time
    * (`sentUs`, `sentAt`) are placeholders.

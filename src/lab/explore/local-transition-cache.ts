@@ -10,7 +10,7 @@ import { type CompiledNode, compileSpec } from '../../sim/compiled-spec.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'
 import { Interner } from './interner.ts'
-import type { NodeLocalState, SearchMessage } from './local-state.ts'
+import type { ModelCheckerMessage, NodeLocalState } from './local-state.ts'
 import { RecordingOutbox } from './recording-outbox.ts'
 import { OLDEST_SYNC_TIMER } from './sync-timers.ts'
 
@@ -58,7 +58,7 @@ type ComputedTransition = Omit<LocalTransition, 'id' | 'changesAuthority'>
 export class LocalTransitionCache {
   /** The nodes in the order of the `SimSpec`. Every `node` parameter of this class is an index into this list. */
   readonly compiledNodes: readonly CompiledNode[]
-  readonly messages = new Interner<SearchMessage>()
+  readonly messages = new Interner<ModelCheckerMessage>()
   readonly inputs = new Interner<NodeInput>()
   readonly #localStates: readonly Interner<NodeLocalState>[]
   readonly #timerCounts: readonly number[][]

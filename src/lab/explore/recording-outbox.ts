@@ -9,14 +9,14 @@ import { distributionQuantileMs } from '../../sim/distribution.ts'
 import { openSealed, sealPayload, signPayload, verifySignature } from '../../sim/seal.ts'
 import type { NodeSpec } from '../../sim/spec.ts'
 import { toSimulationTimeRange } from '../../sim/timers.ts'
-import type { NodeLocalState, SearchMessage } from './local-state.ts'
-import { syncTimerName } from './sync-timers.ts'
+import type { ModelCheckerMessage, NodeLocalState } from './local-state.ts'
+import { diskSyncTimerName } from './sync-timers.ts'
 
 type WithoutNow<Event> = Event extends unknown ? Omit<Event, 'now'> : never
 
 interface MessageRegistry {
   internMessage(from: NodeId, address: NodeId, content: Json): number | null
-  readonly messages: { at(id: number): SearchMessage }
+  readonly messages: { at(id: number): ModelCheckerMessage }
 }
 
 /**
@@ -96,7 +96,7 @@ export class RecordingOutbox implements Outbox<Json, string> {
       minUs: msToUs(distributionQuantileMs(syncMs, 1e-9)),
       maxUs: msToUs(distributionQuantileMs(syncMs, 1 - 1e-9)),
     }
-    this.timers.set(syncTimerName(this.syncs.length), range)
+    this.timers.set(diskSyncTimerName(this.syncs.length), range)
     this.syncs.push(copyJson(disk))
   }
 
@@ -106,9 +106,9 @@ export class RecordingOutbox implements Outbox<Json, string> {
    */
   finishSync(): Json | undefined {
     for (const position of this.syncs.keys()) {
-      const next = this.timers.get(syncTimerName(position + 1))
-      if (next === undefined) this.timers.delete(syncTimerName(position))
-      else this.timers.set(syncTimerName(position), next)
+      const next = this.timers.get(diskSyncTimerName(position + 1))
+      if (next === undefined) this.timers.delete(diskSyncTimerName(position))
+      else this.timers.set(diskSyncTimerName(position), next)
     }
     return this.syncs.shift()
   }

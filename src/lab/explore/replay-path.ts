@@ -3,11 +3,11 @@ import { nextEventUs } from '../../sim/simulator.ts'
 import type { QueueEntry } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
-import { addCommand, canStopAdvancingFor } from '../run/run-commands.ts'
+import { addCommand, isCommandDoneOrAwaitingCondition } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
 import { advanceClockAndEndIfDue, advanceRun, currentRunPosition, stepRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
-import type { SearchMessage } from './local-state.ts'
+import type { ModelCheckerMessage } from './local-state.ts'
 import type { RequestCommand } from './requests.ts'
 import { OLDEST_SYNC_TIMER } from './sync-timers.ts'
 import type { SearchTransition } from './transitions.ts'
@@ -120,7 +120,7 @@ class PathReplayer {
    * Finds the simulator's counterpart of a message in the path: the oldest message, in flight or held, with the same
    * sender, receiver and display label.
    */
-  #findMessageId({ record }: SearchMessage): string | undefined {
+  #findMessageId({ record }: ModelCheckerMessage): string | undefined {
     const { queue, held } = this.#run.world
     const envelopes = [
       ...queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),
@@ -137,7 +137,8 @@ class PathReplayer {
     const scheduled: ScheduledCommand = { do: command, when: { type: 'at', ...currentRunPosition(run) } }
     this.commands.push(scheduled)
     addCommand(run, scheduled)
-    while (!canStopAdvancingFor(run, scheduled)) if (stepRun(run, run.world.nowUs) === 'nothing-due') return false
+    while (!isCommandDoneOrAwaitingCondition(run, scheduled))
+      if (stepRun(run, run.world.nowUs) === 'nothing-due') return false
     return run.commandLog.at(-1)?.state === 'done'
   }
 
@@ -145,7 +146,7 @@ class PathReplayer {
     return id !== undefined && this.#execute({ verb: 'message', do: action, selector: { id: id as never } })
   }
 
-  #deliver(message: SearchMessage): boolean {
+  #deliver(message: ModelCheckerMessage): boolean {
     const id = this.#findMessageId(message)
     if (id === undefined) return false
     const isTarget = ({ event }: QueueEntry): boolean => event.type === 'deliver' && event.envelope.message.id === id

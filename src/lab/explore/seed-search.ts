@@ -37,9 +37,9 @@ export const withLateRead = (
 ]
 
 /**
- * Removes the commands that a run does not need to show the finding. Returns null if the run does not show the finding
- * at all. The resulting run ends at `lab.untilUs`, or later if the finding needs the cluster to settle first. The
- * generator yields now and then, so that the caller can pause.
+ * Shrinks a candidate run with `shrinkCommandsStepwise`, or returns null if it does not reproduce the finding. It also
+ * chooses the run's end: `lab.untilUs`, or later if the finding needs the cluster to settle first. The generator yields
+ * now and then, so that the caller can pause.
  */
 export function* shrinkIfReproduced(
   lab: Lab,

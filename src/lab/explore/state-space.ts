@@ -17,7 +17,7 @@ import {
   type StateDelta,
   StateVectorCodec,
 } from './state-vectors.ts'
-import { isQueuedSync } from './sync-timers.ts'
+import { isBlockedSyncTimer } from './sync-timers.ts'
 import {
   KIND_CRASH,
   KIND_CUT,
@@ -32,7 +32,7 @@ import {
   KIND_TIMER,
   KIND_WITHHOLD,
   KIND_WITHHOLD_ISOLATED,
-  MAX_MACHINES,
+  MAX_ENCODED_NODES,
   type StateSpaceOptions,
   TRANSITION_KIND_COUNT,
   type TransitionTables,
@@ -259,7 +259,7 @@ export class StateSpace {
       for (const name of this.#codec.timersOf(state, node)) {
         const earliestInUs = state[index] as number
         index += 2
-        if (earliestInUs <= latest && earliestInUs !== NEVER_US && !isQueuedSync(name))
+        if (earliestInUs <= latest && earliestInUs !== NEVER_US && !isBlockedSyncTimer(name))
           enabled.push({ node, name, earliestInUs })
       }
     }
@@ -268,7 +268,7 @@ export class StateSpace {
 
   #fire(state: Int32Array, { node, name, earliestInUs }: EnabledTimer, visit: SuccessorVisitor): void {
     const timerId = this.#timerIdOf(name)
-    const transition = KIND_TIMER + TRANSITION_KIND_COUNT * (timerId * MAX_MACHINES + node)
+    const transition = KIND_TIMER + TRANSITION_KIND_COUNT * (timerId * MAX_ENCODED_NODES + node)
     this.#applyInput(state, node, this.#timerInputIds[timerId] as number, transition, visit, {
       elapsedUs: earliestInUs,
     })

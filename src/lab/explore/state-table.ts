@@ -1,6 +1,6 @@
 /**
- * The visited set of a search. Each state is a vector of integers, stored with its parent and the transition that led
- * to it. The vectors lie end to end in one array, indexed by an open-addressing hash table. So a state costs little
+ * The states that a search has reached. Each is a vector of integers, stored with its parent and the transition that
+ * led to it. The vectors lie end to end in one array, indexed by an open-addressing hash table. So a state costs little
  * more than its integers, and a hash collision never merges two different states.
  */
 export class StateTable {

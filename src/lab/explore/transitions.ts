@@ -1,7 +1,7 @@
 import type { FindingName } from '../../check/finding.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
-import type { SearchMessage } from './local-state.ts'
+import type { ModelCheckerMessage } from './local-state.ts'
 import type { PartitionChoice } from './partition-choices.ts'
 
 /**
@@ -34,7 +34,7 @@ export interface StateSpaceOptions {
 
 /** A transition from one state of the model checker to the next. A search packs it into an integer. */
 export type SearchTransition =
-  | { readonly type: 'deliver' | 'drop'; readonly message: SearchMessage }
+  | { readonly type: 'deliver' | 'drop'; readonly message: ModelCheckerMessage }
   | { readonly type: 'timer'; readonly node: NodeId; readonly timer: string }
   | { readonly type: 'request'; readonly client: NodeId }
   | { readonly type: 'crash' | 'restart' | 'empty restart'; readonly node: NodeId }
@@ -87,8 +87,8 @@ export const [
   KIND_WITHHOLD_ISOLATED,
   KIND_END_ISOLATION,
 ] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
-/** The most servers and clients that a search can encode: a timer's operand is `timerId * MAX_MACHINES + node`. */
-export const MAX_MACHINES = 256
+/** The radix of the node in a timer's operand, `timerId * MAX_ENCODED_NODES + node`. Clients count too. */
+export const MAX_ENCODED_NODES = 256
 
 /**
  * The lookup tables for decoding a transition. An encoded transition refers to its node, message, timer, client or
@@ -96,7 +96,7 @@ export const MAX_MACHINES = 256
  */
 export interface TransitionTables {
   readonly nodeIds: readonly NodeId[]
-  readonly messages: { at(id: number): SearchMessage }
+  readonly messages: { at(id: number): ModelCheckerMessage }
   readonly timerNames: readonly string[]
   readonly clients: readonly { readonly node: number }[]
   readonly partitions: readonly PartitionChoice[]
@@ -108,7 +108,7 @@ export const nodeOfTransition = (transition: number, { messages, clients }: Tran
   const kind = transition % TRANSITION_KIND_COUNT
   if (kind === KIND_DELIVER || kind === KIND_DROP) return messages.at(operand).to
   if (kind === KIND_REQUEST) return clients[operand]?.node ?? -1
-  return kind >= KIND_CUT ? -1 : operand % MAX_MACHINES
+  return kind >= KIND_CUT ? -1 : operand % MAX_ENCODED_NODES
 }
 
 /** Unpacks a transition from its integer form (see `TRANSITION_KIND_COUNT`). */
@@ -121,7 +121,7 @@ export const decodeTransition = (transition: number, tables: TransitionTables): 
     case 'drop':
       return { type, message: tables.messages.at(operand) }
     case 'timer':
-      return { type, node, timer: tables.timerNames[Math.floor(operand / MAX_MACHINES)] as string }
+      return { type, node, timer: tables.timerNames[Math.floor(operand / MAX_ENCODED_NODES)] as string }
     case 'request':
       return { type, client: node }
     case 'cut':

@@ -6,7 +6,8 @@ import { formatMessageSelector } from './message-selector.ts'
 import { formatNodeSet } from './node-set.ts'
 import { formatScriptValue, type Scanner, withoutUndefined } from './scanner.ts'
 
-export const scanVerb = (scanner: Scanner): string => scanner.expectOneOf('command', Object.keys(COMMAND_SYNTAX))
+/** Scans the word that starts a command, such as `crash`. */
+export const scanCommandVerb = (scanner: Scanner): string => scanner.expectOneOf('command', Object.keys(COMMAND_SYNTAX))
 
 /**
  * Scans one command without its timing. The command is either a single letter, which presses a lab key, or a verb with
@@ -16,7 +17,7 @@ export const scanCommand = (scanner: Scanner): Command => {
   const letter = scanner.peekWord()
   if (letter?.length === 1)
     return { verb: 'key', key: scanner.expectOneOf('key of this lab', scanner.names?.keys ?? [letter]) }
-  const verb = scanVerb(scanner)
+  const verb = scanCommandVerb(scanner)
   const { examples, read } = COMMAND_SYNTAX[verb] ?? scanner.fail(`there is no command "${verb}".`)
   if (!scanner.eat('(')) {
     if (verb === 'heal') return { verb, sides: [], oneWay: false }

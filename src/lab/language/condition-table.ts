@@ -1,7 +1,7 @@
 import { allDetectors } from '../../check/findings/detectors.ts'
 import { CONSISTENCY_MODEL_DESCRIPTIONS, type ConsistencyModel } from '../../check/verdict.ts'
-import { scanVerb } from './command-text.ts'
-import type { Condition, OperationStatus } from './condition.ts'
+import { scanCommandVerb } from './command-text.ts'
+import type { Condition, OperationStatusFilter } from './condition.ts'
 import { scanKnobSetting } from './knob-text.ts'
 import { scanMeasureSelector } from './measure-selector.ts'
 import { scanMessageSelector } from './message-selector.ts'
@@ -70,7 +70,7 @@ export const CONDITION_SYNTAX: { readonly [word: string]: ConditionSyntax } = {
   },
   did: {
     examples: { 'did cut': 'something was cut, by a key or in another way; any command can be used here' },
-    read: scanner => ({ type: 'did', verb: scanVerb(scanner) }),
+    read: scanner => ({ type: 'did', verb: scanCommandVerb(scanner) }),
   },
   knob: {
     examples: { 'knob reads=local': 'the switch is set to this value' },
@@ -137,7 +137,7 @@ export const NODE_CONDITION_SYNTAX: { readonly [word: string]: NodeConditionSynt
 }
 
 /** The statuses that a condition can test a request for, as in `alice.write ok`, each with examples for the docs. */
-export const OPERATION_STATUS_SYNTAX: { readonly [status in OperationStatus]: SyntaxExamples } = {
+export const OPERATION_STATUS_SYNTAX: { readonly [status in OperationStatusFilter]: SyntaxExamples } = {
   ok: {
     'alice ok': "one of Alice's requests succeeded",
     'alice.write#2 ok': 'her second write succeeded',

@@ -1,6 +1,6 @@
 import { assertNever } from '../../kernel/assert-never.ts'
-import { scanVerb } from './command-text.ts'
-import type { Condition, OperationStatus } from './condition.ts'
+import { scanCommandVerb } from './command-text.ts'
+import type { Condition, OperationStatusFilter } from './condition.ts'
 import { CONDITION_SYNTAX, NODE_CONDITION_SYNTAX, OPERATION_STATUS_SYNTAX } from './condition-table.ts'
 import type { LabNames } from './lab-names.ts'
 import { formatMeasureSelector } from './measure-selector.ts'
@@ -15,7 +15,7 @@ const eatKeyword = <Entry>(scanner: Scanner, table: { readonly [word: string]: E
 
 const scanOperationCondition = (scanner: Scanner, clients: NodeSet): Condition => {
   const selector = scanOperationSelector(scanner, clients)
-  const statuses = Object.keys(OPERATION_STATUS_SYNTAX) as readonly OperationStatus[]
+  const statuses = Object.keys(OPERATION_STATUS_SYNTAX) as readonly OperationStatusFilter[]
   const is = scanner.eatOneOf(statuses)
   if (is === undefined) {
     return scanner.fail(
@@ -26,7 +26,7 @@ const scanOperationCondition = (scanner: Scanner, clients: NodeSet): Condition =
     value: scanner.eat('=') ? scanner.value('the value') : undefined,
     key: scanner.optionalClause('key', () => scanner.word('the key')),
     servedBy: scanner.optionalClause('from', () => scanNodeSet(scanner, 'the node that answers')),
-    after: scanner.optionalClause('after', () => scanVerb(scanner)),
+    after: scanner.optionalClause('after', () => scanCommandVerb(scanner)),
     min: scanner.optionalClause('min', () => scanner.number('how many')),
   })
   return { type: 'operation', selector, is, ...filters }

@@ -8,15 +8,15 @@ import type { NodeSet } from './node-set.ts'
 import type { OperationSelector } from './operation-selector.ts'
 
 /**
- * The statuses of a client's request that a condition can test for:
+ * The statuses of a client's request that a condition can test for. Unlike the values of `Outcome`, they overlap:
  * - `ok`: the request succeeded.
  * - `fail`: it was refused.
  * - `open`: it is still waiting for its reply.
- * - `unknown`: the client gave up, or the run ended before a reply came.
+ * - `unknown`: the client gave up, or the run ended before a reply came. Until then, the request is only `open`.
  * - `returned`: it has a reply of any kind.
  * - `invoked`: it has been made, which is true of every request.
  */
-export type OperationStatus = 'ok' | 'fail' | 'unknown' | 'open' | 'invoked' | 'returned'
+export type OperationStatusFilter = 'ok' | 'fail' | 'unknown' | 'open' | 'invoked' | 'returned'
 
 /**
  * A predicate on a run, evaluated just after one of its events. Lab files use conditions to say when a goal is reached,
@@ -41,7 +41,7 @@ export type Condition =
   | {
       readonly type: 'operation'
       readonly selector: OperationSelector
-      readonly is: OperationStatus
+      readonly is: OperationStatusFilter
       /** Counts only operations with this value: the output of a read, or the input of any other operation. */
       readonly value?: Json
       readonly key?: string

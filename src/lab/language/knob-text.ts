@@ -1,6 +1,7 @@
 import type { LabNames } from './lab-names.ts'
 import { Scanner } from './scanner.ts'
 
+/** Scans one `knob=value`. Rejects a knob or value that the lab lacks, unless the scanner was given no `names`. */
 export const scanKnobSetting = (scanner: Scanner): { readonly knob: string; readonly value: string } => {
   const { names } = scanner
   const knob =

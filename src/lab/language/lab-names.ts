@@ -1,8 +1,10 @@
 import type { NodeId } from '../../kernel/ids.ts'
 
+/** The names by which a command or a condition can refer to a lab's nodes. */
 export interface NodeNames {
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]
+  /** The lab file's `groups`, which name sets of nodes, as in `left: [n1, n2]`. */
   readonly groups: { readonly [name: string]: readonly NodeId[] }
 }
 

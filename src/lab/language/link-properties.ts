@@ -46,7 +46,7 @@ const isDistribution = (value: Json | undefined): value is Distribution => {
  * Declares a property that is a duration in ms, such as a link's latency: a constant, or a distribution that is sampled
  * on each use. It has the form of a protocol's option, so that it is validated and documented like one.
  */
-export const durationOption = (declaration: {
+export const durationDistributionOption = (declaration: {
   readonly default: Distribution
   readonly doc: string
 }): ProtocolOption<Distribution> => ({
@@ -61,7 +61,10 @@ const probability = (doc: string): ProtocolOption<number> => numberOption({ min:
 
 /** The default, documentation and validation of each link property that a lab file or a `link` command can set. */
 export const linkProperties = {
-  latencyMs: durationOption({ default: { normal: { mean: 10, sd: 2 } }, doc: 'The one-way latency of a message.' }),
+  latencyMs: durationDistributionOption({
+    default: { normal: { mean: 10, sd: 2 } },
+    doc: 'The one-way latency of a message.',
+  }),
   minMs: numberOption({ min: 0, default: 0.1, doc: 'The minimum latency, in ms.' }),
   loss: probability('The probability that a message is lost.'),
   duplicate: probability('The probability that a message arrives twice.'),

@@ -3,7 +3,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { LinkSpec } from '../../sim/spec.ts'
 import type { NodeNames } from './lab-names.ts'
 import { linkProperties } from './link-properties.ts'
-import { formatNodeSet, type NodeSet, scanFixedNodes, scanNodeSet } from './node-set.ts'
+import { formatNodeSet, type NodeSet, scanNodeSet, scanStaticNodes } from './node-set.ts'
 import { formatScriptValue, Scanner } from './scanner.ts'
 
 /**
@@ -52,10 +52,10 @@ export const linksBetween = (
 /** Parses a pattern such as `eu|us` or `gate>p1..p5` into directed links such as `n1>n2`. Throws ScriptError. */
 export const parseLinks = (text: string, names: NodeNames): readonly string[] => {
   const scanner = new Scanner(text)
-  const sides = [scanFixedNodes(scanner, names)]
+  const sides = [scanStaticNodes(scanner, names)]
   const oneWay = scanner.eat('>')
   if (!oneWay && !scanner.eat('|')) scanner.fail('a link has two ends; write n1|n2 for both ways or n1>n2 for one.')
-  sides.push(scanFixedNodes(scanner, names))
+  sides.push(scanStaticNodes(scanner, names))
   scanner.expectEnd('a link has only two ends.')
   return linksBetween(sides, oneWay).map(([from, to]) => `${from}>${to}`)
 }

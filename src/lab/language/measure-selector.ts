@@ -119,8 +119,8 @@ export const formatMeasureSelector = ({ name, fact, of, price, statistic }: Meas
     .join(' ')
 
 /**
- * Parses a whole text, such as `latency of alice p99`, as a measure. Throws ScriptError for bad syntax or, if `names`
- * is given, for a name that the lab does not define.
+ * Parses a whole text, such as `latency of alice p99`. Throws ScriptError for bad syntax or, if `names` is given, for a
+ * name that the lab does not define.
  */
 export const parseMeasure = (text: string, names: LabNames | null = null): MeasureSelector => {
   const scanner = new Scanner(text, names)

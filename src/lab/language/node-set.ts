@@ -109,9 +109,9 @@ const resolveStaticEntry = (
 
 /**
  * Whether the set is sure to select the same nodes throughout a run: it contains neither `others` nor a changing role
- * such as `leader`. An undefined set stands for no filter, and is fixed.
+ * such as `leader`. An undefined set stands for no filter, and is static.
  */
-export const isFixedNodeSet = (set: NodeSet | undefined, names: NodeNames): boolean =>
+export const isStaticNodeSet = (set: NodeSet | undefined, names: NodeNames): boolean =>
   set === undefined || set.every(entry => resolveStaticEntry(entry, names) !== null)
 
 const nodesInRole = (role: string, context: NodeSetContext): readonly NodeId[] =>
@@ -122,8 +122,8 @@ const nodesInRole = (role: string, context: NodeSetContext): readonly NodeId[] =
     .map(({ node }) => node)
 
 const resolveEntry = (entry: string, context: NodeSetContext, namedNodes: readonly NodeId[]): readonly NodeId[] => {
-  const fixed = resolveStaticEntry(entry, context, namedNodes)
-  if (fixed !== null) return fixed
+  const staticNodes = resolveStaticEntry(entry, context, namedNodes)
+  if (staticNodes !== null) return staticNodes
   const inRole = nodesInRole(entry, context)
   if (inRole.length > 0) return inRole.slice(0, 1)
   return entry.endsWith('s') ? nodesInRole(entry.slice(0, -1), context) : []
@@ -149,7 +149,9 @@ export const resolveNodeSet = (
   return { nodes: [...nodes] }
 }
 
-/** The nodes that the set selects now. Unlike `resolveNodeSet`, it ignores empty entries and keeps duplicates. */
+/**
+ * Like `resolveNodeSet`, but skips an entry that selects no node, and keeps duplicates. `others` selects all servers.
+ */
 export const matchingNodes = (set: NodeSet, context: NodeSetContext): readonly NodeId[] =>
   set.flatMap(entry => resolveEntry(entry, context, []))
 
@@ -165,7 +167,7 @@ export const isInNodeSet = (node: NodeId, set: NodeSet, context: NodeSetContext)
  * Scans a node set in a lab file and resolves it to node ids, without duplicates. It accepts names, ranges, groups,
  * `servers`, `clients` and `all`, but not `others` or roles such as `leader`, because there is no run yet.
  */
-export const scanFixedNodes = (scanner: Scanner, names: NodeNames): readonly NodeId[] => {
+export const scanStaticNodes = (scanner: Scanner, names: NodeNames): readonly NodeId[] => {
   const start = scanner.at
   const nodes = scanNodeSet(scanner, 'a node').flatMap(entry => {
     const known = [...names.servers, ...names.clients, ...Object.keys(names.groups)]

@@ -7,12 +7,12 @@ export const reservedNameMessage = (name: string = PROTO): string =>
 
 /**
  * Searches a JSON value for a key or string `__proto__`, and returns the path to the first one, or null. Strings count
- * because they may later be used as keys, and assigning to `__proto__` replaces an object's prototype.
+ * because they may later be used as keys.
  */
-export const findPrototypeKeyPath = (value: unknown): readonly string[] | null => {
+export const findPathToProtoName = (value: unknown): readonly string[] | null => {
   if (typeof value !== 'object' || value === null) return value === PROTO ? [] : null
   for (const [name, field] of Object.entries(value)) {
-    const rest = name === PROTO ? [] : findPrototypeKeyPath(field)
+    const rest = name === PROTO ? [] : findPathToProtoName(field)
     if (rest !== null) return [name, ...rest]
   }
   return null

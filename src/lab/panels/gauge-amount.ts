@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { type DefinitionPath, parseAt } from '../definition/lab-error.ts'
+import { type DefinitionPath, withLabErrorPath } from '../definition/lab-error.ts'
 import type { GaugeAmountDefinition, GaugeOperandDefinition } from '../definition/panels/gauges-schema.ts'
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
@@ -16,24 +16,23 @@ import { fillWildcard } from './wildcard.ts'
  */
 export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
-/**
- * A function that returns how much an event adds to a gauge's running total, such as the size of the message delivered.
- */
-export type EventIncrement = (event: TraceEvent, run: RunView) => number
+/** Computes how much an event adds to a gauge's running total, such as the size of the message delivered. */
+export type IncrementEvaluator = (event: TraceEvent, run: RunView) => number
 
+/** What it takes to turn a gauge's formula from the lab file into an `AmountEvaluator`. */
 export interface GaugeCompileContext {
   readonly names: LabNames
   /** The node that replaces `*` in an expression such as `calls of *`, if the gauge is repeated for several nodes. */
   readonly wildcardNode: NodeId | undefined
   /** Makes the panel add up `increment` over all events. Returns the sum's index in an `AmountEvaluator`'s `totals`. */
-  addRunningTotal(increment: EventIncrement): number
+  addRunningTotal(increment: IncrementEvaluator): number
 }
 
 const parseGaugeCondition = (
   text: string,
   { names, wildcardNode }: GaugeCompileContext,
   path: DefinitionPath,
-): Condition => parseAt(path, () => parseCondition(fillWildcard(text, wildcardNode), names))
+): Condition => withLabErrorPath(path, () => parseCondition(fillWildcard(text, wildcardNode), names))
 
 const deliveredBytes = ({ cause }: TraceEvent): number => (cause.type === 'deliver' ? cause.message.info.bytes : 0)
 
@@ -41,7 +40,7 @@ const compileIncrement = (
   operand: Exclude<GaugeOperandDefinition, number | string>,
   context: GaugeCompileContext,
   path: DefinitionPath,
-): EventIncrement => {
+): IncrementEvaluator => {
   const [key, text] = 'events' in operand ? ['events', operand.events] : ['bytes', operand.bytes]
   const condition = parseGaugeCondition(text, context, [...path, key])
   return (event, run) => {
@@ -57,7 +56,9 @@ const compileOperand = (
 ): AmountEvaluator => {
   if (typeof operand === 'number') return () => operand
   if (typeof operand === 'string') {
-    const selector = parseAt(path, () => parseMeasure(fillWildcard(operand, context.wildcardNode), context.names))
+    const selector = withLabErrorPath(path, () =>
+      parseMeasure(fillWildcard(operand, context.wildcardNode), context.names),
+    )
     return run => run.measure(selector)
   }
   const index = context.addRunningTotal(compileIncrement(operand, context, path))

@@ -3,7 +3,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { Lab } from '../definition/lab.ts'
-import { type DefinitionPath, LabError, parseAt } from '../definition/lab-error.ts'
+import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/lab-error.ts'
 import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
 import { requireNode } from '../definition/resolve-nodes.ts'
 import { parseCondition } from '../language/condition-text.ts'
@@ -53,7 +53,7 @@ const knobPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placehol
 
 const measurePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const [measure = '', name = 'count'] = text.split('|').map(part => part.trim())
-  const selector = parseAt(path, () => parseMeasure(measure, lab.names))
+  const selector = withLabErrorPath(path, () => parseMeasure(measure, lab.names))
   const unit = QUANTITY_UNITS.find(candidate => candidate === name)
   if (unit === undefined)
     throw new LabError(path, `there is no unit "${name}"; ${formatSuggestion(name, QUANTITY_UNITS)}`)
@@ -81,7 +81,7 @@ const compileAlternative = (
   const condition =
     when === undefined
       ? null
-      : parseAt([...path, 'when'], () => parseCondition(fillWildcard(when, wildcardNode), lab.names))
+      : withLabErrorPath([...path, 'when'], () => parseCondition(fillWildcard(when, wildcardNode), lab.names))
   const parts = splitPlaceholders(fillWildcard(text, wildcardNode)).map((part, index) =>
     index % 2 === 0 ? () => part : compilePlaceholder(part.trim(), lab, path),
   )

@@ -69,11 +69,11 @@ const dataSourcesCache = new WeakMap<Lab['panels'], ReadonlyMap<string, PanelDat
 export const panelDataSourcesOf = (lab: Lab): ReadonlyMap<string, PanelDataSource> => {
   const cached = dataSourcesCache.get(lab.panels)
   if (cached !== undefined) return cached
-  const sources = new Map<string, PanelDataSource>()
+  const dataSources = new Map<string, PanelDataSource>()
   for (const [name, definition] of lab.panels) {
     const create = DATA_SOURCE_FACTORIES[definition.kind] as PanelDataSourceFactory<PanelDefinition>
-    sources.set(name, create(definition, lab, ['panels', name]))
+    dataSources.set(name, create(definition, lab, ['panels', name]))
   }
-  dataSourcesCache.set(lab.panels, sources)
-  return sources
+  dataSourcesCache.set(lab.panels, dataSources)
+  return dataSources
 }

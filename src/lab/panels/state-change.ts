@@ -1,28 +1,26 @@
 import type { StateArrow } from './shapes/states.ts'
 
 /**
- * The latest transition of a state machine that a panel draws. `from` or `to` is undefined if no state applies, so
- * entering the initial state is a transition from undefined.
+ * A change of the current state in a state machine's diagram. `from` or `to` is undefined if no state applies, so
+ * entering the initial state is a change from undefined.
  */
 export interface StateChange {
   readonly from: string | undefined
   readonly to: string | undefined
 }
 
-/**
- * Returns the transition from the current state (`latest.to`) to `state`, or `latest` itself if the state has not
- * changed.
- */
+/** The change from the current state (`latest.to`) to `state`, or `latest` itself if the two are the same. */
 export const latestStateChange = (
   latest: StateChange | undefined,
   state: string | undefined,
 ): StateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })
 
+/** Sets `isLatest` on the arrow that matches the latest change, if the diagram has one. */
 export const markLatestArrow = (
-  transitions: readonly Omit<StateArrow, 'isLatest'>[],
+  arrows: readonly Omit<StateArrow, 'isLatest'>[],
   latest: StateChange | undefined,
 ): readonly StateArrow[] =>
-  transitions.map(transition => ({
-    ...transition,
-    isLatest: transition.from === latest?.from && transition.to === latest.to,
+  arrows.map(arrow => ({
+    ...arrow,
+    isLatest: arrow.from === latest?.from && arrow.to === latest.to,
   }))

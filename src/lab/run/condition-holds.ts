@@ -9,7 +9,7 @@ import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { Goal, KnobSettings } from '../definition/lab.ts'
-import type { Condition, ConditionOf, OperationStatus } from '../language/condition.ts'
+import type { Condition, ConditionOf, OperationStatusFilter } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
 import { matchesMessage } from '../language/message-selector.ts'
 import {
@@ -63,7 +63,7 @@ export const matchingFindings = (c: ConditionOf<'see'>, context: ConditionContex
         (c.afterMs === undefined || finding.atUs > c.afterMs * 1000),
     )
 
-const hasStatus = (operation: Operation, status: OperationStatus, ended: boolean): boolean => {
+const hasStatus = (operation: Operation, status: OperationStatusFilter, ended: boolean): boolean => {
   const answered = operation.returnedUs !== null
   const gaveUp = operation.gaveUpUs !== null && operation.gaveUpUs !== undefined
   switch (status) {
@@ -211,6 +211,7 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
   }
 }
 
+/** Whether the goal's condition and required settings hold now. Unlike `isGoalReached`, it ignores the past. */
 export const goalHoldsNow = (goal: Goal, context: ConditionContext): boolean =>
   Object.entries(goal.requiredSettings).every(([knob, value]) => context.settings[knob] === value) &&
   conditionHolds(goal.when, context)

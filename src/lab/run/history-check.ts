@@ -1,6 +1,5 @@
 import { checkCausal } from '../../check/causal.ts'
 import {
-  INITIAL_INCREMENTAL_CHECK_STATE,
   type IncrementalCheckState,
   updateIncrementalCheck,
   verdictWithCounterexample,
@@ -62,16 +61,14 @@ export const checkRunHistory = (
   }
 }
 
-/** The state of the incremental linearizability checker. Null if the checker is off or has given up. */
+/** A run's state of the incremental checker (check/incremental.ts). Null if the checker is off or has given up. */
 export type LinearizabilityCheckState = IncrementalCheckState | null
 
-export const INITIAL_LINEARIZABILITY_CHECK: LinearizabilityCheckState = INITIAL_INCREMENTAL_CHECK_STATE
-
 /**
- * Returns the checker's state after an event. The checker gives up (null) if a client invokes an operation that the
- * lab's object model does not support.
+ * Feeds an event to the incremental checker. It gives up (null) if a client invokes an operation that the lab's object
+ * model does not support.
  */
-export const updateLinearizabilityCheck = (
+export const linearizabilityCheckAfterEvent = (
   check: LinearizabilityCheckState,
   event: TraceEvent,
   history: History,
@@ -82,7 +79,10 @@ export const updateLinearizabilityCheck = (
   return updateIncrementalCheck(check, event, { history }, objectModelOfLab(lab))
 }
 
-/** Null if the checker is off, has given up or is undecided. The caller must then use `checkRunHistory`. */
+/**
+ * The incremental checker's verdict on the run so far. Null if it is off, has given up or is undecided; the caller must
+ * then use `checkRunHistory`.
+ */
 export const incrementalLinearizabilityVerdict = (
   check: LinearizabilityCheckState,
   history: History,

@@ -183,7 +183,7 @@ export const measuredValues = (
 }
 
 /** The statistic that the selector names, such as `p99`, or else the default one for its measure. */
-export const statisticOf = (selector: MeasureSelector): Statistic =>
+export const selectedStatisticOf = (selector: MeasureSelector): Statistic =>
   selector.statistic ?? MEASURES[selector.name].defaultStatistic
 
 /**
@@ -195,7 +195,8 @@ export const evaluateMeasure = (
   history: History,
   counters: RunCounters,
   context: MeasureContext,
-): number | null => computeStatistic(measuredValues(selector, history, counters, context), statisticOf(selector))
+): number | null =>
+  computeStatistic(measuredValues(selector, history, counters, context), selectedStatisticOf(selector))
 
 /** Counts values in `bins` intervals of equal width, from the smallest value to the largest. */
 export const binValues = (

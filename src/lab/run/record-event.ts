@@ -5,7 +5,7 @@ import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
 import { storyAfterEvent } from '../story/narrate-run.ts'
 import { goalHoldsNow } from './condition-holds.ts'
 import { updateRunCounters } from './counters.ts'
-import { updateLinearizabilityCheck } from './history-check.ts'
+import { linearizabilityCheckAfterEvent } from './history-check.ts'
 import { markDueCommands } from './run-commands.ts'
 import type { RunState } from './run-state.ts'
 import { RunView } from './run-view.ts'
@@ -76,7 +76,7 @@ export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   for (const node of nodesTouchedBy(event, run)) run.viewCache.set(node, undefined)
   const view = new RunView(run)
   runDetectors(run, event, view, isSkippable && !run.ended)
-  run.linearizabilityCheck = updateLinearizabilityCheck(run.linearizabilityCheck, event, view.history, lab)
+  run.linearizabilityCheck = linearizabilityCheckAfterEvent(run.linearizabilityCheck, event, view.history, lab)
   if (run.constants.collectsDisplayData) {
     run.story = storyAfterEvent(run, event, view.history)
     run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)

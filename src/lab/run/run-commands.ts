@@ -177,7 +177,7 @@ const queueActions = (run: RunState, id: string, command: Command): void => {
  * Performs `step`, which must be the first of `run.commandSteps`. A step either resolves a command to actions, or
  * applies one action. Returns the resulting event, or null if there is none.
  */
-export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | null => {
+export const performCommandStep = (run: RunState, step: CommandStep): TraceEvent | null => {
   run.commandSteps = run.commandSteps.slice(1)
   if ('command' in step) {
     queueActions(run, step.id, step.command)
@@ -195,10 +195,10 @@ export const runCommandStep = (run: RunState, step: CommandStep): TraceEvent | n
 }
 
 /**
- * Whether the caller that issued `command` can stop advancing the run: the command has been executed or skipped, or
- * waits only for its `when(…)` condition, which may hold much later or never.
+ * Whether the command has been executed or skipped, or waits only for its `when(…)` condition. Whoever issued it can
+ * then stop advancing the run, because that condition may hold much later or never.
  */
-export const canStopAdvancingFor = (run: RunState, command: ScheduledCommand): boolean => {
+export const isCommandDoneOrAwaitingCondition = (run: RunState, command: ScheduledCommand): boolean => {
   const isMidCommand = run.commandSteps.length > 0
   const isScheduled = run.commandLog.some(entry => entry.command === command)
   const awaitsTimeOrTarget = run.waitingCommands.some(

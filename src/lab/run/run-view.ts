@@ -13,7 +13,7 @@ import type { InFlightMessage, World } from '../../sim/world.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
-import { isFixedNodeSet } from '../language/node-set.ts'
+import { isStaticNodeSet } from '../language/node-set.ts'
 import type { OperationKindLookup } from '../language/operation-selector.ts'
 import { storyLinesOfRun } from '../story/narrate-run.ts'
 import type { StoryLine } from '../story/story.ts'
@@ -255,7 +255,7 @@ export class RunView implements ConditionContext {
     const cached = this.run.measureCache.get(selector)
     if (cached !== undefined) return cached
     const value = evaluateMeasure(selector, this.history, this.counters, this)
-    if (HISTORY_ONLY_MEASURES.includes(selector.name) && isFixedNodeSet(selector.of, this))
+    if (HISTORY_ONLY_MEASURES.includes(selector.name) && isStaticNodeSet(selector.of, this))
       this.run.measureCache.set(selector, value)
     return value
   }
@@ -267,7 +267,7 @@ export class RunView implements ConditionContext {
     const cached = this.run.measureCache.get(condition)
     if (typeof cached === 'number') return cached
     const count = matchingOperations(condition, this).length
-    if (isFixedNodeSet(condition.selector.clients, this) && isFixedNodeSet(condition.servedBy, this))
+    if (isStaticNodeSet(condition.selector.clients, this) && isStaticNodeSet(condition.servedBy, this))
       this.run.measureCache.set(condition, count)
     return count
   }

@@ -3,7 +3,7 @@ import { applyAction, idleUntil, nextEventUs, runNextEvent } from '../../sim/sim
 import type { RunPosition } from '../language/command.ts'
 import { recordEndOfRun, recordEvent } from './record-event.ts'
 import { createRequestAction } from './resolve-command.ts'
-import { handleDueCommand, runCommandStep, skipWaitingCommands } from './run-commands.ts'
+import { handleDueCommand, performCommandStep, skipWaitingCommands } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
 import { nextWorkloadRequest, workloadAfterRequest } from './workloads.ts'
 
@@ -116,7 +116,7 @@ const sendRequest = (run: RunState, index: number): TraceEvent | null => {
 export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'no-event' | 'nothing-due' => {
   const commandStep = run.commandSteps[0]
   if (commandStep !== undefined) {
-    const event = runCommandStep(run, commandStep)
+    const event = performCommandStep(run, commandStep)
     return event ? recordEvent(run, event) : 'no-event'
   }
   const next = nextDue(run)

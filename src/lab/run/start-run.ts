@@ -1,11 +1,11 @@
 import { allDetectors } from '../../check/findings/detectors.ts'
+import { INITIAL_INCREMENTAL_CHECK_STATE } from '../../check/incremental.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { createWorld } from '../../sim/simulator.ts'
 import type { Lab } from '../definition/lab.ts'
 import { buildSimSpec, completeKnobSettings } from '../definition/lab-spec.ts'
 import { EMPTY_STORY } from '../story/story.ts'
 import { createRunCounters } from './counters.ts'
-import { INITIAL_LINEARIZABILITY_CHECK } from './history-check.ts'
 import { addCommand } from './run-commands.ts'
 import type { AnalysisOptions, RunConstants, RunInputs, RunState } from './run-state.ts'
 import { startWorkloads } from './workloads.ts'
@@ -59,7 +59,7 @@ export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions =
     cachedHasActiveFault: undefined,
     verdictCache: new Map(),
     measureCache: new WeakMap(),
-    linearizabilityCheck: constants.tracksGoalsAndLinearizability ? INITIAL_LINEARIZABILITY_CHECK : null,
+    linearizabilityCheck: constants.tracksGoalsAndLinearizability ? INITIAL_INCREMENTAL_CHECK_STATE : null,
     goals: {},
     lastExecutedUs: {},
     counters: createRunCounters(),

@@ -3,7 +3,7 @@ import { canGarble } from '../../sim/simulator.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { Session } from './session.ts'
 
-/** The node, link or message that the learner has selected on the screen. */
+/** A node, link or message that the learner can select on the map of the cluster. */
 export type MapSelection =
   | { readonly type: 'node'; readonly node: NodeId }
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId }

@@ -11,8 +11,8 @@ interface Snapshot {
 }
 
 /**
- * A run that can be rewound. `run` is its state at the playback position. A recording is immutable, so `seekRun`
- * returns a new one.
+ * A run with snapshots to rewind to. `run` is its state at the playback position. Immutable: `seekRun` returns a new
+ * one.
  */
 export interface RewindableRun extends Snapshot {
   /** The events just before the playback position, oldest first; at most `MAX_RETAINED_EVENTS` of them. */
@@ -76,24 +76,24 @@ const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }
 }
 
 /**
- * Returns the recording moved to the state from which a seek starts to replay. That is the latest state before the
- * seek's target that still agrees with `commands`: either a snapshot or the recording's current state.
+ * Returns the run moved to the state from which a seek starts to replay. That is the latest state before the seek's
+ * target that still agrees with `commands`: either a snapshot or the current state.
  *
  * `Session.trace` needs a recent past to show. So if a rewind would keep fewer than `MIN_RETAINED_EVENTS` events, the
  * replay starts from an earlier snapshot and produces those events again.
  */
 const moveToReplayStart = (
-  recording: RewindableRun,
+  rewindable: RewindableRun,
   commands: readonly IssuedCommand[],
   isBeforeTarget: (snapshot: Snapshot) => boolean,
 ): RewindableRun => {
-  const snapshots = recording.snapshots.filter(snapshot => isSnapshotValid(commands, snapshot))
-  const candidates = isSnapshotValid(commands, recording) ? [...snapshots, recording] : snapshots
+  const snapshots = rewindable.snapshots.filter(snapshot => isSnapshotValid(commands, snapshot))
+  const candidates = isSnapshotValid(commands, rewindable) ? [...snapshots, rewindable] : snapshots
   // The first snapshot is the start of the run. Always keep it, so that there is a state to replay from.
   const start = latest(candidates.filter((snapshot, i) => i === 0 || isBeforeTarget(snapshot)))
-  if (start === recording) return { ...recording, snapshots }
+  if (start === rewindable) return { ...rewindable, snapshots }
   const index = eventCountOf(start)
-  const events = recording.events.filter(event => event.index < index)
+  const events = rewindable.events.filter(event => event.index < index)
   const hasEnoughEvents =
     events.length >= Math.min(MIN_RETAINED_EVENTS, index) && (index === 0 || events.at(-1)?.index === index - 1)
   if (hasEnoughEvents) return { ...start, events, snapshots }
@@ -101,10 +101,7 @@ const moveToReplayStart = (
   return { ...latest(earlier), events: [], snapshots }
 }
 
-/**
- * The point to which `seekRun` moves the playback position. The seek stops at whichever of these limits comes
- * first.
- */
+/** The point to which `seekRun` moves the playback position. It stops at whichever of these limits comes first. */
 export interface SeekTarget {
   /** The simulated time, in microseconds. With `Infinity`, the seek stops when no events are left. */
   readonly us: number
@@ -119,14 +116,14 @@ export interface SeekTarget {
  * issued.
  */
 export const seekRun = (
-  recording: RewindableRun,
+  rewindable: RewindableRun,
   commands: readonly IssuedCommand[],
   { index = Number.POSITIVE_INFINITY, shouldStop = () => false, ...target }: SeekTarget,
 ): RewindableRun => {
   const us = Math.max(0, target.us)
   const isBeforeTarget = (snapshot: Snapshot): boolean =>
     snapshot.run.world.nowUs <= us && eventCountOf(snapshot) <= index
-  const start = moveToReplayStart(recording, commands, isBeforeTarget)
+  const start = moveToReplayStart(rewindable, commands, isBeforeTarget)
   const events = [...start.events]
   const snapshots = [...start.snapshots]
   const untilUs = Math.min(us, start.run.constants.untilUs ?? us)

@@ -5,7 +5,7 @@ import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/c
 import type { PanelPageContext } from '../panels/data-source.ts'
 import type { Picture } from '../panels/picture.ts'
 import { panelDataSourcesOf } from '../panels/resolve-panels.ts'
-import { canStopAdvancingFor } from '../run/run-commands.ts'
+import { isCommandDoneOrAwaitingCondition } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { currentRunPosition, isAnythingDue } from '../run/scheduler.ts'
@@ -15,10 +15,10 @@ import { formatRunCode } from './run-code.ts'
 import {
   commandsUpTo,
   EMPTY_UNDO_STACK,
-  pushIssuedCommand,
-  redoCommand,
+  redoLastCommand,
   type UndoStack,
-  undoCommand,
+  undoLastCommand,
+  undoStackEndingWith,
 } from './undo-stack.ts'
 
 // The layers of a run, from the inside out:
@@ -27,7 +27,7 @@ import {
 // - `RunState` (run/run-state.ts): a world, its commands, and everything derived from them so far. Mutable.
 // - `RunView` (run/run-view.ts): read-only access to a `RunState`, valid until that state advances.
 // - `RewindableRun` (session/rewindable-run.ts): a `RunState`, plus earlier snapshots to rewind to.
-// - `Session` (this file): a recording, plus the commands that the learner issued. A `RunView` that stays valid.
+// - `Session` (this file): a `RewindableRun`, plus the learner's commands. A `RunView` that stays valid.
 // - `StageRun` (tui/stage/stage-run.ts): a session on the screen, with its playback state and the story so far.
 //
 // When the learner presses `p`, which in this example stands for `cut(left|right)`:
@@ -43,16 +43,17 @@ import {
 // `runLab` (run/run-lab.ts) calls the same `stepRun` in a loop until the run ends.
 
 /**
- * An interactive run of a lab. Immutable: every method that changes something returns a new session. The lab, the seed,
- * the knob settings and the commands determine the run, and the playback position says how far it has been played.
+ * A run of a lab that the learner can rewind and add commands to; unrelated to a client's session. Immutable: every
+ * method that changes something returns a new session. The lab, the seed, the knob settings and the commands determine
+ * the run, and the playback position says how far it has been played.
  */
 export class Session extends RunView {
-  readonly #recording: RewindableRun
+  readonly #rewindable: RewindableRun
   readonly #undoStack: UndoStack
 
-  private constructor(recording: RewindableRun, undoStack: UndoStack) {
-    super(recording.run, recording.events)
-    this.#recording = recording
+  private constructor(rewindable: RewindableRun, undoStack: UndoStack) {
+    super(rewindable.run, rewindable.events)
+    this.#rewindable = rewindable
     this.#undoStack = undoStack
   }
 
@@ -62,7 +63,7 @@ export class Session extends RunView {
   }
 
   #goTo(target: SeekTarget, undoStack: UndoStack = this.#undoStack): Session {
-    return new Session(seekRun(this.#recording, commandsUpTo(undoStack.last), target), undoStack)
+    return new Session(seekRun(this.#rewindable, commandsUpTo(undoStack.last), target), undoStack)
   }
 
   /**
@@ -116,9 +117,9 @@ export class Session extends RunView {
   issueCommand({ do: action, when }: ScheduledCommand): Session {
     const { nowUs, eventCount } = this
     const command = { do: action, when: scheduleFrom(when, currentRunPosition(this.run)) }
-    const previous = this.#recording.lastIssued
-    const undoStack = pushIssuedCommand({ command, atUs: nowUs, atIndex: eventCount, previous })
-    return this.#goTo({ us: nowUs, shouldStop: run => canStopAdvancingFor(run, command) }, undoStack)
+    const previous = this.#rewindable.lastIssued
+    const undoStack = undoStackEndingWith({ command, atUs: nowUs, atIndex: eventCount, previous })
+    return this.#goTo({ us: nowUs, shouldStop: run => isCommandDoneOrAwaitingCondition(run, command) }, undoStack)
   }
 
   /** Presses one of the lab's keyboard keys at the playback position. A key runs commands or cycles a knob. */
@@ -128,11 +129,11 @@ export class Session extends RunView {
 
   /** Removes the last command that the learner issued, and replays the run to the current time without it. */
   undo(): Session {
-    return this.#goTo({ us: this.nowUs }, undoCommand(this.#undoStack))
+    return this.#goTo({ us: this.nowUs }, undoLastCommand(this.#undoStack))
   }
   /** Restores the command that was last undone, and replays the run to the current time with it. */
   redo(): Session {
-    return this.#goTo({ us: this.nowUs }, redoCommand(this.#undoStack))
+    return this.#goTo({ us: this.nowUs }, redoLastCommand(this.#undoStack))
   }
   get canUndo(): boolean {
     return this.#undoStack.last !== null

@@ -34,7 +34,7 @@ export function* shrinkCommandsStepwise(
   inputs: RunInputs,
   finding: FindingName,
 ): Generator<readonly ScheduledCommand[], readonly ScheduledCommand[], void> {
-  const producesFinding = (commands: readonly ScheduledCommand[]): boolean =>
+  const isReproducedBy = (commands: readonly ScheduledCommand[]): boolean =>
     showsFinding(lab, { ...inputs, commands }, finding)
   let kept = inputs.commands ?? []
   for (let previousLength = -1; previousLength !== kept.length; ) {
@@ -43,14 +43,14 @@ export function* shrinkCommandsStepwise(
       // Tries the last chunk first, because later commands depend on earlier ones, as a `heal` does on a `cut`.
       for (let start = kept.length - size; start > -size; start -= size) {
         const shorter = kept.toSpliced(Math.max(0, start), size + Math.min(0, start))
-        if (shorter.length < kept.length && producesFinding(shorter)) kept = shorter
+        if (shorter.length < kept.length && isReproducedBy(shorter)) kept = shorter
         yield kept
       }
     }
     for (const index of kept.keys()) {
       for (const moved of simplerTimingVariants(kept, index)) {
         yield kept
-        if (!producesFinding(moved)) continue
+        if (!isReproducedBy(moved)) continue
         kept = moved
         break
       }

@@ -33,16 +33,17 @@ export const commandsUpTo = (last: IssuedCommand | null): readonly IssuedCommand
 }
 
 /** Returns an undo stack that has `issued` on top of `issued.previous`, and nothing to redo. */
-export const pushIssuedCommand = (issued: Omit<IssuedCommand, 'index'>): UndoStack => ({
+export const undoStackEndingWith = (issued: Omit<IssuedCommand, 'index'>): UndoStack => ({
   last: { ...issued, index: issued.previous === null ? 0 : issued.previous.index + 1 },
   undone: [],
 })
 
 /** Moves the latest command to the redo stack. Returns the same object if there is nothing to undo. */
-export const undoCommand = (stack: UndoStack): UndoStack =>
+export const undoLastCommand = (stack: UndoStack): UndoStack =>
   stack.last === null ? stack : { last: stack.last.previous, undone: [...stack.undone, stack.last] }
 
-export const redoCommand = (stack: UndoStack): UndoStack => {
+/** Restores the command that was undone last. Returns the same object if there is nothing to redo. */
+export const redoLastCommand = (stack: UndoStack): UndoStack => {
   const last = stack.undone.at(-1)
   return last === undefined ? stack : { last, undone: stack.undone.slice(0, -1) }
 }

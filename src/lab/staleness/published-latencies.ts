@@ -2,7 +2,7 @@ import type { Distribution } from '../../sim/spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
 /**
- * The fit that Bailis et al. (see `PUBLISHED_LATENCIES`) give for the latencies measured at LinkedIn and Yammer: a
+ * The fit that Bailis et al. (see `LATENCY_PROFILES`) give for the latencies measured at LinkedIn and Yammer: a
  * Pareto distribution for the body, mixed with an exponential one for the tail. `scale` is in ms, and `rate` is per ms.
  */
 const paretoWithExponentialTail = (paretoWeight: number, scale: number, shape: number, rate: number): Distribution => ({
@@ -29,10 +29,10 @@ const ymmr = warsLatencies(
 )
 
 /**
- * The message latencies from Bailis et al., VLDB 2012, table 3 and section 5.5: LinkedIn with SSDs and with spinning
- * disks, Yammer, and a WAN of three data centres.
+ * A profile is the set of message latencies of one deployment. These are from Bailis et al., VLDB 2012, table 3 and
+ * section 5.5: LinkedIn with SSDs and with spinning disks, Yammer, and a WAN of three data centres.
  */
-const PUBLISHED_LATENCIES = {
+const LATENCY_PROFILES = {
   'lnkd-ssd': { latencies: lnkdSsd, remoteMs: 0 },
   'lnkd-disk': { latencies: lnkdDisk, remoteMs: 0 },
   ymmr: { latencies: ymmr, remoteMs: 0 },
@@ -40,13 +40,13 @@ const PUBLISHED_LATENCIES = {
 } as const
 
 /** The name of a latency profile from the paper on probabilistically bounded staleness, such as `lnkd-ssd`. */
-export type PublishedLatencyName = keyof typeof PUBLISHED_LATENCIES
+export type PublishedLatencyName = keyof typeof LATENCY_PROFILES
 
 /**
- * A quorum store of `n` replicas with a published set of latencies, in the WARS model (write, acknowledgement, read,
+ * A quorum store of `n` replicas with the latencies of a profile, in the WARS model (write, acknowledgement, read,
  * response) of Bailis et al., "Probabilistically Bounded Staleness". A read waits for `r` replicas and a write for `w`.
  */
 export const warsModelOfProfile = (profile: PublishedLatencyName, n: number, r: number, w: number): WarsModel => {
-  const { latencies, remoteMs } = PUBLISHED_LATENCIES[profile]
+  const { latencies, remoteMs } = LATENCY_PROFILES[profile]
   return { replicas: new Array<WarsLatencies>(n).fill(latencies), r, w, remoteMs }
 }

@@ -3,7 +3,7 @@ import type { Distribution, SimSpec } from '../../sim/spec.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
-/** The nodes that coordinate the write and the read of a staleness experiment. A coordinator may also be a replica. */
+/** The nodes that coordinate the write and the read of a staleness trial. A coordinator may also be a replica. */
 export interface QuorumCoordinators {
   readonly write: NodeId
   readonly read: NodeId

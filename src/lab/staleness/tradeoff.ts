@@ -19,7 +19,7 @@ export interface TradeoffPoint {
   readonly label: string
   /** The sum of the median write latency and the median read latency. */
   readonly writePlusReadMs: number
-  /** The fraction of reads that return the old value, if they start `lab.tradeoff.afterMs` after the write returns. */
+  /** The fraction of reads that return the old value, if they start `TradeoffChart.afterMs` after the write returns. */
   readonly staleFraction: number
 }
 
@@ -96,9 +96,9 @@ const pointsOf = (lab: Lab, tradeoff: TradeoffChart, settings: KnobSettings): re
 const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffPoint[]>>()
 
 /**
- * The points of the lab's chart of latency against stale reads: one for each value of the knob `lab.tradeoff.knob` that
- * gives a working quorum store, with the other knobs at `settings`. They are Monte Carlo estimates for the lab's
- * network without faults; the lab itself is not run. Empty if the lab has no such chart.
+ * The points of the lab's chart of latency against stale reads: one for each value of the chart's knob that gives a
+ * working quorum store, with the other knobs at `settings`. They are Monte Carlo estimates for the lab's network
+ * without faults; the lab itself is not run. Empty if the lab has no such chart.
  */
 export const tradeoffPoints = (lab: Lab, settings: KnobSettings): readonly TradeoffPoint[] => {
   const { tradeoff } = lab

@@ -2,8 +2,8 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 
 /**
- * A message that a story line refers to. The timeline view, which has a lane for each node beside the story, draws the
- * message as an arrow in that line's row.
+ * A message that a story line refers to. The sequence diagram beside the story (`drawSequenceDiagram`) draws it as an
+ * arrow in that line's row.
  */
 export interface StoryArrow {
   readonly from: NodeId

@@ -1,5 +1,5 @@
 import type { FindingName } from '../../check/finding.ts'
-import type { Operation } from '../../kernel/operation.ts'
+import type { Operation, Outcome } from '../../kernel/operation.ts'
 
 /**
  * The story's default sentence templates, which a lab can override (see `formatSentence` for the syntax). An empty
@@ -74,11 +74,13 @@ export const FINDING_PHRASES: { readonly [name in FindingName]: string } = {
   disagreement: 'machines decide differently',
 }
 
-const OUTCOME_KEYS = { ok: 'answered', fail: 'refused', unknown: 'unanswered' } as const
+const OUTCOME_NAMES = { ok: 'answered', fail: 'refused', unknown: 'unanswered' } as const
+
+type OutcomeName = (typeof OUTCOME_NAMES)[Outcome]
 
 /**
- * The template key for an operation's outcome: `answered`, `refused` or `unanswered`. A compare-and-set that found a
- * different value counts as refused.
+ * The word for an operation's outcome on the screen, which also names its sentence template. A compare-and-set that
+ * found a different value counts as refused.
  */
-export const outcomeNameOf = ({ kind, outcome, output }: Operation): string =>
-  kind === 'cas' && output === false ? 'refused' : OUTCOME_KEYS[outcome]
+export const outcomeNameOf = ({ kind, outcome, output }: Operation): OutcomeName =>
+  kind === 'cas' && output === false ? 'refused' : OUTCOME_NAMES[outcome]

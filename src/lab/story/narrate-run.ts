@@ -9,35 +9,33 @@ import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
 import { DEFAULT_SENTENCES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
-import { countEventInRateCharts } from './rate-counts.ts'
-import { recordNetworkChange } from './record-network-change.ts'
+import { withNetworkChange } from './network-change.ts'
+import { rateCountsAfterEvent } from './rate-counts.ts'
 import { formatSentence } from './sentence.ts'
 import {
   NO_CUT_LINKS,
-  narrateAction,
   narrateEvent,
   type Story,
   type StoryContext,
   type StoryLine,
   storyLinesWithFindings,
   toPlaceholderValues,
+  withCommandOrFaultLine,
 } from './story.ts'
 
-/** Returns a function that gives a node's display name in this lab: `Alice`, `n1`, `the bank`. */
-export const displayNamesOf =
-  (lab: Lab) =>
-  (id: NodeId): string => {
-    const node = lab.nodes.find(candidate => candidate.id === id)
-    if (node === undefined) return id
-    return lab.displayNames[id] ?? (node.kind === 'client' ? toDisplayName(id) : /\d/.test(id) ? id : `the ${id}`)
-  }
+/** What the screen calls a node: `Alice`, `n1`, `the bank`. */
+export const displayNameOf = (lab: Lab, id: NodeId): string => {
+  const node = lab.nodes.find(candidate => candidate.id === id)
+  if (node === undefined) return id
+  return lab.displayNames[id] ?? (node.kind === 'client' ? toDisplayName(id) : /\d/.test(id) ? id : `the ${id}`)
+}
 
 const storyContextOf = (
   { lab, spec }: Pick<RunConstants, 'lab' | 'spec'>,
   history: StoryContext['history'],
 ): StoryContext => ({
   history,
-  nameOf: displayNamesOf(lab),
+  nameOf: node => displayNameOf(lab, node),
   homeServerOf: client => lab.nodes.find(({ id }) => id === client)?.homeServer ?? null,
   templateFor: (key, node) =>
     lab.story[`${node} ${key}`] ??
@@ -71,7 +69,7 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
     : formatSentence(isByLearner ? `You ${description}` : description, {})
   const text = key?.storyTextOverride ?? describeKnobChange(run.constants, run.settings, command) ?? defaultText
   if (text === '') return run.story
-  return narrateAction(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
+  return withCommandOrFaultLine(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
 }
 
 /**
@@ -90,7 +88,8 @@ const narrateDelayedFault = (
   const isAlreadyNarrated = (entry: CommandLogEntry): boolean =>
     !entry.isScheduledByKeyPress && entry.atUs === atUs && entry.events.includes(index)
   if (!template || commandLog.some(isAlreadyNarrated)) return story
-  return narrateAction(story, formatSentence(template, { node: cause.nodes.map(displayNamesOf(lab)) }), { atUs, index })
+  const text = formatSentence(template, { node: cause.nodes.map(node => displayNameOf(lab, node)) })
+  return withCommandOrFaultLine(story, text, { atUs, index })
 }
 
 /**
@@ -98,12 +97,12 @@ const narrateDelayedFault = (
  * and the counts for rate charts. `history` holds the clients' operations up to and including this event.
  */
 export const storyAfterEvent = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story => {
-  const story = recordNetworkChange(
+  const story = withNetworkChange(
     narrateEvent(narrateDelayedFault(run, event), event, storyContextOf(run.constants, history)),
     event,
     (from, to) => isCut(run.world, from, to),
   )
-  const rateCounts = countEventInRateCharts(story.rateCounts, run.constants.lab.charts, event)
+  const rateCounts = rateCountsAfterEvent(story.rateCounts, run.constants.lab.charts, event)
   return rateCounts === story.rateCounts ? story : { ...story, rateCounts }
 }
 
@@ -162,8 +161,8 @@ export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[
       const server = lab.nodes.find(({ id }) => id === client)?.homeServer
       const value = first.value === null ? [] : toPlaceholderValues(first.value)
       const values = {
-        client: [displayNamesOf(lab)(client)],
-        at: server ? [displayNamesOf(lab)(server)] : [],
+        client: [displayNameOf(lab, client)],
+        at: server ? [displayNameOf(lab, server)] : [],
         key: [first.key],
         kind: [first.kind],
         value,

@@ -26,7 +26,7 @@ const completedWith =
  * Those of `MEASURES` that can be charted as a rate. Each function returns the nodes at which an event counts, with one
  * entry per occurrence.
  */
-export const COUNTED_NODES_BY_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
+export const RATE_COUNTER_BY_MEASURE: { readonly [measure: string]: (event: TraceEvent) => readonly NodeId[] } = {
   // Clients' requests count at the client. One that is made at a paused or busy client appears in the trace again,
   // with `waited`, when the client resumes.
   operations: ({ cause }) => (cause.type === 'invoke' && cause.waited !== true ? [cause.node] : []),
@@ -41,7 +41,7 @@ export const COUNTED_NODES_BY_MEASURE: { readonly [measure: string]: (event: Tra
 }
 
 /** Counts an event in each chart series that it matches. Returns `before` itself if no series matches. */
-export const countEventInRateCharts = (
+export const rateCountsAfterEvent = (
   before: RateCounts,
   charts: readonly LabChart[],
   event: TraceEvent,
@@ -49,7 +49,7 @@ export const countEventInRateCharts = (
   let rateCounts = before
   for (const { rates, intervalUs } of charts)
     for (const rate of rates) {
-      const nodes = COUNTED_NODES_BY_MEASURE[rate.measure.name]?.(event) ?? []
+      const nodes = RATE_COUNTER_BY_MEASURE[rate.measure.name]?.(event) ?? []
       if (nodes.length === 0) continue
       const interval = Math.floor(event.atUs / intervalUs)
       const intervals = rateCounts.get(rate)?.slice(-MAX_CHART_INTERVALS) ?? []

@@ -50,5 +50,6 @@ export const formatRepeatedSentence = (template: string, values: TemplateValues,
   return /^(An?|One|Somebody) |[.?!]$/.test(text) ? `${text} (${countText})` : `${text}, ${countText}`
 }
 
+/** The names of a template's placeholders, such as `node` for `{node}`. A choice such as `{is|are}` is not one. */
 export const placeholdersIn = (template: string): readonly string[] =>
   [...template.matchAll(/\{#?([^{}|]*)\}/g)].map(match => match[1] ?? '')

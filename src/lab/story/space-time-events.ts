@@ -25,14 +25,14 @@ const eventLabelsOf = (effect: TraceEffect): readonly EventLabel[] => {
   return typeof mark === 'string' ? [{ name: mark, stamp: String(stamp) }] : []
 }
 
-const laneEventsOf = (
+const spaceTimeEventsOfTraceEvent = (
   { index, cause, effects }: TraceEvent,
   showBackgroundTraffic: boolean,
 ): readonly SpaceTimeEvent[] => {
   const all: SpaceTimeEvent[] = []
   if (cause.type === 'deliver') all.push({ ...NO_LABEL, kind: 'received', node: cause.node, message: cause.message })
   for (const effect of effects) {
-    // A message that is lost at the moment of sending has no `sent` effect, so its `sent` lane event is added here.
+    // A message that is lost at the moment of sending has no `sent` effect, so its `sent` event is added here.
     // (`sentAt` is the index of the trace event that sent the message.)
     if (effect.type === 'lost' && effect.message.sentAt === index)
       all.push({ ...NO_LABEL, kind: 'sent', node: effect.message.from, message: effect.message })
@@ -59,4 +59,4 @@ const laneEventsOf = (
  * messages sent, received or lost, changes of status such as crashes, and local events that a protocol labels.
  */
 export const spaceTimeEventsOf = (trace: Trace, showBackgroundTraffic = false): readonly SpaceTimeEvent[] =>
-  trace.flatMap(event => laneEventsOf(event, showBackgroundTraffic))
+  trace.flatMap(event => spaceTimeEventsOfTraceEvent(event, showBackgroundTraffic))

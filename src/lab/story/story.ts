@@ -57,16 +57,19 @@ interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
 }
 
 /**
- * The sentences of a run's story, and the data about its past for the timeline view and the rate charts. Immutable.
+ * The sentences of a run's story, and the data about its past for the sequence diagram beside them and for the rate
+ * charts. Immutable.
  *
  * The sentences stay templates, so that a later event can be merged into an earlier sentence. `storyLinesWithFindings`
  * turns them into text.
  */
 export interface Story {
   readonly entries: readonly StoryEntry[]
-  /** Replies that servers recently forwarded, kept so that the timeline can draw each hop on the way to the client. */
+  /**
+   * Replies that servers recently forwarded, so that the sequence diagram can draw each hop on the way to the client.
+   */
   readonly relayedReplies: readonly RelayedReply[]
-  /** Each change in the cut links or node statuses, oldest first, so that the timeline can show past states. */
+  /** Each change in the cut links or node statuses, oldest first, so that the sequence diagram can show past states. */
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
   /** The data for the lab's rate charts: how many events occurred in each time interval. */
   readonly rateCounts: RateCounts
@@ -74,6 +77,7 @@ export interface Story {
 
 export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], rateCounts: new Map() }
 
+/** What the story needs to know about a run and its lab to put an event into words. */
 export interface StoryContext {
   readonly history: History
   /**
@@ -97,8 +101,8 @@ export const MAX_STORY_ENTRIES = 600
 const LOOKBACK_ENTRIES = 24
 
 /**
- * Gives one value per array element. Null and `[]` are data, and become the word `nothing`. Undefined is the absence of
- * data, and leaves the placeholder blank.
+ * The words that fill a placeholder such as `{value}` in a sentence template, one for each element of an array. Null
+ * and `[]` are data, and become the word `nothing`. Undefined is the absence of data, and leaves the placeholder blank.
  */
 export const toPlaceholderValues = (value: Json | undefined): readonly string[] => {
   if (value === undefined) return []
@@ -271,8 +275,8 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewEntry): boolea
         ),
     )
 
-/** Appends a line about a command or a fault. Braces in `text` are removed, as they would mark placeholders. */
-export const narrateAction = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
+/** Braces in `text` are removed, because they would mark placeholders. */
+export const withCommandOrFaultLine = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
   ...story,
   entries: [
     ...story.entries.slice(1 - MAX_STORY_ENTRIES),

@@ -22,8 +22,8 @@ export type SweepJob =
 export type SweepBatchRunner = (first: number, count: number) => StalenessTrials | SeedSweepResults
 
 /** Returns a function that runs batches of this sweep. A lab is resolved only once, for all batches. */
-export const createBatchRunner = (task: SweepJob): SweepBatchRunner => {
-  if (task.kind === 'trials') return (first, count) => runStalenessTrials(task.model, task.seed, first, count)
-  const lab = resolveLab(task.lab, protocolsByName)
-  return (first, count) => runSeedBatch(lab, task.inputs, first, count)
+export const createBatchRunner = (job: SweepJob): SweepBatchRunner => {
+  if (job.kind === 'trials') return (first, count) => runStalenessTrials(job.model, job.seed, first, count)
+  const lab = resolveLab(job.lab, protocolsByName)
+  return (first, count) => runSeedBatch(lab, job.inputs, first, count)
 }

@@ -14,7 +14,7 @@ import {
   mergeHistograms,
   recordDurationMs,
 } from '../staleness/histogram.ts'
-import { VIOLATES_CONSISTENCY } from './violates-consistency.ts'
+import { VIOLATES_LINEARIZABILITY_BY_FINDING } from './violates-linearizability.ts'
 
 /** A run to repeat `count` times, with consecutive seeds. */
 export interface SeedSweep {
@@ -147,7 +147,10 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): RunP
 /** The proportion of a sweep's runs in which `finding` occurred. */
 export interface FindingProportion extends RunProportion {
   readonly finding: FindingName
-  /** Whether the finding is impossible in a linearizable database, whatever this lab's own protocol guarantees. */
+  /**
+   * Whether a linearizable database rules the finding out. The promise is linearizability, not what the lab's own
+   * protocol guarantees.
+   */
   readonly breaksPromise: boolean
 }
 
@@ -156,7 +159,7 @@ export const findingProportions = ({ count, findings }: SeedSweepResults): reado
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
-    breaksPromise: VIOLATES_CONSISTENCY[name],
+    breaksPromise: VIOLATES_LINEARIZABILITY_BY_FINDING[name],
   }))
 
 /** The proportion of a sweep's runs (one per seed) that are not linearizable. */

@@ -6,7 +6,7 @@ import { requestsToInterleave, searchStartUs } from '../explore/requests.ts'
 import { formatMeasureSelector } from '../language/measure-selector.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
-import { computeStatistic, measuredValues, statisticOf } from '../run/measure.ts'
+import { computeStatistic, measuredValues, selectedStatisticOf } from '../run/measure.ts'
 import { runLab } from '../run/run-lab.ts'
 import { wilsonInterval } from '../run/wilson-interval.ts'
 
@@ -75,8 +75,8 @@ const runSeeds = (lab: Lab, claim: Claim, run: DeclaredRun): SeedResults => {
     if (measure === null) continue
     const values = measuredValues(measure, result.history, result.counters, result)
     // Keep one total per run, for `measuredValue` to average. Samples such as latencies are pooled instead.
-    if (statisticOf(measure) === 'sum' || statisticOf(measure) === 'count') {
-      results.values.push(computeStatistic(values, statisticOf(measure)) ?? 0)
+    if (selectedStatisticOf(measure) === 'sum' || selectedStatisticOf(measure) === 'count') {
+      results.values.push(computeStatistic(values, selectedStatisticOf(measure)) ?? 0)
     } else for (const value of values) results.values.push(value)
   }
   return results
@@ -93,7 +93,7 @@ const hasExpectedFrequency = (claim: Claim, matchingRunCount: number, runCount: 
 
 const measuredValue = (claim: Claim, values: readonly number[]): number | null => {
   if (claim.measure === null) return null
-  const statistic = statisticOf(claim.measure)
+  const statistic = selectedStatisticOf(claim.measure)
   return computeStatistic(values, statistic === 'sum' || statistic === 'count' ? 'mean' : statistic)
 }
 

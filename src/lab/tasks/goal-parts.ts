@@ -28,6 +28,7 @@ const interpolateMeasures = (text: string, context: ConditionContext): string | 
   return parts.includes(null) ? null : parts.join('')
 }
 
+/** The goal's checklist at this moment. Empty if the goal is a single condition. */
 export const goalPartStates = (goal: Goal, context: ConditionContext): readonly GoalPartState[] =>
   goal.parts.map(({ description, when, progressTemplate }) => ({
     description,

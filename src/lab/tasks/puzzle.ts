@@ -8,15 +8,15 @@ export interface TimedLabKeyPress {
   readonly atUs: number
 }
 
-/** The key presses among these commands. Those without a fixed time are left out. */
+/** The key presses among these commands that have a fixed time. */
 export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly TimedLabKeyPress[] =>
   commands.flatMap(({ do: command, when }) =>
     command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : [],
   )
 
 /**
- * The commands that these presses produce on the screen. There the clock advances by 1 µs before each press, so the
- * n-th is n µs late.
+ * The commands that a learner issues by making these key presses in the tutor. The tutor advances the clock by 1 µs
+ * before each press, so the n-th command is n µs late.
  */
 export const toStaggeredCommands = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))

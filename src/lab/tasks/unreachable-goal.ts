@@ -2,9 +2,9 @@ import type { FindingName } from '../../check/finding.ts'
 import type { Goal, Lab } from '../definition/lab.ts'
 import type { Condition } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
-import { isFixedNodeSet } from '../language/node-set.ts'
+import { isStaticNodeSet } from '../language/node-set.ts'
 import { type ConditionContext, conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
-import { statisticOf } from '../run/measure.ts'
+import { selectedStatisticOf } from '../run/measure.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { RunView } from '../run/run-view.ts'
 import { advanceClockAndEndIfDue, stepRun } from '../run/scheduler.ts'
@@ -32,9 +32,9 @@ const SAMPLED_MEASURES: readonly MeasureSelector['name'][] = ['latency', 'attemp
 
 /** Whether the measure's value can only grow as the run goes on. */
 const isMonotonic = (selector: MeasureSelector): boolean =>
-  statisticOf(selector) === 'sum'
+  selectedStatisticOf(selector) === 'sum'
     ? COUNT_MEASURES.includes(selector.name)
-    : statisticOf(selector) === 'max' && SAMPLED_MEASURES.includes(selector.name)
+    : selectedStatisticOf(selector) === 'max' && SAMPLED_MEASURES.includes(selector.name)
 
 /** Whether the condition is certain to keep the value `truth` from now on. Conservative: false when unsure. */
 const isPermanently = (truth: boolean, c: Condition, context: ConditionContext): boolean => {
@@ -52,8 +52,8 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
       return (
         truth &&
         !TENTATIVE_FINDINGS.includes(c.finding) &&
-        isFixedNodeSet(c.by, context) &&
-        isFixedNodeSet(c.at, context) &&
+        isStaticNodeSet(c.by, context) &&
+        isStaticNodeSet(c.at, context) &&
         conditionHolds(c, context)
       )
     case 'operation': {
@@ -64,13 +64,13 @@ const isPermanently = (truth: boolean, c: Condition, context: ConditionContext):
       return (
         truth &&
         isFinal &&
-        isFixedNodeSet(c.selector.clients, context) &&
-        isFixedNodeSet(c.servedBy, context) &&
+        isStaticNodeSet(c.selector.clients, context) &&
+        isStaticNodeSet(c.servedBy, context) &&
         conditionHolds(c, context)
       )
     }
     case 'measure': {
-      if (truth !== (c.compare === '>=') || !isMonotonic(c.measure) || !isFixedNodeSet(c.measure.of, context))
+      if (truth !== (c.compare === '>=') || !isMonotonic(c.measure) || !isStaticNodeSet(c.measure.of, context))
         return false
       const value = context.measure(c.measure)
       return value !== null && (truth ? value >= c.number : value > c.number)

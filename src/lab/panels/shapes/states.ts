@@ -18,7 +18,7 @@ export interface StateArrow {
   readonly isLatest: boolean
 }
 
-/** A state machine, with its current state and the transition that led there. */
+/** The diagram of a state machine, with its current state and the transition that led there. */
 export interface StatesShape {
   readonly kind: 'states'
   readonly states: readonly StateBox[]

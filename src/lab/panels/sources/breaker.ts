@@ -4,7 +4,7 @@ import { wallClockUs } from '../../../sim/clock.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
-import { displayNamesOf } from '../../story/narrate-run.ts'
+import { displayNameOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Shape } from '../picture.ts'
 import { requireServiceNode } from '../require-service-node.ts'
@@ -64,7 +64,7 @@ export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
       const [details, clock] = [breakerOf(run), run.world.nodes[node]?.clock]
       const text = run.status(node) === 'down' ? `${node} is not running.` : 'There is none, so it blocks no calls.'
       return {
-        title: `breaker for ${displayNamesOf(run.lab)(target)}`,
+        title: `breaker for ${displayNameOf(run.lab, target)}`,
         aside: details && clock && statusOf(details, wallClockUs(clock, run.nowUs)),
         shapes: [details ? diagramOf(details, change) : { kind: 'text', lines: [[{ text }]] }],
       }

@@ -6,7 +6,7 @@ import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { requireNode } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
-import { displayNamesOf } from '../../story/narrate-run.ts'
+import { displayNameOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
@@ -204,7 +204,7 @@ export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'ch
         for (let block = byId.get(id); block; block = byId.get(block.parent)) found.push(block)
         return found.reverse()
       }
-      const name = (id: string): string => lookup(names, id) ?? displayNamesOf(run.lab)(id as NodeId)
+      const name = (id: string): string => lookup(names, id) ?? displayNameOf(run.lab, id as NodeId)
       const blockchain = {
         peers,
         deliveries,

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
-import { parseAt } from '../../definition/lab-error.ts'
+import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
@@ -101,7 +101,7 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
   const conditions = new Map(
     parseFixedNodeSet(nodes, lab.names, [...path, 'nodes']).map(node => [
       node,
-      parseAt([...path, 'knows'], () => parseCondition(knows.replaceAll('*', node), lab.names)),
+      withLabErrorPath([...path, 'knows'], () => parseCondition(knows.replaceAll('*', node), lab.names)),
     ]),
   )
   const displayName = (node: NodeId): string => lookup(lab.displayNames, node) ?? node

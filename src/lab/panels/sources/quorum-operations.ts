@@ -98,7 +98,7 @@ const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): Quoru
   }
 }
 
-const updateOperation = (operation: QuorumOperation, event: TraceEvent, run: RunView): QuorumOperation => {
+const operationAfterEvent = (operation: QuorumOperation, event: TraceEvent, run: RunView): QuorumOperation => {
   const { cause, effects } = event
   const { request, coordinator, hasRepliedToClient } = operation
   if (cause.type === 'timer' && cause.node === coordinator && !hasRepliedToClient)
@@ -140,6 +140,6 @@ export const quorumOperationsAfterEvent = (
     )
     return [...kept, afterCoordinatorEvent(operation, event, run)].slice(-MAX_OPERATIONS)
   }
-  const after = operations.map(operation => updateOperation(operation, event, run))
+  const after = operations.map(operation => operationAfterEvent(operation, event, run))
   return after.some((operation, index) => operation !== operations[index]) ? after : before
 }

@@ -17,7 +17,9 @@ export const REQUEST_FINDING_LABELS = {
 
 type RequestFindingName = keyof typeof REQUEST_FINDING_LABELS
 
-/** A finding, reduced to the one or two client operations that the requests panel marks for it. */
+/**
+ * A finding or a violation of causal consistency, reduced to the one or two requests that the `requests` panel marks.
+ */
 export interface RequestFinding {
   readonly name: RequestFindingName
   /** The operation beside which the finding's label is drawn, such as the stale read. */

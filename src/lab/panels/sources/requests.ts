@@ -9,7 +9,7 @@ import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import { objectModelOfLab } from '../../run/history-check.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { outcomeNameOf } from '../../story/default-sentences.ts'
-import { displayNamesOf } from '../../story/narrate-run.ts'
+import { displayNameOf } from '../../story/narrate-run.ts'
 import { placeholdersIn } from '../../story/sentence.ts'
 import { toPlaceholderValues } from '../../story/story.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
@@ -72,7 +72,7 @@ const rowsOf = (
   barOf: (op: Operation) => SpanBar,
 ): readonly SpanRow[] =>
   clients.map(client => ({
-    label: { text: displayNamesOf(run.lab)(client), tint: colourOf(client) },
+    label: { text: displayNameOf(run.lab, client), tint: colourOf(client) },
     bars: ops.filter(op => op.client === client).map(barOf),
   }))
 
@@ -134,7 +134,7 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
         ? {
             earlierBar: bars.get(witness)!,
             laterBar: bars.get(culprit)!,
-            text: `${displayNamesOf(run.lab)(witness.client)} is done`,
+            text: `${displayNameOf(run.lab, witness.client)} is done`,
           }
         : undefined,
     earlier: all.length - ops.length,
@@ -162,7 +162,7 @@ const cycleOf = (counterexample: History, context: RequestsContext): Shape | und
   if (first === undefined || second === undefined) return undefined
   const labelWithClient = (op: Operation): Label => {
     const { text, tint } = labelOf(op, context)
-    return { text: `${displayNamesOf(context.run.lab)(op.client)} ${text}`, tint }
+    return { text: `${displayNameOf(context.run.lab, op.client)} ${text}`, tint }
   }
   const [a, b, c, d] = [
     labelWithClient(first.write),

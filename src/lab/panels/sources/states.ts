@@ -1,5 +1,5 @@
 import { formatSuggestion } from '../../../kernel/suggestion.ts'
-import { LabError, parseAt } from '../../definition/lab-error.ts'
+import { LabError, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
@@ -9,8 +9,8 @@ import { compileLiveLabel } from '../live-label.ts'
 import { latestStateChange, markLatestArrow, type StateChange } from '../state-change.ts'
 
 /**
- * Creates the data source of a panel that shows a state machine from the lab file. The current state is the last one in
- * the file whose condition holds. If no condition holds, the current state is the first one that has no condition.
+ * For a panel of `kind: states`, the diagram of a state machine from the lab file. The current state is the last one in
+ * the file whose condition holds. If no condition holds, it is the first one that has no condition.
  */
 export const createStatesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'states'>, StateChange> = (
   { title, rows, transitions },
@@ -30,7 +30,10 @@ export const createStatesDataSource: PanelDataSourceFactory<PanelDefinitionOf<'s
         name,
         row,
         column,
-        when: when === undefined ? undefined : parseAt([...statePath, 'when'], () => parseCondition(when, lab.names)),
+        when:
+          when === undefined
+            ? undefined
+            : withLabErrorPath([...statePath, 'when'], () => parseCondition(when, lab.names)),
         notes: notes.map((note, index) => compileLiveLabel(note, lab, [...statePath, 'notes', index])),
       }
     }),

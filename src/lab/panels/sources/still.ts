@@ -2,8 +2,8 @@ import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
 
 /**
- * Creates the data source of a panel of fixed text. Words are coloured by `PanelPageContext.colourOf`, so that a node's
- * name looks as it does in other panels.
+ * For a panel of `kind: still`: a still picture, drawn as text in the lab file. Words are coloured by
+ * `PanelPageContext.colourOf`, so that a node's name looks as it does in other panels.
  */
 export const createStillDataSource: PanelDataSourceFactory<PanelDefinitionOf<'still'>> = ({ title, lines, alt }) => ({
   picture: (_, { colourOf }) => ({

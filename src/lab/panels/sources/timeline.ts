@@ -2,7 +2,7 @@ import type { NodeId } from '../../../kernel/ids.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import type { TraceEffect, TraceEvent } from '../../../kernel/trace.ts'
 import type { Lab } from '../../definition/lab.ts'
-import { type DefinitionPath, parseAt } from '../../definition/lab-error.ts'
+import { type DefinitionPath, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import type { Condition } from '../../language/condition.ts'
@@ -99,7 +99,9 @@ const createMarkRecorder = (
 ): Recorder => {
   const labelOf = compileLiveLabel(text, lab, [...path, 'text'], node)
   const condition =
-    when === undefined ? null : parseAt([...path, 'when'], () => parseCondition(fillWildcard(when, node), lab.names))
+    when === undefined
+      ? null
+      : withLabErrorPath([...path, 'when'], () => parseCondition(fillWildcard(when, node), lab.names))
   // A condition on the run's state, such as a node being down, sets a mark only when it turns true. A condition on
   // messages is about a single event, so it sets a mark every time that it holds.
   const isEdgeTriggered = condition !== null && !isAboutMessages(condition)
@@ -175,9 +177,11 @@ const axisOf = (definition: Definition, histories: SeriesHistories, startUs: num
 }
 
 /**
- * Creates the data source of a timeline panel. Each row has a text that is computed from the run, and every change of
- * that text starts a new bar. A row's `marks` are symbols for single events. The panel's `rules` are vertical lines,
- * each drawn at a fixed time or at the moment when its condition first holds.
+ * For a panel of `kind: timeline`, which is unrelated to the sequence diagram that the footer calls "timeline".
+ *
+ * Each row has a text that is computed from the run, and every change of that text starts a new bar. A row's `marks`
+ * are symbols for single events. The panel's `rules` are vertical lines, each drawn at a fixed time or at the moment
+ * when its condition first holds.
  */
 export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesHistories> = (
   definition,

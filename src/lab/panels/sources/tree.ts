@@ -1,4 +1,4 @@
-import { LabError, parseAt } from '../../definition/lab-error.ts'
+import { LabError, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
@@ -31,7 +31,8 @@ export const createTreeDataSource: PanelDataSourceFactory<PanelDefinitionOf<'tre
       label: compileLiveLabel(label, lab, [...nodePath, 'label']),
       edge: edge === undefined ? undefined : compileLiveLabel(edge, lab, [...nodePath, 'edge']),
       notes: notes.map((note, row) => compileLiveLabel(note, lab, [...nodePath, 'notes', row])),
-      when: when === undefined ? undefined : parseAt([...nodePath, 'when'], () => parseCondition(when, lab.names)),
+      when:
+        when === undefined ? undefined : withLabErrorPath([...nodePath, 'when'], () => parseCondition(when, lab.names)),
     }
   })
   return {

@@ -7,7 +7,7 @@ import type { RunView } from '../../run/run-view.ts'
  * An entry that is, or used to be, in a node's cache or name registry. The TTL panel remembers entries that are gone,
  * so that it can show what became of them.
  */
-export interface TrackedTtlEntry extends ExpiringEntry {
+export interface RememberedTtlEntry extends ExpiringEntry {
   /**
    * Whether the node still has the entry. It is `removed` if the node dropped it while running, and `lost` if it did
    * not survive a crash.
@@ -18,7 +18,7 @@ export interface TrackedTtlEntry extends ExpiringEntry {
 }
 
 /** The current and former entries of each node's cache or name registry, sorted by name. */
-export type TtlEntriesByNode = ReadonlyMap<NodeId, readonly TrackedTtlEntry[]>
+export type TtlEntriesByNode = ReadonlyMap<NodeId, readonly RememberedTtlEntry[]>
 
 /** For each node, how many entries the panel remembers after the node has dropped them or lost them in a crash. */
 const MAX_FORMER_ENTRIES = 20
@@ -28,12 +28,12 @@ const MAX_FORMER_ENTRIES = 20
  * the node's current entries, and those in `before` that it has since removed, or lost in a crash.
  */
 export const ttlEntriesAfterEvent = (
-  before: readonly TrackedTtlEntry[],
+  before: readonly RememberedTtlEntry[],
   node: NodeId,
   { cause, atUs }: TraceEvent,
   run: RunView,
-): readonly TrackedTtlEntry[] => {
-  const present = (run.details(node).ttlEntries ?? []).map((entry): TrackedTtlEntry => {
+): readonly RememberedTtlEntry[] => {
+  const present = (run.details(node).ttlEntries ?? []).map((entry): RememberedTtlEntry => {
     const last = before.find(({ name }) => name === entry.name)
     const isRefreshed = cause.type === 'deliver' && last?.untilUs !== entry.untilUs
     return { ...entry, status: 'present', refresh: isRefreshed ? { from: cause.message.from, atUs } : last?.refresh }
@@ -44,6 +44,6 @@ export const ttlEntriesAfterEvent = (
     // After a restart, the panel shows which entries were lost in the crash, and forgets those that were removed
     // earlier.
     .filter(entry => cause.type !== 'start' || entry.status !== 'removed')
-    .map((entry): TrackedTtlEntry => (entry.status === 'present' ? { ...entry, status } : entry))
+    .map((entry): RememberedTtlEntry => (entry.status === 'present' ? { ...entry, status } : entry))
   return [...present, ...former.slice(-MAX_FORMER_ENTRIES)].sort((a, b) => (a.name < b.name ? -1 : 1))
 }

@@ -13,7 +13,7 @@ import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge } from '../shapes/gauges.ts'
-import { type TrackedTtlEntry, type TtlEntriesByNode, ttlEntriesAfterEvent } from './ttl-entries.ts'
+import { type RememberedTtlEntry, type TtlEntriesByNode, ttlEntriesAfterEvent } from './ttl-entries.ts'
 
 type Definition = PanelDefinitionOf<'ttl'>
 
@@ -27,12 +27,12 @@ interface Row {
 const displayName = ({ lab }: RunView, name: string): string => lookup(lab.displayNames, name) ?? name
 
 /** A TTL of 3 s or more counts down in whole seconds, so that the digits do not flicker. */
-const isShownInWholeSeconds = ({ ttlUs }: TrackedTtlEntry): boolean => ttlUs >= 3e6
+const isShownInWholeSeconds = ({ ttlUs }: RememberedTtlEntry): boolean => ttlUs >= 3e6
 
-const formatDuration = (us: number, entry: TrackedTtlEntry, round: (seconds: number) => number): string =>
+const formatDuration = (us: number, entry: RememberedTtlEntry, round: (seconds: number) => number): string =>
   isShownInWholeSeconds(entry) ? `${round(us / 1e6)} s` : formatQuantity(us / 1000, 'ms')
 
-const describeLastRefresh = (entry: TrackedTtlEntry | undefined, run: RunView): string => {
+const describeLastRefresh = (entry: RememberedTtlEntry | undefined, run: RunView): string => {
   if (entry?.refresh === undefined) return ''
   const { from, atUs } = entry.refresh
   const age = formatDuration(run.nowUs - atUs, entry, Math.floor)
@@ -43,7 +43,7 @@ const describeLastRefresh = (entry: TrackedTtlEntry | undefined, run: RunView): 
 
 const gaugeReading = (
   node: NodeId,
-  entry: TrackedTtlEntry | undefined,
+  entry: RememberedTtlEntry | undefined,
   run: RunView,
 ): Pick<Gauge, 'parts' | 'value' | 'note'> => {
   const empty = (value: Label, text = ''): ReturnType<typeof gaugeReading> => ({ parts: [], value, note: { text } })

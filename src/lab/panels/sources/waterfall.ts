@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isOpen, type Operation } from '../../../kernel/operation.ts'
-import { parseAt } from '../../definition/lab-error.ts'
+import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
 import { matchesOperation, scanOperationSelector } from '../../language/operation-selector.ts'
 import { Scanner } from '../../language/scanner.ts'
 import type { RunView } from '../../run/run-view.ts'
-import { displayNamesOf } from '../../story/narrate-run.ts'
+import { displayNameOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
@@ -123,7 +123,7 @@ const callRows = (
       ? 'handshake'
       : isSeries
         ? (request.callNames[calls.indexOf(call)] ?? `call ${calls.indexOf(call) + 1}`)
-        : `→ ${displayNamesOf(run.lab)(to).replace(/^the /, '')}`
+        : `→ ${displayNameOf(run.lab, to).replace(/^the /, '')}`
     return [
       { label: { text: indent + text, tint: pageContext.colourOf(to) }, bars: barsOf(call, request) },
       ...callRows(request, run, pageContext, call, `${indent} `),
@@ -150,7 +150,7 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
   const text = `${verb} ${formatDuration(endUs - invokedUs)}${isStale ? ', stale answer' : ''}`
   const rows: SpanRow[] = [
     {
-      label: { text: request.name ?? displayNamesOf(run.lab)(client), tint: pageContext.colourOf(client) ?? 'strong' },
+      label: { text: request.name ?? displayNameOf(run.lab, client), tint: pageContext.colourOf(client) ?? 'strong' },
       bars: [{ ...requestBar, text, tint: hasFailed || isStale ? 'bad' : 'strong' }],
     },
     ...collapseDurations(callRows(request, run, pageContext)),
@@ -233,7 +233,7 @@ const legendOf = (
 const clientsPartOf = (selector: string): string => selector.replace(/(?<!\.)\.[a-z]+(#.*)?$|#.*/, '')
 
 const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
-  label: { text: displayNamesOf(run.lab)(client), tint: 'strong' },
+  label: { text: displayNameOf(run.lab, client), tint: 'strong' },
   bars: [],
   marks: [{ atUs: 0, sign: 'event', text: 'has not asked yet', tint: 'dim' }],
 })
@@ -251,7 +251,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
   const { requestNames = [], callNames = [], processing = 'processing' } = definition
   const clients = parseFixedNodeSet(clientsPartOf(of), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
-  const selector = parseAt([...path, 'of'], () => scanOperationSelector(new Scanner(of)))
+  const selector = withLabErrorPath([...path, 'of'], () => scanOperationSelector(new Scanner(of)))
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))
   return {
     observe: (before, event, run) => {

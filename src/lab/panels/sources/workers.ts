@@ -2,7 +2,7 @@ import type { WorkerPoolDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
-import { displayNamesOf } from '../../story/narrate-run.ts'
+import { displayNameOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireServiceNode } from '../require-service-node.ts'
@@ -10,10 +10,10 @@ import type { PoolShape, PoolWorker } from '../shapes/pool.ts'
 
 const poolShape = (pool: WorkerPoolDetails, node: NodeId, run: RunView, { colourOf }: PanelPageContext): PoolShape => {
   const { workers, bulkhead, timeoutUs, targets, queue } = pool
-  const callers = [...new Set([...run.clients, ...workers.flatMap(task => task?.caller ?? []), ...queue])]
+  const callers = [...new Set([...run.clients, ...workers.flatMap(job => job?.caller ?? []), ...queue])]
   const waitingFor = (target: NodeId | undefined): number =>
-    target ? workers.filter(task => task?.wait?.target === target).length : 0
-  const rows = workers.map(task => ({ task, groupSize: waitingFor(task?.wait?.target) }))
+    target ? workers.filter(job => job?.wait?.target === target).length : 0
+  const rows = workers.map(job => ({ job, groupSize: waitingFor(job?.wait?.target) }))
   const hasBulkhead = bulkhead > 0 && bulkhead < workers.length
   // The bulkhead limits how many workers may wait for one service, and is drawn as a line across the list of workers.
   // List the largest waiting group first, so that it visibly grows towards that line.
@@ -22,14 +22,14 @@ const poolShape = (pool: WorkerPoolDetails, node: NodeId, run: RunView, { colour
   return {
     kind: 'pool',
     callers: callers.map(text => ({ text, tint: colourOf(text) })),
-    workers: rows.map(({ task }): PoolWorker => {
-      const wait = task?.wait
+    workers: rows.map(({ job }): PoolWorker => {
+      const wait = job?.wait
       const dueUs = wait && run.world.nodes[node]?.timers.find(({ name }) => name === wait.timer)?.firesUs
-      const text = wait ? `waits for ${wait.target}` : task ? 'busy' : 'free'
+      const text = wait ? `waits for ${wait.target}` : job ? 'busy' : 'free'
       return {
-        callerIndex: task ? callers.indexOf(task.caller) : undefined,
+        callerIndex: job ? callers.indexOf(job.caller) : undefined,
         elapsedTimeoutFraction: wait ? Math.max(0, 1 - Math.max(0, (dueUs ?? 0) - run.nowUs) / wait.timeoutUs) : 0,
-        status: { text: text.padEnd(width), tint: task ? 'plain' : 'ok' },
+        status: { text: text.padEnd(width), tint: job ? 'plain' : 'ok' },
       }
     }),
     timeoutLabel: `timeout ${timeoutUs / 1e6} s`,
@@ -54,7 +54,7 @@ export const createWorkersDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
   return {
     picture: (run, pageContext) => {
       const { workerPool } = run.details(node)
-      const title = `inside ${displayNamesOf(run.lab)(node)}`
+      const title = `inside ${displayNameOf(run.lab, node)}`
       if (!workerPool) return { title, shapes: [{ kind: 'text', lines: [[{ text: `${node} is not running.` }]] }] }
       return {
         title,

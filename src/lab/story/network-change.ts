@@ -6,7 +6,7 @@ import { MAX_STORY_ENTRIES, type Story } from './story.ts'
  * Appends an entry to `story.network` if the event acts on links or changes a node's status; otherwise returns the same
  * story. `isCut` gives a link's state after the event.
  */
-export const recordNetworkChange = (
+export const withNetworkChange = (
   story: Story,
   { atUs, cause, effects }: TraceEvent,
   isCut: (from: NodeId, to: NodeId) => boolean,

@@ -1,7 +1,7 @@
 import type { FindingName } from '../../check/finding.ts'
 
 /** For each kind of finding, whether it is impossible in a correct, strongly consistent (linearizable) database. */
-export const VIOLATES_CONSISTENCY: { readonly [name in FindingName]: boolean } = {
+export const VIOLATES_LINEARIZABILITY_BY_FINDING: { readonly [name in FindingName]: boolean } = {
   'stale-read': true,
   'new-then-old': true,
   'acked-write-lost': true,
