@@ -39,13 +39,13 @@ export const explainAbortedRead = (reader: Operation, history: History): string 
   const possiblyWritten = new Set(
     writes.filter(({ op }) => !hasFailed(op)).map(({ key, value }) => JSON.stringify([key, value])),
   )
-  const source = writes.findLast(
+  const failedWrite = writes.findLast(
     ({ op, key, value }) =>
       !possiblyWritten.has(JSON.stringify([key, value])) &&
       seen.some(read => read.key === key && reflectsWrite(read.value, value, op)),
   )
-  if (source === undefined) return undefined
-  const { client, kind, id } = source.op
+  if (failedWrite === undefined) return undefined
+  const { client, kind, id } = failedWrite.op
   const verb = kind === 'add' || kind === 'append' ? kind : 'write'
-  return `${toDisplayName(client)} had asked to ${verb} ${formatValue(source.value)}, but that operation (${sanitizeAndElide(id)}) failed, so it must have no effect.`
+  return `${toDisplayName(client)} had asked to ${verb} ${formatValue(failedWrite.value)}, but that operation (${sanitizeAndElide(id)}) failed, so it must have no effect.`
 }

@@ -6,12 +6,12 @@ import {
   type BadPattern,
   type BadPatternSearch,
   type Causality,
-  causalityOf,
   findCausalMemoryViolation,
   findCausalViolation,
   findConvergenceViolation,
 } from './causality/patterns.ts'
 import { resolveReadsFrom } from './causality/reads-from.ts'
+import { transitiveClosureOf } from './causality/transitive-closure.ts'
 import { formatValue, sanitizeAndElide, toDisplayName } from './format.ts'
 import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import { type ObjectModel, objectModels } from './model.ts'
@@ -20,9 +20,10 @@ import type { ConsistencyModel, Verdict, ViolationEvidence } from './verdict.ts'
 /** Causal consistency (CC), and two incomparable stronger variants: causal convergence (CCv) and causal memory (CM). */
 export type CausalVariant = 'CC' | 'CCv' | 'CM'
 
-export interface CausalOptions {
+export interface CausalConsistencyOptions {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
+  /** Defaults to `CC`. */
   readonly variant?: CausalVariant
 }
 
@@ -74,7 +75,11 @@ export const deriveCausality = (
     const why = `reads can only be matched to writes if every written value is unique, but ${sanitizeAndElide(value)} was written to ${where} more than once`
     return { why, thinAirRead: sources.thinAirRead }
   }
-  return causalityOf(accesses, sources)
+  const preds = accesses.map(({ programPredecessors }, at) => {
+    const source = sources[at]
+    return typeof source === 'number' ? [...programPredecessors, source] : programPredecessors
+  })
+  return { accesses, sources, preds, causalOrder: transitiveClosureOf(preds) }
 }
 
 const describeAccess = ({ type, key, value, op }: Access): string =>
@@ -137,7 +142,7 @@ function* findBadPattern(variant: CausalVariant, causality: Causality): BadPatte
 export function* checkCausalInterruptibly(
   history: History,
   model: ObjectModel,
-  options: CausalOptions = {},
+  options: CausalConsistencyOptions = {},
 ): InterruptibleWork<Verdict> {
   const consistency: ConsistencyModel = 'causal'
   const causality = deriveCausality(history, model, options.initial)
@@ -162,5 +167,6 @@ export function* checkCausalInterruptibly(
   return { answer: 'violated', consistency, steps, evidence: evidenceInHistory(history, pattern) }
 }
 
-export const checkCausal = (history: History, model: ObjectModel, options?: CausalOptions): Verdict =>
+/** Runs `checkCausalInterruptibly` to its end. */
+export const checkCausal = (history: History, model: ObjectModel, options?: CausalConsistencyOptions): Verdict =>
   runToCompletion(checkCausalInterruptibly(history, model, options))

@@ -5,7 +5,7 @@ import { formatValue } from './format.ts'
 import { BadHistory } from './history/bad-history.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './history/parsed-history.ts'
 import { readHistory } from './history/read-history.ts'
-import { countIgnored } from './ignored-counts.ts'
+import { countIgnoredEntries } from './ignored-counts.ts'
 import { type InterruptibleWork, runToCompletion } from './interruptible-work.ts'
 import { checkLinearizableInterruptibly } from './linearizable.ts'
 import { mutexOperationOf, type ObjectModel, type ObjectModelName, objectModels } from './model.ts'
@@ -41,7 +41,7 @@ const formatKinds = ({ name, kinds }: ObjectModel): string => (name === 'mutex' 
 
 /**
  * The model that was requested, or else the one that the file names, or else the one that fits its operations.
- * @throws BadHistory if the model does not fit the history.
+ * @throws HistoryFileError if the model does not fit the history.
  */
 const chooseModel = (parsed: ParsedHistory, requested: ObjectModelName | undefined, file: string): ObjectModel => {
   const name = requested ?? parsed.model
@@ -99,10 +99,10 @@ const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckReq
 
 /**
  * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
- * `checkDirectly`). A shorter history gets only the search, which is quick at that size and finds the earliest
+ * `checkInOnePass`). A shorter history gets only the search, which is quick at that size and finds the earliest
  * violation.
  */
-const MIN_OPS_FOR_DIRECT_CHECK = 100
+const MIN_OPS_FOR_ONE_PASS_CHECK = 100
 
 interface Subcheck {
   readonly consistency: ConsistencyModel
@@ -121,7 +121,7 @@ const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRe
     ...budget,
     ...yieldEvery,
     timeFormat: HISTORY_TIME_FORMATS[timeUnit],
-    minOpsForDirectCheck: MIN_OPS_FOR_DIRECT_CHECK,
+    minOpsForOnePassCheck: MIN_OPS_FOR_ONE_PASS_CHECK,
   }
   switch (request.consistency ?? 'linearizable') {
     case 'linearizable':
@@ -152,7 +152,11 @@ const createReport = (
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? allVerdicts.slice(0, 1) : allVerdicts
   const has = (answer: Verdict['answer']) => verdicts.some(verdict => verdict.answer === answer)
-  const leftOut = countIgnored(parsed.history, question === 'linearizable' || question === 'sequential', parsed.skipped)
+  const leftOut = countIgnoredEntries(
+    parsed.history,
+    question === 'linearizable' || question === 'sequential',
+    parsed.ignored,
+  )
   return {
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
     file: request.file,
@@ -169,7 +173,7 @@ const createReport = (
   }
 }
 
-/** Parses a history file in one go, then checks it. @throws BadHistory if the file is not a valid history. */
+/** Parses a history file in one go, then checks it. @throws HistoryFileError if the file is not a valid history. */
 export function* checkHistoryInterruptibly(request: CheckRequest): InterruptibleWork<CheckReport> {
   const parsed = readHistory(request.text, request.file, request)
   const model = chooseModel(parsed, request.model, request.file)
@@ -192,4 +196,5 @@ export function* checkHistoryInterruptibly(request: CheckRequest): Interruptible
   return createReport(parsed, model, request, verdicts)
 }
 
+/** Runs `checkHistoryFileInterruptibly` to its end. */
 export const checkHistory = (request: CheckRequest): CheckReport => runToCompletion(checkHistoryInterruptibly(request))

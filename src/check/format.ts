@@ -36,7 +36,7 @@ const MAX_TEXT_LENGTH = 60
  */
 export const replaceUnprintable = (text: string): string => text.replace(unprintable, '\u00b7')
 
-/** Applies `replaceUnprintable`, and cuts out the middle of a long text. */
+/** Applies `replaceUnprintable`, and cuts out the middle of a long text. `sanitizeAndTruncate` cuts off the end. */
 export const sanitizeAndElide = (text: string): string => {
   const safe = replaceUnprintable(text)
   return safe.length <= MAX_TEXT_LENGTH ? safe : `${safe.slice(0, MAX_TEXT_LENGTH - 12)}\u2026${safe.slice(-11)}`
@@ -78,9 +78,9 @@ export const describeOperation = (op: Operation): string => {
     case 'add':
       return `${isIndeterminate ? 'asked to add' : 'added'} ${formatValue(op.input)}`
     case 'cas': {
-      const step = mutexOperationOf(op)
-      if (step === 'acquire') return isIndeterminate ? 'asked for the lock' : 'acquired the lock'
-      if (step === 'release') return isIndeterminate ? 'asked to release the lock' : 'released the lock'
+      const mutexOperation = mutexOperationOf(op)
+      if (mutexOperation === 'acquire') return isIndeterminate ? 'asked for the lock' : 'acquired the lock'
+      if (mutexOperation === 'release') return isIndeterminate ? 'asked to release the lock' : 'released the lock'
       const { from, to } = casInput(op)
       if (isCasMismatch(op)) return `found something other than ${formatValue(from)} (a cas that failed)`
       return `${isIndeterminate ? 'asked to swap' : 'swapped'} ${formatValue(from)} for ${formatValue(to)}`

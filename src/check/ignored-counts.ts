@@ -4,10 +4,10 @@ import { isCasMismatch } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 
 /**
- * How many entries of a history file the parser ignored, for each reason. These counts cannot be recovered from the
- * parsed history. The field names appear in the JSON report.
+ * The parser's part of `IgnoredEntryCounts`: the entries that it dropped, or whose result it dropped. These counts
+ * cannot be recovered from the parsed history.
  */
-export interface IgnoredByParserCounts {
+export interface ParserIgnoredCounts {
   /**
    * The number of reads that returned nil in an EDN or JSON file, where Knossos takes nil to mean "result unknown". The
    * parser turns them into reads without a response.
@@ -21,8 +21,11 @@ export interface IgnoredByParserCounts {
   readonly withoutCall: number
 }
 
-/** How many entries of a history file the parser or the checker ignored, because they tell the check nothing. */
-export interface IgnoredCounts extends IgnoredByParserCounts {
+/**
+ * How many entries of a history file the parser or the checker ignored, because they tell the check nothing. The JSON
+ * report prints these fields under `leftOut`.
+ */
+export interface IgnoredEntryCounts extends ParserIgnoredCounts {
   /**
    * The number of failed operations. A cas whose comparison failed is evidence of the value for the linearizability and
    * sequential checks, so only the other checks ignore it and include it here.
@@ -32,33 +35,34 @@ export interface IgnoredCounts extends IgnoredByParserCounts {
   readonly unansweredReads: number
 }
 
-const NOTHING_IGNORED: IgnoredByParserCounts = { nilReads: 0, nilSteps: 0, nemesis: 0, withoutCall: 0 }
+const NOTHING_IGNORED: ParserIgnoredCounts = { nilReads: 0, nilSteps: 0, nemesis: 0, withoutCall: 0 }
 
 const onlyReads = (op: Operation): boolean =>
   isRead(op) || (op.kind === 'txn' && transactionAccessesOf(op).every(({ f }) => f === 'r'))
 
 /** Counts the operations that a checker ignores, and merges the result with the counts from parsing the file. */
-export const countIgnored = (
+export const countIgnoredEntries = (
   history: History,
   checkerUsesCasMismatches: boolean,
-  ignoredByParser: IgnoredByParserCounts = NOTHING_IGNORED,
-): IgnoredCounts => ({
+  ignoredByParser: ParserIgnoredCounts = NOTHING_IGNORED,
+): IgnoredEntryCounts => ({
   failed: history.filter(op => (isCasMismatch(op) ? !checkerUsesCasMismatches : op.outcome === 'fail')).length,
   unansweredReads: history.filter(op => op.outcome === 'unknown' && onlyReads(op)).length - ignoredByParser.nilReads,
   ...ignoredByParser,
 })
 
-const reasons: readonly (readonly [reason: keyof IgnoredCounts, singular: string, plural: string, why: string])[] = [
-  ['failed', 'operation', 'operations', 'that failed and had no effect'],
-  ['unansweredReads', 'read', 'reads', 'without an answer'],
-  ['nilReads', 'read', 'reads', 'of nil, which in this format means "result unknown"'],
-  ['nilSteps', 'read', 'reads', 'of nil in transactions, which means "result unknown"'],
-  ['nemesis', 'entry', 'entries', 'from the nemesis'],
-  ['withoutCall', ':info entry', ':info entries', 'without a call'],
-]
+const reasons: readonly (readonly [reason: keyof IgnoredEntryCounts, singular: string, plural: string, why: string])[] =
+  [
+    ['failed', 'operation', 'operations', 'that failed and had no effect'],
+    ['unansweredReads', 'read', 'reads', 'without an answer'],
+    ['nilReads', 'read', 'reads', 'of nil, which in this format means "result unknown"'],
+    ['nilSteps', 'read', 'reads', 'of nil in transactions, which means "result unknown"'],
+    ['nemesis', 'entry', 'entries', 'from the nemesis'],
+    ['withoutCall', ':info entry', ':info entries', 'without a call'],
+  ]
 
 /** The report's lines about what the check ignored, such as `left out: 3 reads without an answer`. */
-export const formatIgnoredCounts = (counts: IgnoredCounts): readonly string[] =>
+export const formatIgnoredCounts = (counts: IgnoredEntryCounts): readonly string[] =>
   reasons
     .filter(([reason]) => counts[reason] > 0)
     .map(([reason, singular, plural, why]) => `left out: ${formatCount(counts[reason], singular, plural)} ${why}`)

@@ -262,7 +262,7 @@ export const updateIncrementalCheck = (
 
 /**
  * Whether the run is linearizable so far: the worst result of any key, where `violated` is worse than `unknown`. Unlike
- * `verdictWithCounterexample`, it does not search for a counterexample.
+ * `verdictOfIncrementalCheck`, it does not search for a counterexample.
  */
 export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Verdict['answer'] => {
   const answers = new Set([...checksByKey.values()].map(check => check.answer))
@@ -276,7 +276,7 @@ export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Ve
 const verdictCache = new WeakMap<ObjectCheck, Verdict>()
 
 /**
- * The verdict of the incremental linearizability check. The check keeps too little to explain a violation, so this
+ * The answer of `linearizabilitySoFar` as a full verdict. The check keeps too little to explain a violation, so this
  * function searches the run's full `history` for a counterexample. If that search gives up, the verdict is `unknown`,
  * because a `violated` verdict must carry a counterexample.
  */

@@ -3,7 +3,7 @@ import type { History, Operation } from '../kernel/operation.ts'
 import { sanitizeAndElide, type TimeFormat } from './format.ts'
 import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import { createViolationEvidence, findCounterexample } from './linearization/counterexample.ts'
-import { checkByReplay, type DirectCheckResult } from './linearization/replay.ts'
+import { checkInInvocationOrder, type OnePassCheckResult } from './linearization/invocation-order.ts'
 import { findSetConflict } from './linearization/set-order.ts'
 import { SubhistoryChecker } from './linearization/subhistory-checker.ts'
 import { type ObjectModel, objectModels } from './model.ts'
@@ -24,14 +24,14 @@ export interface LinearizableOptions {
   readonly evidence?: boolean
   /**
    * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
-   * `checkDirectly`), because the search takes quadratic time on them. Smaller objects are left to the search,
+   * `checkInOnePass`), because the search takes quadratic time on them. Smaller objects are left to the search,
    * which finds the earliest violation. By default, every object is searched.
    */
-  readonly minOpsForDirectCheck?: number
+  readonly minOpsForOnePassCheck?: number
 }
 
 /** The default limit on search steps: many times what the hardest published histories need to be checked. */
-export const defaultBudgetFor = (history: History): number => 600_000 + 4 * history.length
+export const defaultLinearizabilityBudget = (history: History): number => 600_000 + 4 * history.length
 /**
  * How many search steps each object gets in its first turn. The objects take turns, and each object's turn is twice as
  * long as its last.
@@ -62,18 +62,18 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
  * and for registers that transactions tie together. The state of such an object grows with the history, and the search
  * copies the state at every step, so it would take quadratic time.
  */
-const checkDirectly = (
+const checkInOnePass = (
   subhistory: Subhistory,
-  { minOpsForDirectCheck, initial }: LinearizableOptions,
-): DirectCheckResult => {
+  { minOpsForOnePassCheck, initial }: LinearizableOptions,
+): OnePassCheckResult => {
   const { operations, model } = subhistory
-  if (minOpsForDirectCheck === undefined || operations.length < minOpsForDirectCheck) return { answer: 'unknown' }
+  if (minOpsForOnePassCheck === undefined || operations.length < minOpsForOnePassCheck) return { answer: 'unknown' }
   if (model.name === 'set') {
     const [culprit, ...conflictsWith] = findSetConflict(subhistory)
     return culprit === undefined ? { answer: 'holds' } : { answer: 'violated', culprit, conflictsWith }
   }
   return operations.some(op => op.kind === 'txn')
-    ? checkByReplay(operations, objectModels.register.init(initial))
+    ? checkInInvocationOrder(operations, objectModels.register.init(initial))
     : { answer: 'unknown' }
 }
 
@@ -111,7 +111,7 @@ export function* checkLinearizableInterruptibly(
   options: LinearizableOptions = {},
 ): InterruptibleWork<Verdict> {
   const consistency = 'linearizable'
-  const budget = options.budget ?? defaultBudgetFor(history)
+  const budget = options.budget ?? defaultLinearizabilityBudget(history)
   const maxBytes = options.maxBytes ?? MAX_SEARCH_BYTES
   const subhistories = [...splitByObject(history, model, options.initial)].sort(
     (a, b) => a.operations.length - b.operations.length,
@@ -133,7 +133,7 @@ export function* checkLinearizableInterruptibly(
     },
   })
   for (const subhistory of subhistories) {
-    const result = checkDirectly(subhistory, options)
+    const result = checkInOnePass(subhistory, options)
     if (result.answer === 'unknown') continue
     steps += subhistory.operations.length
     if (result.answer === 'violated') {
@@ -173,5 +173,6 @@ export function* checkLinearizableInterruptibly(
   return undecidable.size > 0 ? unknown(TOO_CONCURRENT_REASON) : { answer: 'holds', consistency, steps }
 }
 
+/** Runs `checkLinearizableInterruptibly` to its end. */
 export const checkLinearizable = (history: History, model: ObjectModel, options?: LinearizableOptions): Verdict =>
   runToCompletion(checkLinearizableInterruptibly(history, model, options))

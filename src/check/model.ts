@@ -81,7 +81,10 @@ export const isCasMismatch = (op: Operation): boolean =>
   ((op.outcome === 'ok' && !didSwap(op.output)) || (op.outcome === 'fail' && op.reason === undefined))
 
 /** Acquiring and releasing a mutex, as the input of a `cas`. */
-export const mutexInputs = { acquire: { from: 'free', to: 'held' }, release: { from: 'held', to: 'free' } } as const
+export const MUTEX_CAS_INPUTS = {
+  acquire: { from: 'free', to: 'held' },
+  release: { from: 'held', to: 'free' },
+} as const
 
 /** The value that a `cas` expects (`from`) and the one that it writes (`to`); null where one is missing. */
 export const casInput = (op: Operation): { readonly from: Json; readonly to: Json } => {
@@ -101,7 +104,7 @@ export const withoutResponse = ({ reason: _, ...op }: Operation): Operation => (
 })
 
 /** Whether a cas acquires or releases a mutex; undefined for every other operation. */
-export const mutexOperationOf = (op: Operation): keyof typeof mutexInputs | undefined => {
+export const mutexOperationOf = (op: Operation): keyof typeof MUTEX_CAS_INPUTS | undefined => {
   if (op.kind !== 'cas') return undefined
   const { from, to } = casInput(op)
   if (from === 'free' && to === 'held') return 'acquire'

@@ -5,17 +5,14 @@ import type { History, Operation } from '../kernel/operation.ts'
  * started. Most groups hold a single operation, but a client may invoke an operation before an earlier one has
  * returned. If A overlaps B in time, and B overlaps C, then all three form one group.
  */
-export type ClientProgram = readonly (readonly Operation[])[]
+export type ClientOpsInProgramOrder = readonly (readonly Operation[])[]
 
 /** An operation without a response, and its place in its client's program order. */
 export interface IndeterminateOperation {
   readonly op: Operation
   /** The client's number, which is its index in `ProgramOrder.programs`. */
   readonly client: number
-  /**
-   * How many elements of the client's `ClientProgram` had finished when this operation was invoked. Each element is an
-   * overlap group: operations that the client had in progress together, usually just one.
-   */
+  /** How many of the client's overlap groups had finished when this operation was invoked. */
   readonly precedingOverlapGroups: number
 }
 
@@ -24,7 +21,7 @@ export interface IndeterminateOperation {
  * the others. Nothing is filtered out: each checker must drop the operations that constrain nothing.
  */
 export interface ProgramOrder {
-  readonly programs: readonly ClientProgram[]
+  readonly programs: readonly ClientOpsInProgramOrder[]
   readonly indeterminate: readonly IndeterminateOperation[]
 }
 

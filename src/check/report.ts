@@ -10,7 +10,7 @@ import {
   type TimeFormat,
 } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
-import { formatIgnoredCounts, type IgnoredCounts } from './ignored-counts.ts'
+import { formatIgnoredCounts, type IgnoredEntryCounts } from './ignored-counts.ts'
 import type { ObjectModelName } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type { LinearizabilityProgress, UndecidedObject, Verdict, ViolationEvidence } from './verdict.ts'
@@ -42,7 +42,7 @@ export interface CheckReport {
   readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
   /** How many of those operations the file records as ok. */
   readonly succeeded: number
-  readonly leftOut: IgnoredCounts
+  readonly leftOut: IgnoredEntryCounts
 }
 
 /** How to format the times of a history file. A file without timestamps uses its line or record numbers as times. */
@@ -125,6 +125,7 @@ const verdictLines = (verdict: Verdict, { times }: CheckReport): readonly string
   }
 }
 
+/** The report as `netsplit check` prints it by default. */
 export const formatReportText = (report: CheckReport): readonly string[] => {
   const { file, operations, keys, model, verdicts, variants } = report
   const count = `${formatCount(operations, 'operation')}${keys === 1 ? '' : `, ${keys} keys`}`

@@ -6,13 +6,13 @@ import { describeOperation, sanitizeAndElide, toDisplayName } from './format.ts'
 import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
 import {
   checkLinearizableInterruptibly,
-  defaultBudgetFor,
+  defaultLinearizabilityBudget,
   MAX_SEARCH_BYTES,
   outOfMemoryReason,
 } from './linearizable.ts'
 import type { ObjectModel, ObjectState, ObjectTransition } from './model.ts'
 import { type ProgramOrder, programOrderOf } from './program-order.ts'
-import { shrinkResponses, type ViolationTest } from './shrink.ts'
+import { shrinkByDroppingResponses, type ViolationTest } from './shrink.ts'
 import { multiRegisterModel } from './transaction.ts'
 import type { Verdict, ViolationEvidence } from './verdict.ts'
 
@@ -27,19 +27,21 @@ export interface SequentialConsistencyOptions {
    * Passed on to the linearizability check (see `LinearizableOptions`). That check runs first, because a linearizable
    * history is also sequentially consistent.
    */
-  readonly minOpsForDirectCheck?: number
+  readonly minOpsForOnePassCheck?: number
 }
 
 /**
  * A state of the search for a sequential order, which builds the order by appending (placing) one operation at a time.
  * It records which operations have been placed, and the resulting value of each key.
  *
- * A client may have several operations in progress at once, which form an overlap group (see `ClientProgram`). The
- * groups are placed one after the other. Within a group, two operations may go in either order unless one finished
- * before the other began.
+ * A client may have several operations in progress at once, which form an overlap group (see
+ * `ClientOpsInProgramOrder`). The groups are placed one after the other. Within a group, two operations may go in
+ * either order unless one finished before the other began.
  */
 interface SearchState {
-  /** For each client, the index in its `ClientProgram` of the first overlap group that is not fully placed. */
+  /**
+   * For each client, the index in its `ClientOpsInProgramOrder` of the first overlap group that is not fully placed.
+   */
   readonly overlapGroupIndexes: readonly number[]
   /**
    * For each client, a bit mask over its current group of overlapping operations (`overlapGroupIndexes[client]`). A bit
@@ -130,8 +132,8 @@ class SequentialOrderSearch {
 
   /**
    * Appends one operation to the order: the one at index `at` of the client's current overlap group (see
-   * `ClientProgram`). Returns undefined if the operation's response would be illegal there, or if an operation that
-   * precedes it in program order is not placed yet.
+   * `ClientOpsInProgramOrder`). Returns undefined if the operation's response would be illegal there, or if an
+   * operation that precedes it in program order is not placed yet.
    *
    * Program order matters even within a group. If A overlaps both B and C, the three form one group, although B may
    * have finished before C began.
@@ -246,14 +248,14 @@ const explainConflict = (conflict: History): string => {
     const where = hasSeveralKeys && op.kind !== 'txn' ? ` (${sanitizeAndElide(op.key)})` : ''
     clients.set(op.client, [...(clients.get(op.client) ?? []), `${describeOperation(op)}${where}`])
   }
-  const lanes = [...clients].map(
+  const clauses = [...clients].map(
     ([client, operations]) => `${toDisplayName(client)} ${operations.slice(0, 8).join(', then ')}`,
   )
-  return `${lanes.slice(0, 6).join('; ')}. ${NO_ORDER_SENTENCE}`
+  return `${clauses.slice(0, 6).join('; ')}. ${NO_ORDER_SENTENCE}`
 }
 
 function* findCounterexample(history: History, isViolation: ViolationTest): Generator<void, ViolationEvidence, void> {
-  const conflict = yield* shrinkResponses(history, history, isViolation)
+  const conflict = yield* shrinkByDroppingResponses(history, history, isViolation)
   const keys = [...new Set(conflict.map(op => op.key))].sort()
   const last = conflict.reduce<Operation | undefined>(
     (latest, op) => (latest && (latest.returnedUs ?? 0) > (op.returnedUs ?? 0) ? latest : op),
@@ -334,7 +336,7 @@ export function* checkSequentialInterruptibly(
   const consistency = 'sequential'
   let steps = 0
   const unknown = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
-  const quickOptions = { ...options, budget: Math.min(budget, defaultBudgetFor(history)), evidence: false }
+  const quickOptions = { ...options, budget: Math.min(budget, defaultLinearizabilityBudget(history)), evidence: false }
   const linearizable = yield* runSubtask(
     checkLinearizableInterruptibly(withTiesInProgramOrder(history), model, quickOptions),
     unknown,
@@ -384,6 +386,7 @@ export function* checkSequentialInterruptibly(
   )
 }
 
+/** Runs `checkSequentialInterruptibly` to its end. */
 export const checkSequential = (
   history: History,
   model: ObjectModel,

@@ -117,16 +117,16 @@ const MAX_ACCESSES = 3_000
 /**
  * Checks one session guarantee, with each client as a session. A read violates the guarantee if it returns a value that
  * is known to be older than a write that the read had to see. The order of writes comes from causality alone, and is
- * never guessed.
+ * never guessed. `initialValue` is what every object starts with (default: the model's).
  */
 export function* checkSessionGuaranteeInterruptibly(
   history: History,
   model: ObjectModel,
   guarantee: SessionGuarantee,
-  initial?: Json,
+  initialValue?: Json,
 ): InterruptibleWork<Verdict> {
   const consistency = guarantee
-  const causality = deriveCausality(history, model, initial)
+  const causality = deriveCausality(history, model, initialValue)
   if ('why' in causality) return { answer: 'unknown', consistency, steps: 0, why: causality.why }
   const steps = causality.accesses.length
   if (steps > MAX_ACCESSES) {
@@ -156,9 +156,10 @@ export function* checkSessionGuaranteeInterruptibly(
   return { answer: 'violated', consistency, steps, evidence }
 }
 
+/** Runs `checkSessionGuaranteeInterruptibly` to its end. */
 export const checkSessionGuarantee = (
   history: History,
   model: ObjectModel,
   guarantee: SessionGuarantee,
-  initial?: Json,
-): Verdict => runToCompletion(checkSessionGuaranteeInterruptibly(history, model, guarantee, initial))
+  initialValue?: Json,
+): Verdict => runToCompletion(checkSessionGuaranteeInterruptibly(history, model, guarantee, initialValue))

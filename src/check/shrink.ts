@@ -9,7 +9,7 @@ export type ViolationTest = (operations: History) => Generator<void, boolean, vo
  * in their order, and keeps each removal after which `history` is still a violation. Returns the candidates whose
  * responses remain.
  */
-export function* shrinkResponses(
+export function* shrinkByDroppingResponses(
   history: History,
   candidates: History,
   isViolation: ViolationTest,

@@ -40,6 +40,7 @@ export const transactionAccessesOf = (op: Operation): readonly TransactionAccess
   })
 }
 
+/** The keys that an operation reads or writes. A transaction may list a key more than once. */
 export const keysOfOperation = (op: Operation): readonly string[] =>
   op.kind === 'txn' ? transactionAccessesOf(op).map(access => access.key) : [op.key]
 

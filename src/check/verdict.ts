@@ -14,7 +14,7 @@ export const CONSISTENCY_MODEL_DESCRIPTIONS = {
 
 export type ConsistencyModel = keyof typeof CONSISTENCY_MODEL_DESCRIPTIONS
 
-/** The counterexample for a violation, with an explanation that a learner can follow. */
+/** A counterexample, with an explanation that a learner can follow. "Evidence" is the JSON report's word for it. */
 export interface ViolationEvidence {
   /** The operations to show: the conflicting operations, and possibly others around them for context. */
   readonly ops: readonly Operation[]

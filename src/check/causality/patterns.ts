@@ -32,15 +32,6 @@ export interface Causality {
   readonly causalOrder: TransitiveClosure
 }
 
-/** Builds the causal order from program order and from the write that each read saw. */
-export const causalityOf = (accesses: readonly Access[], sources: ReadsFrom): Causality => {
-  const preds = accesses.map(({ programPredecessors }, at) => {
-    const source = sources[at]
-    return typeof source === 'number' ? [...programPredecessors, source] : programPredecessors
-  })
-  return { accesses, sources, preds, causalOrder: transitiveClosureOf(preds) }
-}
-
 /** A search for reads and writes that violate causal consistency. It yields now and then to let the caller stop. */
 export type BadPatternSearch = Generator<void, BadPattern | undefined, void>
 

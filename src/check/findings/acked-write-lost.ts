@@ -8,8 +8,8 @@ export const ackedWriteLostDetector = createWriteOutcomeDetector({
     'A write was acknowledged, but after all faults had ended and the system had settled, no live replica held it or a value derived from it.',
   fateToReport: 'lost',
   writesToTrack: op => (op.outcome === 'ok' ? trackedWritesOf(op) : []),
-  describe: ({ write, key, client, clientOpEndedUs }, context) => {
-    const op = context.history.findLast(candidate => candidate.id === write)
-    return `${toDisplayName(client)} ${op === undefined ? 'wrote' : describeOperation(op)} (${sanitizeAndElide(key)}) and got an OK ${secondsFormat.at(clientOpEndedUs)}. A${secondsFormat.at(context.nowUs).slice(1)} no live replica holds it or a value derived from it.`
+  describe: ({ writeId, key, client, reportedOpEndedUs }, context) => {
+    const op = context.history.findLast(candidate => candidate.id === writeId)
+    return `${toDisplayName(client)} ${op === undefined ? 'wrote' : describeOperation(op)} (${sanitizeAndElide(key)}) and got an OK ${secondsFormat.at(reportedOpEndedUs)}. A${secondsFormat.at(context.nowUs).slice(1)} no live replica holds it or a value derived from it.`
   },
 })

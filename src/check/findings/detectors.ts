@@ -4,7 +4,7 @@ import { dirtyReadDetector } from './dirty-read.ts'
 import { disagreementDetector } from './disagreement.ts'
 import { convergedDetector, divergedDetector } from './diverged.ts'
 import { duplicateAppliedDetector } from './duplicate-applied.ts'
-import { type EventSkippingDetector, skippingSendAndTimerEvents } from './event-skipping.ts'
+import { type EventSkippingDetector, withEventSkipping } from './event-skipping.ts'
 import { falseSuspicionDetector } from './false-suspicion.ts'
 import { invariantBrokenDetector } from './invariant-broken.ts'
 import { lostUpdateDetector } from './lost-update.ts'
@@ -18,22 +18,22 @@ import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
 /** Detectors that are not wrapped here may define `needsAllEventsFromUs` themselves. */
 const detectorsByName: { readonly [name in FindingName]: EventSkippingDetector } = {
-  'stale-read': skippingSendAndTimerEvents(staleReadDetector),
-  'new-then-old': skippingSendAndTimerEvents(newThenOldDetector),
+  'stale-read': withEventSkipping(staleReadDetector),
+  'new-then-old': withEventSkipping(newThenOldDetector),
   'acked-write-lost': ackedWriteLostDetector,
   'unacked-but-kept': unackedButKeptDetector,
   'dirty-read': dirtyReadDetector,
-  'lost-update': skippingSendAndTimerEvents(lostUpdateDetector),
-  'invariant-broken': skippingSendAndTimerEvents(invariantBrokenDetector),
+  'lost-update': withEventSkipping(lostUpdateDetector),
+  'invariant-broken': withEventSkipping(invariantBrokenDetector),
   'split-brain': splitBrainDetector,
   'two-leaders': twoLeadersDetector,
   diverged: divergedDetector,
   converged: convergedDetector,
   'refused-at-live-node': refusedAtLiveNodeDetector,
-  'duplicate-applied': skippingSendAndTimerEvents(duplicateAppliedDetector),
-  'out-of-order': skippingSendAndTimerEvents(outOfOrderDetector),
-  'false-suspicion': skippingSendAndTimerEvents(falseSuspicionDetector),
-  disagreement: skippingSendAndTimerEvents(disagreementDetector),
+  'duplicate-applied': withEventSkipping(duplicateAppliedDetector),
+  'out-of-order': withEventSkipping(outOfOrderDetector),
+  'false-suspicion': withEventSkipping(falseSuspicionDetector),
+  disagreement: withEventSkipping(disagreementDetector),
 }
 
 /**

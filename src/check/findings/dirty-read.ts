@@ -1,8 +1,8 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import { describeOperation, formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
-import { valueWrittenBy } from './run-notes.ts'
 import { createWriteOutcomeDetector } from './write-outcomes.ts'
+import { valueWrittenBy } from './written-values.ts'
 
 /**
  * How many of the latest operations are searched for the write that a read saw. The limit bounds the work for each
@@ -21,30 +21,29 @@ export const dirtyReadDetector = createWriteOutcomeDetector({
     const value = canonicalJson(op.output)
     // Find the write that produced the value, even if it failed. `valueWrittenBy` ignores failed writes, so each
     // candidate is passed with the outcome `unknown`.
-    const sources = context.history
+    const writes = context.history
       .slice(-MAX_OPERATIONS_SEARCHED)
       .filter(candidate => candidate.key === op.key && valueWrittenBy({ ...candidate, outcome: 'unknown' }) === value)
-    const [source] = sources
-    if (source === undefined || sources.length > 1) return []
-    const { key, invokedUs } = source
+    const [write] = writes
+    if (write === undefined || writes.length > 1) return []
     return [
       {
-        key,
-        write: source.id,
-        clientOp: op.id,
+        key: write.key,
+        writeId: write.id,
+        reportedOpId: op.id,
         client: op.client,
-        invokedUs,
-        clientOpEndedUs: op.returnedUs ?? op.invokedUs,
+        writeInvokedUs: write.invokedUs,
+        reportedOpEndedUs: op.returnedUs ?? op.invokedUs,
       },
     ]
   },
-  describe: ({ write, clientOp, key, client, clientOpEndedUs }, context) => {
-    const read = context.history.findLast(candidate => candidate.id === clientOp)
-    const source = context.history.findLast(candidate => candidate.id === write)
+  describe: ({ writeId, reportedOpId, key, client, reportedOpEndedUs }, context) => {
+    const read = context.history.findLast(candidate => candidate.id === reportedOpId)
+    const write = context.history.findLast(candidate => candidate.id === writeId)
     const from =
-      source === undefined
+      write === undefined
         ? ''
-        : ` ${toDisplayName(source.client)} ${describeOperation(source)}, but no live replica still holds that or a value derived from it.`
-    return `${toDisplayName(client)} read ${sanitizeAndElide(key)}=${formatValue(read?.output)} ${secondsFormat.at(clientOpEndedUs)}.${from}`
+        : ` ${toDisplayName(write.client)} ${describeOperation(write)}, but no live replica still holds that or a value derived from it.`
+    return `${toDisplayName(client)} read ${sanitizeAndElide(key)}=${formatValue(read?.output)} ${secondsFormat.at(reportedOpEndedUs)}.${from}`
   },
 })

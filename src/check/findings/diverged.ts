@@ -139,9 +139,9 @@ const noPredecessors: WritePredecessors = new Map()
  *   is in flight, because a crashed node or a message may still carry another value.
  */
 const keysToCheck = (state: DivergenceState, event: TraceEvent, context: RunContext): Iterable<string> => {
-  const touched = keysAffectedByEvent(event, context)
-  if (state.differing.size === 0) return touched
-  const keys = new Set(touched)
+  const affected = keysAffectedByEvent(event, context)
+  if (state.differing.size === 0) return affected
+  const keys = new Set(affected)
   const quiet = context.serverMessagesInFlight === 0 && !context.faulty
   for (const [key, { kind }] of state.differing) if (kind === 'lagging' || quiet) keys.add(key)
   return keys

@@ -3,7 +3,7 @@ import { canonicalJson } from '../../kernel/json.ts'
 import type { Detector } from '../finding.ts'
 import { sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type AppliedWriteReport, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
+import { type AppliedWriteNote, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
 interface AppliedWrite {
   readonly key: string
@@ -24,7 +24,7 @@ interface Duplicates {
 // size of the state against missing a very late duplicate.
 const MAX_WRITES_PER_NODE = 96
 
-const appliedWriteOf = ({ key, op, index }: AppliedWriteReport): AppliedWrite => ({
+const appliedWriteOf = ({ key, op, index }: AppliedWriteNote): AppliedWrite => ({
   key,
   op,
   index: index === undefined ? null : canonicalJson(index),

@@ -24,7 +24,7 @@ export interface EventSkippingDetector<State = unknown> extends Detector<State> 
  * Lets the run skip, for this detector, every event in which a node only sends messages and sets timers. This suits a
  * detector that reads only operations, faults and notes (`Outbox.note`).
  */
-export const skippingSendAndTimerEvents = (detector: Detector): EventSkippingDetector => ({
+export const withEventSkipping = (detector: Detector): EventSkippingDetector => ({
   ...detector,
   needsAllEventsFromUs: () => Infinity,
 })

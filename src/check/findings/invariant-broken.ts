@@ -3,7 +3,7 @@ import type { Detector, Finding } from '../finding.ts'
 import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import type { MinimumSumInvariant, RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type AppliedWriteReport, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
+import { type AppliedWriteNote, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
 interface BrokenInvariants {
   /** The servers that currently break each invariant. */
@@ -29,7 +29,7 @@ const sumOn = (node: NodeId, { keys }: MinimumSumInvariant, context: RunContext)
 const createFinding = (
   rule: MinimumSumInvariant,
   sum: number,
-  change: Pick<AppliedWriteReport, 'node' | 'op'>,
+  change: Pick<AppliedWriteNote, 'node' | 'op'>,
   context: RunContext,
   atIndex: number,
 ) => {

@@ -52,10 +52,10 @@ const findTwoLeaderPeriods = (
   return periods
 }
 
-const nodesTouchedBy = ({ cause, effects }: TraceEvent): readonly NodeId[] => {
-  const touched = cause.type === 'act' ? [...cause.nodes] : [cause.node]
-  for (const effect of effects) if (effect.type === 'status') touched.push(effect.node)
-  return touched
+const nodesAffectedByEvent = ({ cause, effects }: TraceEvent): readonly NodeId[] => {
+  const affected = cause.type === 'act' ? [...cause.nodes] : [cause.node]
+  for (const effect of effects) if (effect.type === 'status') affected.push(effect.node)
+  return affected
 }
 
 const authorityOf = (node: NodeId, context: RunContext): Authority | undefined =>
@@ -67,7 +67,7 @@ const authorityOf = (node: NodeId, context: RunContext): Authority | undefined =
  */
 export const leadershipAfterEvent = memoizeFold<Leadership>((state, event, context) => {
   let { leaders } = state
-  for (const node of nodesTouchedBy(event)) {
+  for (const node of nodesAffectedByEvent(event)) {
     if (!context.servers.includes(node)) continue
     const current = context.status(node) === 'down' ? undefined : authorityOf(node, context)
     const before = leaders.get(node)

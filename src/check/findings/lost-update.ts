@@ -7,7 +7,8 @@ import { casInput, isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { completedOperationsOf, valueWrittenBy, writersOf } from './run-notes.ts'
+import { completedOperationsOf } from './run-notes.ts'
+import { possibleWritesOf, valueWrittenBy } from './written-values.ts'
 
 interface ReadModifyWrite {
   readonly key: string
@@ -64,7 +65,7 @@ const detect = (
   if (op.kind === 'txn' && op.servedBy !== conflicting.op.servedBy) return undefined
   // If the key got this value more than once, the two clients may have read different writes, so nothing need be lost.
   // The initial value counts as a write.
-  if (writersOf(context.history, key, valueRead).length > (valueRead === canonicalJson(context.initial) ? 0 : 1))
+  if (possibleWritesOf(context.history, key, valueRead).length > (valueRead === canonicalJson(context.initial) ? 0 : 1))
     return undefined
   return {
     name: 'lost-update',

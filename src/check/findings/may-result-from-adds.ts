@@ -1,6 +1,6 @@
 import type { History, Operation } from '../../kernel/operation.ts'
 import { transactionAccessesOf } from '../transaction.ts'
-import { succeededBefore, valueWrittenBy } from './run-notes.ts'
+import { succeededBefore, valueWrittenBy } from './written-values.ts'
 
 /**
  * The amounts that an operation adds to `key` without reporting the new value. This applies to every plain `add`, and

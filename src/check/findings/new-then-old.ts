@@ -6,14 +6,8 @@ import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
-import {
-  appliedWritesOf,
-  completedOperationsOf,
-  invokedRequestOf,
-  succeededBefore,
-  valueWrittenBy,
-  writersOf,
-} from './run-notes.ts'
+import { appliedWritesOf, completedOperationsOf, invokedRequestOf } from './run-notes.ts'
+import { possibleWritesOf, succeededBefore, valueWrittenBy } from './written-values.ts'
 
 /**
  * A value that one or more reads have returned. `firstReturnedRead` is the read that finished first, and shows since
@@ -115,7 +109,7 @@ const isOlder = (
 
   // `value` is not old if another operation, such as a transaction or an add, may have written it again after the write
   // of `alreadySeen`.
-  const isRestored = writersOf(context.history, key, value).some(
+  const isRestored = possibleWritesOf(context.history, key, value).some(
     op => op !== writeOfValue && !succeededBefore(op, writeOfAlreadySeen),
   )
   return !isRestored && !mayResultFromAdds(read, writeOfAlreadySeen, context.history)

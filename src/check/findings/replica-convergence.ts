@@ -39,6 +39,7 @@ export const keysOnLiveServers = (context: RunContext): readonly string[] => [
   ),
 ]
 
+/** Whether the replicas agree at one moment of a run, and on which keys they do not. */
 export interface Convergence {
   /**
    * Whether the copies of every key are equal on all servers that are up, and no message between servers is in flight,

@@ -1,14 +1,12 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import { canonicalJson, type Json } from '../../kernel/json.ts'
+import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest, History, Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { casInput, isCasMismatch } from '../model.ts'
 import type { RunContext } from '../run-context.ts'
-import { transactionAccessesOf } from '../transaction.ts'
 
-/** A replica's report that it applied the write `op`. Protocols add it to the trace with `out.note('applied', …)`. */
-export interface AppliedWriteReport {
+/** A replica's note that it applied the write `op`. Protocols add it to the trace with `out.note('applied', …)`. */
+export interface AppliedWriteNote {
   readonly node: NodeId
   readonly key: string
   readonly op: RequestId
@@ -26,8 +24,8 @@ export interface AppliedWriteReport {
 }
 
 /** The writes that replicas reported applying during an event, in order, as read from their `applied` notes. */
-export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteReport[] => {
-  const notes: AppliedWriteReport[] = []
+export const appliedWritesOf = (event: TraceEvent): readonly AppliedWriteNote[] => {
+  const notes: AppliedWriteNote[] = []
   for (const effect of event.effects) {
     if (effect.type !== 'note' || effect.text !== NOTE_TEXTS.applied) continue
     const data = effect.data as { readonly [name in 'key' | 'op' | 'over' | 'index' | 'keeps' | 'by']?: Json }
@@ -56,7 +54,7 @@ export const invokedRequestOf = ({ cause }: TraceEvent): ClientRequest | undefin
   cause.type === 'invoke' && cause.waited !== true ? cause.request : undefined
 
 /** The writes that replicas reported undoing during an event, with `out.note('rolled back', …)`. */
-export const rolledBackWritesOf = (event: TraceEvent): readonly Pick<AppliedWriteReport, 'node' | 'key' | 'op'>[] =>
+export const rolledBackWritesOf = (event: TraceEvent): readonly Pick<AppliedWriteNote, 'node' | 'key' | 'op'>[] =>
   event.effects.flatMap(effect => {
     if (effect.type !== 'note' || effect.text !== NOTE_TEXTS.rolledBack) return []
     const data = effect.data as { readonly key?: Json; readonly op?: Json } | null
@@ -74,32 +72,3 @@ export const completedOperationsOf = (event: TraceEvent, context: RunContext): H
   }
   return completed
 }
-
-/**
- * The value, as canonical JSON, that `op` wrote or (if its outcome is unknown) may have written to `key`. Undefined if
- * `op` does not replace the value, as with a failure, a cas mismatch, a read, an add or an append.
- */
-export const valueWrittenBy = (op: Operation, key = op.key): string | undefined => {
-  if (op.outcome === 'fail') return undefined
-  if (op.kind === 'txn') {
-    const last = transactionAccessesOf(op).findLast(
-      access => access.f === 'w' && access.key === key && access.adds === undefined,
-    )
-    return last && canonicalJson(last.value)
-  }
-  if (op.key !== key) return undefined
-  if (op.kind === 'write' || op.kind === 'put') return canonicalJson(op.input)
-  return op.kind === 'cas' && !isCasMismatch(op) ? canonicalJson(casInput(op).to) : undefined
-}
-
-/** The operations that may have written `value` (canonical JSON) to `key`, including those without a response. */
-export const writersOf = (history: History, key: string, value: string): History =>
-  history.filter(op => valueWrittenBy(op, key) === value)
-
-/** The last-invoked operation that wrote `value` (canonical JSON) to `key`, even if its outcome is unknown. */
-export const lastWriterOf = (history: History, key: string, value: string): Operation | undefined =>
-  history.findLast(op => valueWrittenBy(op, key) === value)
-
-/** Whether `a` succeeded, and returned strictly before `b` was invoked. */
-export const succeededBefore = (a: Operation, b: Operation): boolean =>
-  a.outcome === 'ok' && a.returnedUs !== null && a.returnedUs < b.invokedUs

@@ -5,15 +5,9 @@ import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../
 import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
-import {
-  completedOperationsOf,
-  invokedRequestOf,
-  lastWriterOf,
-  succeededBefore,
-  valueWrittenBy,
-  writersOf,
-} from './run-notes.ts'
+import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 import { writtenKeys } from './written-keys.ts'
+import { lastPossibleWriteOf, possibleWritesOf, succeededBefore, valueWrittenBy } from './written-values.ts'
 
 interface StaleReads {
   /**
@@ -42,18 +36,18 @@ const withAcknowledgedWrite = (
 const detect = (read: Operation, overwriter: Operation, context: RunContext, atIndex: number): Finding | undefined => {
   const value = canonicalJson(read.output)
   if (value === valueWrittenBy(overwriter, read.key)) return undefined
-  const latest = lastWriterOf(context.history, read.key, value)
+  const latest = lastPossibleWriteOf(context.history, read.key, value)
   if (latest !== undefined && !succeededBefore(latest, overwriter)) return undefined
-  const writersOfValue = writersOf(context.history, read.key, value)
+  const writesOfValue = possibleWritesOf(context.history, read.key, value)
   // The read is stale only if every write of `value` had finished before `overwriter`, the write that it missed, began.
-  if (writersOfValue.some(source => !succeededBefore(source, overwriter))) return undefined
+  if (writesOfValue.some(write => !succeededBefore(write, overwriter))) return undefined
   // A value that nobody wrote is wrong rather than stale, unless it is the initial value: `context.initial`, or '' in a
   // key-value store.
-  if (writersOfValue.length === 0 && read.output !== '' && value !== canonicalJson(context.initial)) return undefined
+  if (writesOfValue.length === 0 && read.output !== '' && value !== canonicalJson(context.initial)) return undefined
   if (mayResultFromAdds(read, overwriter, context.history)) return undefined
-  const source = writersOfValue.at(-1)
+  const seenWrite = writesOfValue.at(-1)
   const gone =
-    source === undefined
+    seenWrite === undefined
       ? 'the initial value was gone by then'
       : `that write began after the write of ${formatValue(read.output)} had finished`
   return {
@@ -63,7 +57,7 @@ const detect = (read: Operation, overwriter: Operation, context: RunContext, atI
     by: read.client,
     nodes: read.servedBy === undefined ? [] : [read.servedBy],
     key: read.key,
-    ops: [read.id, overwriter.id, ...(source === undefined ? [] : [source.id])],
+    ops: [read.id, overwriter.id, ...(seenWrite === undefined ? [] : [seenWrite.id])],
     final: true,
     evidence:
       `${toDisplayName(read.client)} read ${sanitizeAndElide(read.key)}=${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +

@@ -11,10 +11,10 @@ export const unackedButKeptDetector = createWriteOutcomeDetector({
     'A write was never acknowledged (it got no answer, or was even refused), yet in the end live replicas hold it or a value derived from it.',
   fateToReport: 'kept',
   writesToTrack: op => (op.outcome === 'ok' ? [] : trackedWritesOf(op)),
-  describe: ({ write, key, client, clientOpEndedUs }, context) => {
-    const op = context.history.findLast(candidate => candidate.id === write)
+  describe: ({ writeId, key, client, reportedOpEndedUs }, context) => {
+    const op = context.history.findLast(candidate => candidate.id === writeId)
     const outcomeText =
-      op?.outcome === 'fail' ? `was refused ${secondsFormat.at(clientOpEndedUs)}` : 'never learned the outcome'
+      op?.outcome === 'fail' ? `was refused ${secondsFormat.at(reportedOpEndedUs)}` : 'never learned the outcome'
     const requestText =
       op === undefined ? 'asked to write' : describeOperation({ ...op, outcome: 'unknown', reason: '' })
     return `${toDisplayName(client)} ${requestText} (${sanitizeAndElide(key)}) and ${outcomeText}. The live replicas hold it anyway.`

@@ -8,11 +8,11 @@ import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from '.
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
 import {
   canCheckWriteForLoss,
-  INITIAL_WRITE_SURVIVAL,
+  INITIAL_WRITE_SURVIVAL_STATE,
   isQuiescent,
-  settledAtUs,
+  lossCheckDueUs,
   survivingWritesOf,
-  type WriteSurvival,
+  type WriteSurvivalState,
   writeSurvivalAfterEvent,
 } from './write-survival.ts'
 import { writtenKeys } from './written-keys.ts'
@@ -20,18 +20,15 @@ import { writtenKeys } from './written-keys.ts'
 /** A write that a detector follows, to see whether the replicas keep it or lose it. */
 export interface TrackedWrite {
   readonly key: string
-  /** The id of the operation that made the write. */
-  readonly write: RequestId
-  readonly invokedUs: number
-  /** When `clientOp` returned or its client gave up. If neither has happened, this is when `clientOp` was invoked. */
-  readonly clientOpEndedUs: number
-  /** The client that invoked `clientOp`. */
+  /** The operation that made the write. */
+  readonly writeId: RequestId
+  readonly writeInvokedUs: number
+  /** The operation that a finding would be about: the write itself or, for a dirty read, the read that saw it. */
+  readonly reportedOpId: RequestId
+  /** When the reported operation returned or its client gave up, or else when it was invoked. */
+  readonly reportedOpEndedUs: number
+  /** The client of the reported operation. */
   readonly client: NodeId
-  /**
-   * The id of the operation that a finding would be about: `write` itself or, for a dirty read, the read that saw the
-   * write.
-   */
-  readonly clientOp: RequestId
 }
 
 interface TrackedWriteState extends TrackedWrite {
@@ -44,9 +41,9 @@ interface TrackedWriteState extends TrackedWrite {
 
 /** The state of a detector that follows writes to see whether the replicas keep them or lose them. */
 export interface WriteOutcomeDetectorState {
-  readonly survival: WriteSurvival
+  readonly survival: WriteSurvivalState
   readonly tracked: readonly TrackedWriteState[]
-  /** The earliest time at which a tracked write is due to be checked for loss (see `settledAtUs`). */
+  /** The earliest time at which a tracked write is due to be checked for loss (see `lossCheckDueUs`). */
   readonly nextCheckUs: number
   readonly ended: boolean
   /**
@@ -82,11 +79,11 @@ export interface WriteOutcomeDetectorOptions {
 export const trackedWritesOf = (op: Operation): readonly TrackedWrite[] =>
   writtenKeys(op).map(key => ({
     key,
-    write: op.id,
-    clientOp: op.id,
+    writeId: op.id,
+    reportedOpId: op.id,
     client: op.client,
-    invokedUs: op.invokedUs,
-    clientOpEndedUs: op.returnedUs ?? op.gaveUpUs ?? op.invokedUs,
+    writeInvokedUs: op.invokedUs,
+    reportedOpEndedUs: op.returnedUs ?? op.gaveUpUs ?? op.invokedUs,
   }))
 
 /**
@@ -108,16 +105,16 @@ const createFinding = (
   by: write.client,
   nodes: [],
   key: write.key,
-  ops: [...new Set([write.clientOp, write.write])],
+  ops: [...new Set([write.reportedOpId, write.writeId])],
   final,
   evidence: options.describe(write, context),
 })
 
 const isAbout = (write: TrackedWrite) => (finding: Finding) =>
-  finding.key === write.key && finding.ops[0] === write.clientOp && finding.ops.at(-1) === write.write
+  finding.key === write.key && finding.ops[0] === write.reportedOpId && finding.ops.at(-1) === write.writeId
 
 const earliestCheckUs = (
-  survival: WriteSurvival,
+  survival: WriteSurvivalState,
   writes: readonly TrackedWriteState[],
   context: RunContext,
 ): number => {
@@ -125,7 +122,7 @@ const earliestCheckUs = (
   for (const write of writes) {
     if (write.lastCheckedPeriodStartUs !== null && write.lastCheckedPeriodStartUs === survival.faultFreeSinceUs)
       continue
-    due = Math.min(due, settledAtUs(survival, write.clientOpEndedUs, context) ?? Number.POSITIVE_INFINITY)
+    due = Math.min(due, lossCheckDueUs(survival, write.reportedOpEndedUs, context) ?? Number.POSITIVE_INFINITY)
   }
   return due
 }
@@ -140,18 +137,18 @@ const checkTrackedWrites = (
   const survives = (write: TrackedWrite): boolean => {
     const known = survivorsByKey.get(write.key) ?? survivingWritesOf(state.survival, write.key, context)
     survivorsByKey.set(write.key, known)
-    return known.has(write.write)
+    return known.has(write.writeId)
   }
   const isFinal = options.fateToReport === 'lost' ? isQuiescent(context) : context.ended
   let { tentative, final } = state
   const stillTracked: TrackedWriteState[] = []
   for (const write of state.tracked) {
-    const due = settledAtUs(state.survival, write.clientOpEndedUs, context)
+    const due = lossCheckDueUs(state.survival, write.reportedOpEndedUs, context)
     if (due === undefined || due > context.nowUs) {
       stillTracked.push(write)
       continue
     }
-    if (!canCheckWriteForLoss(state.survival, write.key, write.invokedUs)) continue
+    if (!canCheckWriteForLoss(state.survival, write.key, write.writeInvokedUs)) continue
     const isFinding = survives(write) === (options.fateToReport === 'kept')
     const reported = tentative.length === 0 ? undefined : tentative.find(isAbout(write))
     if (reported !== undefined) tentative = tentative.filter(finding => finding !== reported)
@@ -193,7 +190,10 @@ const newlyTrackedWrites = (
   if (ops.length === 0) return []
   return ops
     .flatMap(op => options.writesToTrack(op, context))
-    .filter(write => !state.tracked.some(known => known.write === write.write && known.clientOp === write.clientOp))
+    .filter(
+      write =>
+        !state.tracked.some(known => known.writeId === write.writeId && known.reportedOpId === write.reportedOpId),
+    )
     .map(write => ({ ...write, lastCheckedPeriodStartUs: null }))
 }
 
@@ -211,7 +211,7 @@ export const createWriteOutcomeDetector = (
   name: options.name,
   definition: options.definition,
   initial: {
-    survival: INITIAL_WRITE_SURVIVAL,
+    survival: INITIAL_WRITE_SURVIVAL_STATE,
     tracked: [],
     nextCheckUs: Number.POSITIVE_INFINITY,
     ended: false,

@@ -22,7 +22,7 @@ interface PredecessorEdge {
   readonly isReapplied: boolean
   /**
    * Whether `op` had already returned to its client when `node` overwrote `predecessor` with it. Such a late overwrite
-   * does not by itself supersede `predecessor` (see `WriteSurvival`).
+   * does not by itself supersede `predecessor` (see `WriteSurvivalState`).
    */
   readonly replacedAfterResponse: boolean
 }
@@ -39,7 +39,7 @@ interface PredecessorEdge {
  * Otherwise B was acknowledged before any replica had put it on top of A, and A may be lost. For example, the two sides
  * of a partition acknowledge A and B. When it heals, last-writer-wins replaces A with B, which loses A.
  */
-export interface WriteSurvival {
+export interface WriteSurvivalState {
   /**
    * For each key, a record of which write replaced which on the replicas, oldest first. Each edge links a write to the
    * write that the replica held just before.
@@ -54,7 +54,7 @@ export interface WriteSurvival {
   readonly faultFreeSinceUs: number | null
 }
 
-export const INITIAL_WRITE_SURVIVAL: WriteSurvival = {
+export const INITIAL_WRITE_SURVIVAL_STATE: WriteSurvivalState = {
   predecessorsByKey: new Map(),
   evictedUpToUs: new Map(),
   faultFreeSinceUs: 0,
@@ -70,7 +70,7 @@ const MAX_PREDECESSOR_EDGES_PER_KEY = 96
  * Records the writes that replicas applied in this event, and whether a fault is active. It is memoized because several
  * detectors call it with the same state and event.
  */
-export const writeSurvivalAfterEvent = memoizeFold<WriteSurvival>((state, event, context) => {
+export const writeSurvivalAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []
@@ -101,18 +101,26 @@ export const writeSurvivalAfterEvent = memoizeFold<WriteSurvival>((state, event,
  * or when the last fault ended, whichever is later. Once the run has ended with no events pending, any write can be
  * judged without waiting.
  */
-export const settledAtUs = (state: WriteSurvival, clientOpEndedUs: number, context: RunContext): number | undefined => {
+export const lossCheckDueUs = (
+  state: WriteSurvivalState,
+  reportedOpEndedUs: number,
+  context: RunContext,
+): number | undefined => {
   if (state.faultFreeSinceUs === null || context.faulty) return undefined
   return context.ended && !context.endedWithEventsPending
-    ? Math.min(context.nowUs, clientOpEndedUs)
-    : Math.max(state.faultFreeSinceUs, clientOpEndedUs) + context.settlingUs
+    ? Math.min(context.nowUs, reportedOpEndedUs)
+    : Math.max(state.faultFreeSinceUs, reportedOpEndedUs) + context.settlingUs
 }
 
 /**
  * The writes of `key` that are not lost. These are the writes that live servers hold, and every write that a surviving
  * write has superseded.
  */
-export const survivingWritesOf = (state: WriteSurvival, key: string, context: RunContext): ReadonlySet<RequestId> => {
+export const survivingWritesOf = (
+  state: WriteSurvivalState,
+  key: string,
+  context: RunContext,
+): ReadonlySet<RequestId> => {
   const surviving = new Set<RequestId>()
   for (const node of context.servers) {
     const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
@@ -135,7 +143,7 @@ export const survivingWritesOf = (state: WriteSurvival, key: string, context: Ru
  * Whether a write of `key` invoked at `invokedUs` can be checked for loss. The replicas must report the writes that
  * they apply to this key, and the record of those reports must reach back to `invokedUs`.
  */
-export const canCheckWriteForLoss = (state: WriteSurvival, key: string, invokedUs: number): boolean =>
+export const canCheckWriteForLoss = (state: WriteSurvivalState, key: string, invokedUs: number): boolean =>
   state.predecessorsByKey.has(key) && invokedUs > (state.evictedUpToUs.get(key) ?? -1)
 
 /**

@@ -5,6 +5,7 @@ import { replaceUnprintable } from '../format.ts'
  * line.
  */
 export class BadHistory extends Error {
+  /** `cli/run-cli.ts` recognises the error by this name. */
   override readonly name = 'BadHistory'
   readonly file: string
   /** The offending line, counted from 1; undefined if the problem is with the whole file. */

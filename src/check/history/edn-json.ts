@@ -14,7 +14,7 @@ const parseNumber = (text: string): Json => {
  * An EDN value as plain text, for use as a name or a key. `:a`, `"a"` and `a` all give `a`; numbers and collections
  * give their canonical JSON.
  */
-export const ednToName = (value: Edn): string =>
+export const ednToPlainText = (value: Edn): string =>
   value.is === 'keyword' || value.is === 'string' || value.is === 'character' || value.is === 'symbol'
     ? value.text
     : canonicalJson(ednToJson(value))
@@ -46,9 +46,12 @@ export const ednToJson = (value: Edn, convertItem?: (item: Edn) => Json): Json =
         .map(item => (convertItem ?? ednToJson)(item))
         .sort((a, b) => (canonicalJson(a) < canonicalJson(b) ? -1 : 1))
     case 'map': {
-      const hasCollision = new Set(value.entries.map(([key]) => ednToName(key))).size < value.entries.length
+      const hasCollision = new Set(value.entries.map(([key]) => ednToPlainText(key))).size < value.entries.length
       return Object.fromEntries(
-        value.entries.map(([key, entryValue]) => [hasCollision ? ednText(key) : ednToName(key), ednToJson(entryValue)]),
+        value.entries.map(([key, entryValue]) => [
+          hasCollision ? canonicalEdn(key) : ednToPlainText(key),
+          ednToJson(entryValue),
+        ]),
       )
     }
     case 'tagged':
@@ -59,7 +62,7 @@ export const ednToJson = (value: Edn, convertItem?: (item: Edn) => Json): Json =
 /**
  * The canonical text of an EDN value: two values are equal exactly when their texts are. Numbers are compared by value.
  */
-export const ednText = (value: Edn): string => {
+export const canonicalEdn = (value: Edn): string => {
   switch (value.is) {
     case 'nil':
     case 'true':
@@ -76,15 +79,15 @@ export const ednText = (value: Edn): string => {
     case 'keyword':
       return `:${value.text}`
     case 'list':
-      return `[${value.items.map(ednText).join(' ')}]`
+      return `[${value.items.map(canonicalEdn).join(' ')}]`
     case 'set':
-      return `#{${value.items.map(ednText).sort().join(' ')}}`
+      return `#{${value.items.map(canonicalEdn).sort().join(' ')}}`
     case 'map': {
-      const entries = value.entries.map(entry => entry.map(ednText).join(' '))
+      const entries = value.entries.map(entry => entry.map(canonicalEdn).join(' '))
       return `{${entries.sort().join(', ')}}`
     }
     case 'tagged':
-      return `#${value.tag} ${ednText(value.value)}`
+      return `#${value.tag} ${canonicalEdn(value.value)}`
   }
 }
 

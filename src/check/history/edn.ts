@@ -22,6 +22,7 @@ export type EdnSyntax = 'edn' | 'json'
 /** Stands in for a value that the file omits. */
 export const EDN_NIL: Edn = { is: 'nil', line: 0 }
 
+/** Removes the outer tags of a value, such as `#inst`. The items of a collection keep theirs. */
 export const stripTags = (value: Edn): Edn => (value.is === 'tagged' ? stripTags(value.value) : value)
 
 const MAX_NESTING_DEPTH = 100
@@ -74,7 +75,7 @@ export class EdnReader {
     this.#file = file
   }
 
-  /** Yields all values up to the end of the text. @throws BadHistory with the line that cannot be parsed. */
+  /** Yields all values up to the end of the text. @throws HistoryFileError with the line that cannot be parsed. */
   *values(): Generator<Edn> {
     for (let next = this.#token(); next !== undefined; next = this.#token()) {
       const value = this.#value(next, 0)

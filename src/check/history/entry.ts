@@ -1,5 +1,5 @@
 import { type Edn, stripTags } from './edn.ts'
-import { ednToName } from './edn-json.ts'
+import { ednToPlainText } from './edn-json.ts'
 
 /**
  * An invocation or a completion as Jepsen recorded it. The reader of each file format produces these without
@@ -21,14 +21,17 @@ export interface JepsenEntry {
 }
 
 /** The name of a Jepsen keyword, without its colon. JSON exports spell `:ok` as "ok" or ":ok". */
-export const keywordNameOf = (value: Edn): string => ednToName(value).replace(/^:/, '')
+export const keywordNameOf = (value: Edn): string => ednToPlainText(value).replace(/^:/, '')
 
-/** Whether a Jepsen process is `:nemesis`, the one that injects faults. */
+/**
+ * Whether a process is `:nemesis`, Jepsen's default name for the process that injects faults. Tests with several
+ * nemeses use other names, such as `:clock-nemesis` (see `isNemesisEntry`).
+ */
 export const isDefaultNemesisProcess = (process: Edn): boolean => keywordNameOf(process) === 'nemesis'
 
 export const isNonNil = (value: Edn | undefined): value is Edn => value !== undefined && value.is !== 'nil'
 
-/** The items of a list or vector; undefined for any other value. */
+/** The items of an EDN list or vector; undefined for any other value. */
 export const itemsOfList = (value: Edn | undefined): readonly Edn[] | undefined => {
   const bare = value && stripTags(value)
   return bare?.is === 'list' ? bare.items : undefined

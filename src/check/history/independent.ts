@@ -1,7 +1,7 @@
 import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { stripTags } from './edn.ts'
-import { ednText, ednToName } from './edn-json.ts'
+import { canonicalEdn, ednToPlainText } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
@@ -14,7 +14,8 @@ const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): Jep
   if (entry.key !== undefined || !(independent || marked)) return entry
   const bare = entry.value && stripTags(entry.value)
   if (bare?.is === 'list' && bare.items.length === 2) return { ...entry, key: bare.items[0], value: bare.items[1] }
-  const fields = bare?.is === 'map' ? new Map(bare.entries.map(([name, field]) => [ednToName(name), field])) : undefined
+  const fields =
+    bare?.is === 'map' ? new Map(bare.entries.map(([name, field]) => [ednToPlainText(name), field])) : undefined
   const [key, value] = [fields?.get('key'), fields?.get('value') ?? fields?.get('val')]
   if (key !== undefined && value !== undefined) return { ...entry, key, value }
   throw new BadHistory(file, entry.line, 'with --independent every :value is a pair [key value], but this one is not')
@@ -24,14 +25,17 @@ const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): Jep
  * Sets `key` on an operation's invocation and completion by splitting their `[key value]` tuples. Jepsen records such
  * tuples when it tests many independent keys at once. A value counts as a tuple if it is tagged `#jepsen.independent`,
  * or if `independent` is true.
- * @throws BadHistory
+ * @throws HistoryFileError
  */
 export const extractIndependentKey = (pair: EntryPair, independent: boolean, file: string): EntryPair => {
   const invocation = splitTuple(pair.invocation, independent, file)
   const response = okCompletionOf(pair)
   const end = response && splitTuple(response, independent, file)
-  if (end?.key !== undefined && (invocation.key === undefined || ednText(end.key) !== ednText(invocation.key))) {
-    const called = `process ${sanitizeAndElide(ednText(invocation.process))} called ${invocation.f} at line ${invocation.line}`
+  if (
+    end?.key !== undefined &&
+    (invocation.key === undefined || canonicalEdn(end.key) !== canonicalEdn(invocation.key))
+  ) {
+    const called = `process ${sanitizeAndElide(canonicalEdn(invocation.process))} called ${invocation.f} at line ${invocation.line}`
     throw new BadHistory(file, end.line, `${called}, but this answers ${end.f} of another key`)
   }
   return { ...pair, invocation, completion: end ?? pair.completion }
@@ -43,7 +47,7 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
  * - A read is invoked with `[key nil]`.
  * - Every invocation looks like `[key value]`, and in some read, cas or transaction the value is a list, as in `[key
  *   [old new]]`.
- * @throws BadHistory
+ * @throws HistoryFileError
  */
 export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string): void => {
   const allKeyed = pairs.every(({ invocation }) => {

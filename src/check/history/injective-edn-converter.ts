@@ -1,9 +1,9 @@
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import type { Edn } from './edn.ts'
-import { ednText } from './edn-json.ts'
+import { canonicalEdn } from './edn-json.ts'
 
 /**
- * Wraps a conversion from EDN, such as `ednToName`, so that different values never get the same result. The plain
+ * Wraps a conversion from EDN, such as `ednToPlainText`, so that different values never get the same result. The plain
  * conversion can give one result for two values, such as `1` and `"1"`, or `:a` and `":a"`. Values that collide like
  * this within one file are kept as EDN source text instead. All others are converted plainly, so that ordinary reports
  * stay readable.
@@ -28,7 +28,7 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
   convert(value: Edn): PlainResult | string {
     const converted = this.#convertPlainly(value)
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
-    const sourceText = typeof converted === 'number' && value.is === 'number' ? text : ednText(value)
+    const sourceText = typeof converted === 'number' && value.is === 'number' ? text : canonicalEdn(value)
     if (this.#collidingResults.has(text)) {
       // Of `1` and `"1"`, only the string needs its source text. Nil stays null, the checkers' "no value".
       const keepsPlainResult = sourceText === text || converted === null

@@ -1,17 +1,17 @@
 import { nodeId, requestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
-import { mutexInputs, withoutResponse } from '../model.ts'
+import { MUTEX_CAS_INPUTS, withoutResponse } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
-import { ednToJson, ednToName, initialValueToEdn } from './edn-json.ts'
+import { ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { extractIndependentKey, rejectUnmarkedTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
 import { markTransactions, microOperationsOf } from './micro-operations.ts'
 import { type EntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
-import { objectIdOf, rejectUnclearValues } from './unclear-values.ts'
+import { canonicalKeyOf, rejectUnclearValues } from './unclear-values.ts'
 
 /**
  * How failures and reads of nil are interpreted.
@@ -37,10 +37,10 @@ interface Context {
    */
   readonly hasOnlyAddsAndReads: boolean
   /**
-   * The `objectIdOf` of each key that has an `append`. Such a key's values bypass `valueConverter`, which may add
+   * The keys that have an `append`, as canonical EDN. Such a key's values bypass `valueConverter`, which may add
    * quotes to a string to tell it from a number. Appending "1" and "2" would then give `"1""2"` instead of `12`.
    */
-  readonly appendedObjects: ReadonlySet<string>
+  readonly appendedKeys: ReadonlySet<string>
 }
 
 /**
@@ -81,11 +81,11 @@ const transactionFieldsOf = (
 /** An operation's kind and input, and the output to record if its outcome is `ok`. */
 const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields => {
   const { kind, invocation } = pair
-  const { valueConverter, appendedObjects, file } = context
+  const { valueConverter, appendedKeys, file } = context
   if (kind === 'txn') return transactionFieldsOf(pair, context)
-  if (kind === 'acquire' || kind === 'release') return { kind: 'cas', input: mutexInputs[kind], output: true }
+  if (kind === 'acquire' || kind === 'release') return { kind: 'cas', input: MUTEX_CAS_INPUTS[kind], output: true }
   const response = okCompletionOf(pair)
-  const isAppendedTo = appendedObjects.has(objectIdOf(pair))
+  const isAppendedTo = appendedKeys.has(canonicalKeyOf(pair))
   if (isRead({ kind })) {
     const result = response?.value ?? EDN_NIL
     return { kind, input: null, output: isAppendedTo ? ednToJson(result) : stateOf(result, context) }
@@ -141,7 +141,7 @@ const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
 
 /**
  * Converts Jepsen's entries to a history. `convention` says what failures and reads of nil mean in the file's format.
- * @throws BadHistory for anything that it does not understand.
+ * @throws HistoryFileError for anything that it does not understand.
  */
 export const convertJepsenHistory = (
   entries: readonly JepsenEntry[],
@@ -157,26 +157,26 @@ export const convertJepsenHistory = (
     const reason = `a mutex has only acquire and release, and this is a ${nonMutex.kind}; check them in separate files`
     throw new BadHistory(file, nonMutex.invocation.line, reason)
   }
-  const appendedObjects = new Set(pairs.filter(({ kind }) => kind === 'append').map(objectIdOf))
+  const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(canonicalKeyOf))
   rejectUnmarkedTuples(pairs, file)
-  rejectUnclearValues(pairs, appendedObjects, file)
+  rejectUnclearValues(pairs, appendedKeys, file)
   const converters = {
-    clientConverter: new InjectiveEdnConverter(ednToName),
-    keyConverter: new InjectiveEdnConverter(ednToName),
+    clientConverter: new InjectiveEdnConverter(ednToPlainText),
+    keyConverter: new InjectiveEdnConverter(ednToPlainText),
     valueConverter: new InjectiveEdnConverter(ednToJson),
   }
   const hasOnlyAddsAndReads = pairs.every(({ kind }) => kind === 'add' || kind === 'read')
-  const context = { file, convention, hasOnlyAddsAndReads, appendedObjects, ...converters }
+  const context = { file, convention, hasOnlyAddsAndReads, appendedKeys, ...converters }
   const firstPass = convert(pairs, context)
   for (const converter of Object.values(converters)) converter.resolveCollisions()
   const hasCollisions = Object.values(converters).some(converter => converter.hasCollisions)
   const { history, ...dropped } = hasCollisions ? convert(pairs, context) : firstPass
   // The values of keys with appends bypass `valueConverter`, so their initial value has to bypass it too.
-  const initialNeedsConversion = hasCollisions && initial !== undefined && appendedObjects.size === 0
+  const initialNeedsConversion = hasCollisions && initial !== undefined && appendedKeys.size === 0
   return {
     history,
     timeUnit,
-    skipped: { ...dropped, nemesis: nemesisEntryCount, withoutCall: unmatchedInfoCount },
+    ignored: { ...dropped, nemesis: nemesisEntryCount, withoutCall: unmatchedInfoCount },
     ...(mutex ? { model: 'mutex' } : {}),
     ...(initialNeedsConversion ? { initial: stateOf(initialValueToEdn(initial), context) } : {}),
   }

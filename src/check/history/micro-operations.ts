@@ -1,7 +1,7 @@
 import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn } from './edn.ts'
-import { ednText } from './edn-json.ts'
+import { canonicalEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry, keywordNameOf } from './entry.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
@@ -46,7 +46,7 @@ export const markTransactions = (pairs: readonly EntryPair[]): readonly EntryPai
 
 const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: string): readonly MicroOperation[] => {
   const rejectMalformed = (found: Edn): never => {
-    const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${sanitizeAndElide(ednText(found))}`
+    const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${sanitizeAndElide(canonicalEdn(found))}`
     throw new BadHistory(file, line, reason)
   }
   return (itemsOfList(list) ?? rejectMalformed(list)).map(step => {
@@ -66,15 +66,15 @@ const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: strin
 
 const signatureOf = (steps: readonly MicroOperation[]): string =>
   steps
-    .map(({ f, key }) => `${f.charAt(0)} ${ednText(key)}`)
+    .map(({ f, key }) => `${f.charAt(0)} ${canonicalEdn(key)}`)
     .sort()
     .join()
 
 /**
  * The steps of a transaction. They are taken from its `:ok` completion if the completion lists them, and otherwise from
  * its invocation. A failed transaction that was invoked with nil has none.
- * @throws BadHistory if a step is not a read or a write of a register, or if the invocation and the completion do not
- * read and write the same keys.
+ * @throws HistoryFileError if a step is not a read or a write of a register, or if the invocation and the completion do
+ * not read and write the same keys.
  */
 export const microOperationsOf = (pair: EntryPair, file: string): readonly MicroOperation[] => {
   const { invocation, completion } = pair

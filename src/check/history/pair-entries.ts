@@ -2,7 +2,7 @@ import type { OperationKind } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
-import { ednText, ednToName } from './edn-json.ts'
+import { canonicalEdn, ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, type JepsenEntry } from './entry.ts'
 
 /**
@@ -41,13 +41,13 @@ const kindOf = ({ f }: JepsenEntry): RecordedKind | undefined => recordedKinds.f
  */
 const isNemesisEntry = (entry: JepsenEntry): boolean =>
   isDefaultNemesisProcess(entry.process) ||
-  (kindOf(entry) === undefined && ednToName(entry.process).includes('nemesis'))
+  (kindOf(entry) === undefined && ednToPlainText(entry.process).includes('nemesis'))
 
 /**
  * Pairs each process's invocations with their completions, and leaves out the entries of the nemesis, which injects
  * faults. The order of the entries is their order in time. An `:info` ends an operation without a response, and the
  * process may invoke another. An `:info` that matches no invocation is skipped.
- * @throws BadHistory
+ * @throws HistoryFileError
  */
 export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingResult => {
   const entries = all.filter(entry => !isNemesisEntry(entry))
@@ -60,10 +60,10 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
     const fail = (reason: string): never => {
       throw new BadHistory(file, line, reason)
     }
-    const process = ednText(entry.process)
+    const process = canonicalEdn(entry.process)
     const at = open.get(process) ?? pairs.length
-    const running = pairs[at]
-    if (type === 'info' && running === undefined) {
+    const openCall = pairs[at]
+    if (type === 'info' && openCall === undefined) {
       unmatchedInfoCount += 1
       continue
     }
@@ -72,26 +72,26 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
       kindOf(entry) ?? fail(`unknown operation "${sanitizeAndElide(f)}"; use one of ${recordedKinds.join(', ')}`)
     const now = byLine ? line : order + 1
     if (type === 'invoke') {
-      if (running)
+      if (openCall)
         fail(
-          `process ${sanitizeAndElide(process)} calls again while its call at line ${running.invocation.line} is open`,
+          `process ${sanitizeAndElide(process)} calls again while its call at line ${openCall.invocation.line} is open`,
         )
       open.set(process, at)
       pairs.push({ kind, invocation: entry, invokedAt: now })
-    } else if (running === undefined) {
+    } else if (openCall === undefined) {
       fail(
         `process ${sanitizeAndElide(process)} returns from ${f} without an open call: it returned before it was called, or twice`,
       )
-    } else if (running.kind !== kind) {
+    } else if (openCall.kind !== kind) {
       fail(
-        `process ${sanitizeAndElide(process)} called ${running.kind} at line ${running.invocation.line}, but this answers ${f}`,
+        `process ${sanitizeAndElide(process)} called ${openCall.kind} at line ${openCall.invocation.line}, but this answers ${f}`,
       )
     } else {
       open.delete(process)
       pairs[at] = {
         kind,
-        invocation: running.invocation,
-        invokedAt: running.invokedAt,
+        invocation: openCall.invocation,
+        invokedAt: openCall.invokedAt,
         completion: entry,
         completedAt: now,
       }

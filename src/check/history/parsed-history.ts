@@ -1,8 +1,9 @@
 import type { Json } from '../../kernel/json.ts'
 import type { History } from '../../kernel/operation.ts'
-import type { IgnoredByParserCounts } from '../ignored-counts.ts'
+import type { ParserIgnoredCounts } from '../ignored-counts.ts'
 import type { ObjectModelName } from '../model.ts'
 
+/** A history, with what else the parser learned from its file. */
 export interface ParsedHistory {
   readonly history: History
   readonly format: 'netsplit' | 'jepsen-log' | 'jepsen-txt' | 'jepsen-edn' | 'jepsen-json'
@@ -10,7 +11,7 @@ export interface ParsedHistory {
   readonly timeUnit: 'microseconds' | 'lines' | 'records'
   /** The type of object under test, such as a register or a mutex, if the file names it or its operations imply it. */
   readonly model?: ObjectModelName
-  readonly skipped?: IgnoredByParserCounts
+  readonly ignored?: ParserIgnoredCounts
   /**
    * The user's `--initial` value, converted like the file's values. Set only if look-alike values, such as `:a` and
    * `":a"`, needed special conversion (see `InjectiveEdnConverter`).

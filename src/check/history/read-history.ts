@@ -2,7 +2,7 @@ import { BadHistory } from './bad-history.ts'
 import { convertJepsenHistory } from './jepsen-history.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
 import { readJepsenEdn } from './read-jepsen-edn.ts'
-import { looksLikeHistoryTxt, looksLikeJepsenLog, readHistoryTxt, readJepsenLog } from './read-jepsen-log.ts'
+import { looksLikeHistoryTxt, looksLikeJepsenLog, readJepsenHistoryTxt, readJepsenLog } from './read-jepsen-log.ts'
 import { readNetsplitHistory } from './read-netsplit.ts'
 
 /**
@@ -27,7 +27,10 @@ export const historySizeError = (bytes: number, file: string): BadHistory | unde
  */
 const decoration = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
 
-/** Parses a history, detecting its format from the text. `file` is used only in error messages. @throws BadHistory */
+/**
+ * Parses a history, detecting its format from the text. `file` is used only in error messages.
+ * @throws HistoryFileError
+ */
 export const readHistory = (text: string, file: string, options: HistoryParsingOptions = {}): ParsedHistory => {
   const sizeError = historySizeError(text.length, file)
   if (sizeError !== undefined) throw sizeError
@@ -68,7 +71,7 @@ const readCleanedText = (text: string, file: string, options: HistoryParsingOpti
     case 'jepsen-log':
       return { ...convertJepsenHistory(readJepsenLog(text, file), 'log', file, options), format }
     case 'jepsen-txt':
-      return { ...convertJepsenHistory(readHistoryTxt(text, file), 'log', file, options), format }
+      return { ...convertJepsenHistory(readJepsenHistoryTxt(text, file), 'log', file, options), format }
     case undefined: {
       const known = `netsplit's JSON, Jepsen's log or history.txt, or Jepsen's operations in EDN or JSON`
       throw new BadHistory(file, 1, `this is not a history in a supported format: ${known}`)

@@ -1,7 +1,7 @@
 import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { type Edn, EdnReader, type EdnSyntax, stripTags } from './edn.ts'
-import { ednToName } from './edn-json.ts'
+import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry, keywordNameOf } from './entry.ts'
 
 type Fields = ReadonlyMap<string, Edn>
@@ -36,7 +36,7 @@ const entryOf = (fields: Fields, line: number, file: string): JepsenEntry => {
     f: keywordNameOf(requireField('f')),
     key: fields.get('key'),
     value: fields.get('value'),
-    error: isNonNil(error) ? sanitizeAndElide(ednToName(error)) : undefined,
+    error: isNonNil(error) ? sanitizeAndElide(ednToPlainText(error)) : undefined,
   }
 }
 

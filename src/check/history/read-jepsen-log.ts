@@ -1,7 +1,7 @@
 import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { type Edn, EdnReader, parseEdnAtom } from './edn.ts'
-import { ednToName } from './edn-json.ts'
+import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry } from './entry.ts'
 
 /** The logger's name before an operation. Depending on the logging pattern, a dash, a colon or a space follows it. */
@@ -46,7 +46,7 @@ const errorOf = (f: string, text: string, file: string): string | undefined => {
     const [value, after, ...more] = new EdnReader(text, file).values()
     if (more.length > 0) return sanitizeAndElide(text.slice(text.indexOf('\t') + 1))
     const error = after ?? (f === 'cas' && value?.is !== 'list' && value?.is !== 'tagged' ? value : undefined)
-    return isNonNil(error) ? sanitizeAndElide(ednToName(error)) : undefined
+    return isNonNil(error) ? sanitizeAndElide(ednToPlainText(error)) : undefined
   } catch {
     return sanitizeAndElide(text)
   }
@@ -88,7 +88,7 @@ const messageOf = (row: string): string => {
 const isWrapped = (row: string, next = ''): boolean =>
   !logger.test(next) && ['', ' '].some(gap => operationStart.test(messageOf(row + gap + next)))
 
-/** Reads the operations in a Jepsen log and skips its other messages. @throws BadHistory */
+/** Reads the operations in a Jepsen log and skips its other messages. @throws HistoryFileError */
 export const readJepsenLog = (text: string, file: string): readonly JepsenEntry[] => {
   const entries: JepsenEntry[] = []
   let secondTest: number | undefined
@@ -109,9 +109,9 @@ export const readJepsenLog = (text: string, file: string): readonly JepsenEntry[
 /**
  * Reads Jepsen's history.txt, in which each line is an operation or a comment. The error text of a `:fail` or `:info`
  * entry, such as a stack trace, may continue on further lines. Those lines are skipped.
- * @throws BadHistory
+ * @throws HistoryFileError
  */
-export const readHistoryTxt = (text: string, file: string): readonly JepsenEntry[] => {
+export const readJepsenHistoryTxt = (text: string, file: string): readonly JepsenEntry[] => {
   const entries: JepsenEntry[] = []
   for (const [index, padded] of rowsOf(text).entries()) {
     const row = padded.trim()

@@ -6,6 +6,7 @@ import { formatValue, sanitizeAndElide } from '../format.ts'
 import { type ObjectModelName, objectModels } from '../model.ts'
 import { BadHistory } from './bad-history.ts'
 
+/** The value of the `format` field in netsplit's own history files. */
 export const NETSPLIT_HISTORY_FORMAT = 'netsplit-history/1'
 
 const lineAt = (text: string, position: number): number => text.slice(0, position).split('\n').length
@@ -92,7 +93,8 @@ const operationOf = (value: Json, fail: (reason: string) => never): Operation =>
 }
 
 /**
- * Parses the text of one of netsplit's own history files, and sorts the operations by invocation. @throws BadHistory
+ * Parses the text of one of netsplit's own history files, and sorts the operations by invocation.
+ * @throws HistoryFileError
  */
 export const readNetsplitHistory = (
   text: string,

@@ -1,7 +1,7 @@
 import { sanitizeAndElide } from '../format.ts'
 import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
-import { ednText } from './edn-json.ts'
+import { canonicalEdn } from './edn-json.ts'
 import { isNonNil } from './entry.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
@@ -14,19 +14,19 @@ const partsOf = (value: Edn): readonly Edn[] | undefined => {
 const isAbridged = (value: Edn): boolean =>
   value.is === 'symbol' ? value.text === '...' : (partsOf(value)?.some(isAbridged) ?? false)
 
-/** Identifies the object that an operation acts on: its key as canonical EDN, or the empty string if it has none. */
-export const objectIdOf = ({ invocation }: EntryPair): string =>
-  invocation.key === undefined ? '' : ednText(invocation.key)
+/** The operation's key as canonical EDN, or the empty string if it has none. */
+export const canonicalKeyOf = ({ invocation }: EntryPair): string =>
+  invocation.key === undefined ? '' : canonicalEdn(invocation.key)
 
 /**
  * Rejects values whose meaning the checker would have to guess. Examples are a write without a value, a collection
- * shortened with `...`, and a collection used with `append`, which only joins strings. `appendedObjects` has the
- * `objectIdOf` of each key that has an `append`.
- * @throws BadHistory
+ * shortened with `...`, and a collection used with `append`, which only joins strings. `appendedKeys` are the
+ * keys that have an `append`, as canonical EDN.
+ * @throws HistoryFileError
  */
 export const rejectUnclearValues = (
   pairs: readonly EntryPair[],
-  appendedObjects: ReadonlySet<string>,
+  appendedKeys: ReadonlySet<string>,
   file: string,
 ): void => {
   const types = new Map<string, Edn['is']>()
@@ -48,23 +48,23 @@ export const rejectUnclearValues = (
     // cannot interpret that. A collection that equals the read's result is allowed, because Knossos copies results into
     // invocations.
     const argument = invocation.value ?? EDN_NIL
-    if (isRead && partsOf(argument)?.length && ednText(argument) !== ednText(value)) {
-      const reason = `this ${kind} is called with ${sanitizeAndElide(ednText(argument))}; call it with nil, or as a transaction [[:r key nil]]`
+    if (isRead && partsOf(argument)?.length && canonicalEdn(argument) !== canonicalEdn(value)) {
+      const reason = `this ${kind} is called with ${sanitizeAndElide(canonicalEdn(argument))}; call it with nil, or as a transaction [[:r key nil]]`
       throw new BadHistory(file, invocation.line, reason)
     }
-    if (kind === 'add' && isNonNil(invocation.value) && ednText(argument) !== ednText(value)) {
-      const reason = `this add is called with ${sanitizeAndElide(ednText(argument))} but returns another value; record what was added in both entries`
+    if (kind === 'add' && isNonNil(invocation.value) && canonicalEdn(argument) !== canonicalEdn(value)) {
+      const reason = `this add is called with ${sanitizeAndElide(canonicalEdn(argument))} but returns another value; record what was added in both entries`
       throw new BadHistory(file, line, reason)
     }
     if (isRead && transactional && (invocation.key === undefined || keyed)) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'
       throw new BadHistory(file, line, reason)
     }
-    const object = objectIdOf(pair)
-    if (!appendedObjects.has(object)) continue
-    if (kind !== 'append' && !types.has(object)) types.set(object, value.is)
-    if (partsOf(value) !== undefined || (kind !== 'append' && types.get(object) !== value.is)) {
-      const reason = `append joins strings, but this key also holds other values (here ${sanitizeAndElide(ednText(value))}); record them all as strings`
+    const key = canonicalKeyOf(pair)
+    if (!appendedKeys.has(key)) continue
+    if (kind !== 'append' && !types.has(key)) types.set(key, value.is)
+    if (partsOf(value) !== undefined || (kind !== 'append' && types.get(key) !== value.is)) {
+      const reason = `append joins strings, but this key also holds other values (here ${sanitizeAndElide(canonicalEdn(value))}); record them all as strings`
       throw new BadHistory(file, line, reason)
     }
   }

@@ -2,12 +2,12 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import type { TimeFormat } from '../format.ts'
 import { type ObjectModel, type ObjectState, withoutResponse } from '../model.ts'
-import { shrinkResponses } from '../shrink.ts'
+import { shrinkByDroppingResponses } from '../shrink.ts'
 import type { Subhistory } from '../subhistory.ts'
 import type { ViolationEvidence } from '../verdict.ts'
 import { explainConflict, findSimpleConflict, intendedValueOf, isOverwrite, mayHaveReadFrom } from './explain.ts'
 import { indexHistory } from './indexed-history.ts'
-import { createLookahead, hasLookahead } from './lookahead.ts'
+import { createLookahead, supportsLookahead } from './lookahead.ts'
 import { emptyLinearization } from './partial-linearization.ts'
 import { type RankedOperation, rankOperations } from './ranked-operation.ts'
 import { ReadsFromSearch } from './reads-from-search.ts'
@@ -21,7 +21,7 @@ const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 const STEPS_PER_YIELD = 250
 
 /** The estimated cost of setting up a search. Building a `Lookahead` takes far longer than the search itself. */
-const setupStepsPerOperation = (model: ObjectModel): number => (hasLookahead(model) ? 5 : 1)
+const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
 /** Work that yields now and then, so that the caller can pause or stop it. It has no partial results. */
 type Pausable<Result> = Generator<void, Result, void>
@@ -171,7 +171,7 @@ function* shrink({ operations, startStates }: Segment, culprit: Operation, teste
   const removalOrder = (op: Operation) => (op.id === culprit.id ? 2 : isRead(op) ? 0 : 1)
   const candidates = operations.toSorted((a, b) => removalOrder(a) - removalOrder(b))
   const isViolation = (attempt: History) => tester.isViolation(attempt, startStates)
-  return yield* shrinkResponses(operations, candidates, isViolation, () => tester.exhausted)
+  return yield* shrinkByDroppingResponses(operations, candidates, isViolation, () => tester.exhausted)
 }
 
 /**

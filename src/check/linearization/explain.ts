@@ -14,13 +14,13 @@ import { casInput, isCasMismatch, type ObjectState } from '../model.ts'
 import type { Subhistory } from '../subhistory.ts'
 
 /**
- * Whether an operation is a write, a put or a cas that may have overwritten the value of a register or a key. False for
- * a transaction, even if it writes.
+ * Whether an operation is a write, a put or a cas that took effect, or may have. False for a transaction, even if it
+ * writes.
  */
 export const isOverwrite = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 
-/** The value that a write or a cas leaves if it takes effect. `op` must be one of these (see `isOverwrite`). */
+/** The value that a write or a cas leaves if it takes effect. `op` must be one of these (see `mayHaveSetValue`). */
 export const intendedValueOf = (op: Operation): Json => (op.kind === 'cas' ? casInput(op).to : op.input)
 
 const formatInterval = (op: Operation, timeFormat: TimeFormat): string =>

@@ -86,7 +86,7 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
 }
 
 /** Whether `group` has an `nth` operation (counting from 0) that is invoked before the response at `responseIndex`. */
-export const isInvokedBeforeResponse = (
+export const hasNthInvocationBeforeResponse = (
   history: IndexedHistory,
   responseIndex: number,
   group: IndeterminateGroup,

@@ -141,12 +141,12 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
   return { readsWithout, seen }
 }
 
-/** Whether `createLookahead` applies to the model: its objects grow, as sets and appendable strings do. */
-export const hasLookahead = (model: ObjectModel): boolean => model.cannotGrowInto !== undefined
+/** A lookahead needs objects that grow, such as sets and strings. Only their models have `cannotGrowInto`. */
+export const supportsLookahead = (model: ObjectModel): boolean => model.cannotGrowInto !== undefined
 
 /**
  * The lookahead needs every later read, so no operation may be added to the history afterwards. Returns undefined
- * unless `hasLookahead(model)`.
+ * unless `supportsLookahead(model)`.
  */
 export const createLookahead = (
   history: IndexedHistory,

@@ -1,7 +1,7 @@
 import type { Operation } from '../../kernel/operation.ts'
 import type { Subhistory } from '../subhistory.ts'
 import { type IndexedHistory, indexHistory } from './indexed-history.ts'
-import { createLookahead, hasLookahead } from './lookahead.ts'
+import { createLookahead, supportsLookahead } from './lookahead.ts'
 import { emptyLinearization } from './partial-linearization.ts'
 import { type RankedOperation, rankOperations } from './ranked-operation.ts'
 import { ReadsFromSearch } from './reads-from-search.ts'
@@ -102,7 +102,7 @@ export class SubhistoryChecker {
    * history without a `Lookahead`, which can stop the search at an earlier, innocent response.
    */
   get culprit(): Operation | undefined {
-    const isExact = this.refutedBy === 'wing-gong' && !hasLookahead(this.#subhistory.model)
+    const isExact = this.refutedBy === 'wing-gong' && !supportsLookahead(this.#subhistory.model)
     return isExact ? this.#indexedHistory?.completed[this.#wingGongSearch?.furthestResponseIndex ?? 0]?.op : undefined
   }
 

@@ -1,6 +1,6 @@
 import type { ObjectTransition } from '../model.ts'
 import { Frontier } from './frontier.ts'
-import { type CompletedOperation, type IndexedHistory, isInvokedBeforeResponse } from './indexed-history.ts'
+import { type CompletedOperation, hasNthInvocationBeforeResponse, type IndexedHistory } from './indexed-history.ts'
 import { linearizeEagerly } from './linearize-eagerly.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
@@ -218,7 +218,7 @@ export class WingGongSearch {
       const { transition } = group
       if (overwritesUnreadWrite(transition, from) || !this.#needsBranch(transition)) continue
       const usedCount = from.indeterminateCounts[at] as number
-      if (!isInvokedBeforeResponse(this.#history, responseIndex, group, usedCount)) continue
+      if (!hasNthInvocationBeforeResponse(this.#history, responseIndex, group, usedCount)) continue
       const state = transition.apply(from.state)
       if (state === undefined) continue
       // An operation with a response must be linearized anyway, so it goes before one without.
@@ -277,7 +277,7 @@ export class WingGongSearch {
     return this.#history.indeterminateGroups.some(
       (group, at) =>
         group.transition.overwritesWith === undefined &&
-        isInvokedBeforeResponse(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
+        hasNthInvocationBeforeResponse(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
         group.transition.apply(state) !== undefined,
     )
   }

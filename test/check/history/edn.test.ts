@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Edn, EdnReader, type EdnSyntax } from '../../../src/check/history/edn.ts'
-import { ednText, ednToJson } from '../../../src/check/history/edn-json.ts'
+import { canonicalEdn, ednToJson } from '../../../src/check/history/edn-json.ts'
 import { canonicalJson, copyJson } from '../../../src/kernel/json.ts'
 
 const read = (text: string, syntax?: EdnSyntax) => [...new EdnReader(text, 'h', syntax).values()]
@@ -58,8 +58,8 @@ test('any EDN value is read back, lines are counted, and its canonical text is s
     fc.property(sample, ([text, value]) => {
       const values = read(`${text} nil`)
       expect(values).toMatchObject([value, { is: 'nil', line: text.split('\n').length }])
-      const canonical = ednText(values[0] as Edn)
-      expect(read(canonical).map(ednText)).toEqual([canonical])
+      const canonical = canonicalEdn(values[0] as Edn)
+      expect(read(canonical).map(canonicalEdn)).toEqual([canonical])
     }),
     { numRuns: 500, seed: 410 },
   )

@@ -3,8 +3,8 @@ import type { History, Operation } from '../../kernel/operation.ts'
 import { isCasMismatch, type ObjectState, objectModels } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 
-/** The result of a check without a search. `unknown` means that only a search can tell. */
-export type DirectCheckResult =
+/** The result of one pass over the operations. `unknown` means that only a search can tell. */
+export type OnePassCheckResult =
   | { readonly answer: 'holds' }
   | { readonly answer: 'unknown' }
   /** The response of `culprit` is illegal, given the operations in `conflictsWith`. */
@@ -33,7 +33,7 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
 }
 
 /**
- * A shortcut for checking the linearizability of registers with transactions, for which a search is slow. It replays
+ * A shortcut for checking the linearizability of registers with transactions, for which a search is slow. It applies
  * the operations in order of invocation, with every register starting in the state `start`. A write without a response
  * takes effect only when a read needs it.
  *
@@ -41,7 +41,7 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
  * linearizable if no other order is possible: no operations have overlapped so far, and every write to that register so
  * far has a response. The culprit then conflicts with the register's last writer, if there is one.
  */
-export const checkByReplay = (operations: History, start: ObjectState): DirectCheckResult => {
+export const checkInInvocationOrder = (operations: History, start: ObjectState): OnePassCheckResult => {
   const registers = new Map<string, { readonly state: ObjectState; readonly writer: Operation }>()
   const stateOf = (key: string): ObjectState => registers.get(key)?.state ?? start
   /** Applies `op` atomically, or changes nothing and returns the first access whose result the registers contradict. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { checkByReplay } from '../../../src/check/linearization/replay.ts'
+import { checkInInvocationOrder } from '../../../src/check/linearization/invocation-order.ts'
 import { findSetConflict } from '../../../src/check/linearization/set-order.ts'
 import { type ObjectModel, objectModels, withoutResponse } from '../../../src/check/model.ts'
 import { multiRegisterModel } from '../../../src/check/transaction.ts'
@@ -28,7 +28,7 @@ test('a set is decided as brute force decides it, and the answers at odds suffic
   )
 })
 
-test('a replay agrees with brute force, and always decides a sequential history with all its answers', () => {
+test('the check in invocation order agrees with brute force, and always decides a sequential history with all its answers', () => {
   const step = fc.record({ f: fc.constantFrom('r', 'w'), key: fc.constantFrom('x', 'y'), value: fc.nat(1) })
   const bodies = fc.array(fc.array(step, { maxLength: 3 }), { minLength: 6, maxLength: 6 })
   const model = multiRegisterModel(0)
@@ -38,7 +38,7 @@ test('a replay agrees with brute force, and always decides a sequential history 
         const input = steps[at] ?? []
         return input.length === 0 ? one : { ...one, kind: 'txn', input, output: one.outcome === 'ok' ? input : null }
       })
-      const { answer } = checkByReplay(history, '0')
+      const { answer } = checkInInvocationOrder(history, '0')
       if (history.every(one => one.client === 'c0' && one.outcome !== 'unknown')) expect(answer).not.toBe('unknown')
       if (answer !== 'unknown') expect(answer === 'holds').toBe(linearizableByDefinition(history, model, model.init()))
     }),
@@ -46,9 +46,11 @@ test('a replay agrees with brute force, and always decides a sequential history 
   )
 })
 
-test('a replay uses an unanswered write when a read needs it', () => {
+test('the check in invocation order uses an unanswered write when a read needs it', () => {
   const write = op('a', 'txn', [{ f: 'w', key: 'x', value: 1 }], [0])
-  expect(checkByReplay([write, op('b', 'read', 0, [1, 2]), op('b', 'read', 1, [3, 4])], '0').answer).toBe('holds')
+  expect(checkInInvocationOrder([write, op('b', 'read', 0, [1, 2]), op('b', 'read', 1, [3, 4])], '0').answer).toBe(
+    'holds',
+  )
 })
 
 test.each(Object.entries(longHistories))('20,000 sequential %s get a verdict without a search', (_, make) => {

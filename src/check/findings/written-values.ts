@@ -1,0 +1,33 @@
+import { canonicalJson } from '../../kernel/json.ts'
+import type { History, Operation } from '../../kernel/operation.ts'
+import { casInput, isCasMismatch } from '../model.ts'
+import { transactionAccessesOf } from '../transaction.ts'
+
+/**
+ * The value, as canonical JSON, that `op` wrote or (if its outcome is unknown) may have written to `key`. Undefined if
+ * `op` does not replace the value, as with a failure, a cas mismatch, a read, an add or an append.
+ */
+export const valueWrittenBy = (op: Operation, key = op.key): string | undefined => {
+  if (op.outcome === 'fail') return undefined
+  if (op.kind === 'txn') {
+    const last = transactionAccessesOf(op).findLast(
+      access => access.f === 'w' && access.key === key && access.adds === undefined,
+    )
+    return last && canonicalJson(last.value)
+  }
+  if (op.key !== key) return undefined
+  if (op.kind === 'write' || op.kind === 'put') return canonicalJson(op.input)
+  return op.kind === 'cas' && !isCasMismatch(op) ? canonicalJson(casInput(op).to) : undefined
+}
+
+/** The operations that may have written `value` (canonical JSON) to `key`, including those without a response. */
+export const possibleWritesOf = (history: History, key: string, value: string): History =>
+  history.filter(op => valueWrittenBy(op, key) === value)
+
+/** The last-invoked of `possibleWritesOf`. */
+export const lastPossibleWriteOf = (history: History, key: string, value: string): Operation | undefined =>
+  history.findLast(op => valueWrittenBy(op, key) === value)
+
+/** Whether `a` succeeded, and returned strictly before `b` was invoked. */
+export const succeededBefore = (a: Operation, b: Operation): boolean =>
+  a.outcome === 'ok' && a.returnedUs !== null && a.returnedUs < b.invokedUs
