@@ -6,14 +6,14 @@ import { decodeText } from './decode-text.ts'
  * is needed`.
  */
 export class UnreadableFile extends Error {
-  override readonly name = 'UnreadableFile'
+  override readonly name = 'UnreadableFileError'
 }
 
 /** Pipes that the user has connected deliberately: `netsplit check <(grep ...)` and `netsplit check /dev/stdin`. */
 const EXPLICIT_PIPE = /^\/(?:dev\/stdin|dev\/fd\/\d+|proc\/self\/fd\/\d+)$/
 
 /**
- * Reads a file supplied by the user; null if it does not exist. Throws UnreadableFile for folders, for devices and
+ * Reads a file supplied by the user; null if it does not exist. Throws UnreadableFileError for folders, for devices and
  * named pipes (which could block or never end), and for files that are larger than `maxBytes` or cannot be read.
  * `/dev/stdin` and `/dev/fd/N` are allowed, because the user connects those deliberately.
  */
@@ -38,7 +38,7 @@ export const readUserFile = (path: string, maxBytes: number): Buffer | null => {
   }
 }
 
-/** Throws UnreadableFile unless this is a regular file of at most `maxBytes` bytes. */
+/** Throws UnreadableFileError unless this is a regular file of at most `maxBytes` bytes. */
 export const requireRegularFile = (stats: Stats, maxBytes: number): void => {
   if (stats.isDirectory()) throw new UnreadableFile('is a folder; a regular file is needed')
   if (!stats.isFile()) throw new UnreadableFile('is a device or a pipe; a regular file is needed')
@@ -46,8 +46,8 @@ export const requireRegularFile = (stats: Stats, maxBytes: number): void => {
 }
 
 /**
- * Decodes UTF-8 or UTF-16, normalising line endings to `\n` and removing byte order marks. Throws UnreadableFile for
- * anything else.
+ * Decodes UTF-8 or UTF-16, normalising line endings to `\n` and removing byte order marks. Throws UnreadableFileError
+ * for anything else.
  */
 export const decodeTextOrThrow = (bytes: Buffer): string => {
   const { text, isValidText } = decodeText(bytes)

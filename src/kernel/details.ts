@@ -8,8 +8,9 @@ export interface LogEntryDetails {
   readonly command: { readonly op: RequestId; readonly kind: string; readonly key: string; readonly input: Json } | null
 }
 
-/** A node's copy of a replicated log. Indexes start at 1. */
+/** A node's replicated log and election state, as panels see them. Indexes start at 1. */
 export interface LogDetails {
+  /** The node's current term. */
   readonly term: number
   readonly votedFor: NodeId | null
   readonly commitIndex: number

@@ -6,7 +6,10 @@ declare const brand: unique symbol
  */
 export type NodeId = string & { readonly [brand]: 'NodeId' }
 
-/** The id of a client's request, and of the operation that it starts: `alice#3` is Alice's third. */
+/**
+ * The id of a client's request, and of the operation that it starts: `alice#3` is Alice's third. The client's retries
+ * belong to the same operation, and keep its id.
+ */
 export type RequestId = string & { readonly [brand]: 'RequestId' }
 
 /**
@@ -15,6 +18,7 @@ export type RequestId = string & { readonly [brand]: 'RequestId' }
  */
 export type MessageId = string & { readonly [brand]: 'MessageId' }
 
+/** Brands a name as a `NodeId`, without checking it. */
 export const nodeId = (name: string): NodeId => name as NodeId
 /** Builds an id such as `alice#3`. Each client counts its own requests from 1, so other nodes never affect the id. */
 export const requestId = (client: NodeId, ordinal: number): RequestId => `${client}#${ordinal}` as RequestId

@@ -41,7 +41,7 @@ export interface Operation {
   /**
    * When the client gave up waiting for a reply, leaving the outcome `unknown`. A run sets it to null while the client
    * waits, and removes it when a reply comes. The JSON output shows that difference, but to code, null and absent both
-   * mean that the client has not given up (see `isOpen`).
+   * mean that the client has not given up (see `isAwaitingReply`).
    */
   readonly gaveUpUs?: number | null
   /** The node that replied, if the client's protocol reports it. */
@@ -51,7 +51,7 @@ export interface Operation {
 /** Whether the operation is a plain read, of a register or of a key-value store. */
 export const isRead = ({ kind }: Pick<Operation, 'kind'>): boolean => kind === 'read' || kind === 'get'
 
-/** Whether the client is still waiting for the reply. */
+/** False once the client has given up, although the operation may still take effect. */
 export const isOpen = ({ returnedUs, gaveUpUs = null }: Operation): boolean => returnedUs === null && gaveUpUs === null
 
 /** Operations in the order of their invocation. */

@@ -99,4 +99,5 @@ export interface TraceEvent {
   readonly effects: readonly TraceEffect[]
 }
 
+/** Every event of a run, in order. A `History` has only what the clients saw. */
 export type Trace = readonly TraceEvent[]

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { mkdir, rm } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
-import { parseEditedJson } from '../files/edited-json.ts'
+import { parseJsonWithComments } from '../files/json-with-comments.ts'
 import { decodeTextOrThrow, readUserFile, UnreadableFile } from '../files/read-file.ts'
 import { withFileLock } from './file-lock.ts'
 import { makeFolder } from './journal-file.ts'
@@ -22,7 +22,7 @@ const pathOf = (directory: string): string => join(directory, 'exercise-folders.
  */
 export const readRecentExerciseFolders = (directory: string): readonly string[] => {
   try {
-    const list = parseEditedJson(decodeTextOrThrow(readUserFile(pathOf(directory), MAX_BYTES) ?? Buffer.alloc(0)))
+    const list = parseJsonWithComments(decodeTextOrThrow(readUserFile(pathOf(directory), MAX_BYTES) ?? Buffer.alloc(0)))
     return Array.isArray(list) ? list.filter(folder => typeof folder === 'string' && isAbsolute(folder)) : []
   } catch (error) {
     if (error instanceof UnreadableFile) return []

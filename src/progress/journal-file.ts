@@ -9,9 +9,9 @@ import {
   formatJournal,
   type Journal,
   liveEvents,
-  liveEventsAndResets,
   MAX_JOURNAL_BYTES,
   parseJournal,
+  withoutDiscardedEvents,
   withWriterId,
   writerIdOf,
 } from './journal.ts'
@@ -76,7 +76,9 @@ export class JournalFile {
         // After a reset of the progress, events tagged with our old `#writerId` are ignored, so take a new id. Another
         // process may also reset just after our write, in which case this loop writes `events` again.
         if (this.#isWriterIdDiscarded()) this.#writerId = randomId()
-        const missing = liveEventsAndResets(this.records).filter(record => !this.#keysInFile.has(recordKeyOf(record)))
+        const missing = withoutDiscardedEvents(this.records).filter(
+          record => !this.#keysInFile.has(recordKeyOf(record)),
+        )
         const records = [...missing, ...events.map(event => withWriterId(event, this.#writerId))]
         if (records.length > 0) await this.#write(file, records)
         await this.#readNewLines(file)

@@ -19,6 +19,7 @@ export interface Journal {
   readonly unreportedDamagedLineCount: number
 }
 
+/** Parses JSON lines, and skips those that are damaged. `parseProgressFile` also accepts the legacy format. */
 export const parseJournal = (text: string): Journal => {
   const records: StoredEvent[] = []
   let unreportedCount = 0
@@ -66,8 +67,8 @@ export const withWriterId = (event: StoredEvent, writerId: string): StoredEvent 
 export const discardedWriterIds = (records: readonly StoredEvent[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
-/** The events that no reset has discarded, and the `reset` records themselves. */
-export const liveEventsAndResets = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
+/** Drops the events that a reset has discarded, but keeps the `reset` records themselves. */
+export const withoutDiscardedEvents = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
   const discarded = discardedWriterIds(records)
   return records.filter(record => record.kind === 'reset' || !discarded.has(writerIdOf(record)))
 }
@@ -77,7 +78,7 @@ export const liveEvents = (
   records: readonly StoredEvent[],
   unsaved: readonly StoredEvent[] = [],
 ): readonly StoredEvent[] => {
-  const events = [...liveEventsAndResets(records).filter(({ kind }) => kind !== 'reset'), ...unsaved]
+  const events = [...withoutDiscardedEvents(records).filter(({ kind }) => kind !== 'reset'), ...unsaved]
   return [...new Map(events.map(event => [event.id, event])).values()]
 }
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type Conf from 'conf'
-import { hasJsonComments, parseEditedJson } from '../files/edited-json.ts'
+import { hasJsonComments, parseJsonWithComments } from '../files/json-with-comments.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFile } from '../files/read-file.ts'
 
 /** The settings that persist between sessions. `settings.json` has the same fields, and may be edited by hand. */
@@ -24,7 +24,7 @@ export const readSettings = async (directory: string, report?: (notice: string) 
     // Look at the file first, because the `conf` package would create the folder of a missing file, and wait for ever
     // on a named pipe.
     if (readUserFile(path, MAX_FILE_BYTES) === null) return DEFAULT_SETTINGS
-    const { settings, mistakes } = validateSettings(await openConf(directory))
+    const { settings, mistakes } = parseSettings(await openConf(directory))
     if (mistakes.length > 0) report?.(`In ${path}, ${mistakes.join(' and ')}; the default is used instead.`)
     return settings
   } catch (error) {
@@ -52,7 +52,7 @@ export const saveSettings = async (directory: string, settings: Settings): Promi
     conf.set('speed', settings.speed)
     // An invalid theme in the file is read as the default theme. Write the theme only if it has changed, so that saving
     // the speed does not overwrite what the user typed.
-    if (!isDeepStrictEqual(validateSettings(conf).settings.theme, settings.theme)) {
+    if (!isDeepStrictEqual(parseSettings(conf).settings.theme, settings.theme)) {
       const theme = conf.get('theme')
       conf.set('theme', { ...(isRecord(theme) ? theme : {}), ...settings.theme })
     }
@@ -91,12 +91,12 @@ const openConf = async (directory: string, defaults?: Settings): Promise<Conf<Un
 }
 
 const parseJsonObject = (text: string): UncheckedObject => {
-  const value = parseEditedJson(text) ?? {}
+  const value = parseJsonWithComments(text) ?? {}
   if (!isRecord(value)) throw new UnreadableFile('is not a JSON object; correct it or delete the file')
   return value
 }
 
-const validateSettings = (
+const parseSettings = (
   conf: Conf<UncheckedObject>,
 ): { readonly settings: Settings; readonly mistakes: readonly string[] } => {
   const mistakes: string[] = []

@@ -6,7 +6,7 @@ import { requireRegularFile, systemErrorCode } from '../files/read-file.ts'
  * exists.
  *
  * With `mayReplace`, an existing file is replaced atomically instead, by renaming a temporary file. Throws
- * UnreadableFile rather than replace a device or a folder.
+ * UnreadableFileError rather than replace a device or a folder.
  */
 export const writeFileDurably = async (path: string, text: string, mayReplace = false): Promise<void> => {
   const target = mayReplace ? await resolveReplaceTarget(path) : path
@@ -21,8 +21,8 @@ export const writeFileDurably = async (path: string, text: string, mayReplace = 
 }
 
 /**
- * Resolves symbolic links, so that a link itself is not replaced. Throws UnreadableFile if the path exists but is not a
- * regular file.
+ * Resolves symbolic links, so that a link itself is not replaced. Throws UnreadableFileError if the path exists but is
+ * not a regular file.
  */
 const resolveReplaceTarget = async (path: string): Promise<string> => {
   try {

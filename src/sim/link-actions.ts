@@ -6,7 +6,7 @@ import { getOrCreateLinkState } from './network.ts'
 import type { ActionRefusal, LinkSpec, SimAction } from './spec.ts'
 import type { StepContext } from './step.ts'
 
-export type DirectedLink = readonly [NodeId, NodeId]
+export type DirectedLink = readonly [from: NodeId, to: NodeId]
 type LinkAction = Extract<SimAction, { readonly act: 'cut' | 'heal' | 'link' }>
 
 /** Cuts or heals directed links, or changes their properties. */
@@ -31,7 +31,7 @@ export const performLinkAction = (step: StepContext, action: LinkAction): TraceC
       )
     }
     case 'link': {
-      const error = validateProperties(action.set)
+      const error = checkProperties(action.set)
       if (error !== undefined) return { refusalReason: error }
       const label = `${action.links.map(formatLink).join(', ')}: ${Object.keys(action.set).join(', ')} changed`
       return changeLinks(step, action.links, action.act, label, (from, to) => {
@@ -85,7 +85,7 @@ const cutLabel = (action: Extract<SimAction, { readonly act: 'cut' }>): string =
   `cut ${action.from.join(' ')} ${action.oneWay ? '>' : '|'} ${action.to.join(' ')}`
 const healLabel = (links: readonly DirectedLink[]): string => `${links.map(formatLink).join(', ')} heal`
 
-const validateProperties = (set: Partial<LinkSpec>): string | undefined => {
+const checkProperties = (set: Partial<LinkSpec>): string | undefined => {
   for (const name of ['loss', 'duplicate', 'reorder'] as const) {
     const value = set[name]
     if (value !== undefined && !(value >= 0 && value <= 1))

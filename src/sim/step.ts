@@ -39,6 +39,7 @@ export const compiledNodeOf = (step: StepContext, id: NodeId): CompiledNode => {
   return compiledNode
 }
 
+/** Throws if the run has no such node. */
 export const nodeStateOf = (step: StepContext, id: NodeId): NodeState => {
   const node = step.world.nodes[id]
   if (node === undefined) throw new Error(`no node ${id} in this run`)

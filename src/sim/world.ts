@@ -86,7 +86,7 @@ export interface NodeState {
   timers: TimerState[]
   /**
    * Counters of the random delays that the node's timers have drawn. To keep the state small, timers whose names hash
-   * to the same bucket share a counter (see `TIMER_BUCKETS`).
+   * to the same bucket share a counter (see `TIMER_SAMPLE_BUCKET_COUNT`).
    */
   timerSampleCounts: number[]
   inbox: InboxItem[]
@@ -109,6 +109,7 @@ export interface NodeState {
   byzantine?: { readonly strategy: string; strategyState: Json; samples: number }
 }
 
+/** The state of one direction of a link. */
 export interface LinkState {
   /** How many messages have been handed to the link, which is also the ordinal of the last one. */
   sent: number

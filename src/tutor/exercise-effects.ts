@@ -18,12 +18,13 @@ import { sanitizeLine } from '../tui/sanitize.ts'
 import type { ExerciseEffect } from '../tui/screen/effect.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { openEditor } from './editor/open-editor.ts'
+import type { ExerciseLaunchOptions } from './exercise-launch-options.ts'
 import { resolveExerciseLocation } from './exercise-location.ts'
-import type { ExerciseOptions } from './exercise-options.ts'
 
+/** What `performExerciseEffect` needs besides the course. */
 export interface ExerciseEffectContext {
   readonly terminal: Terminal
-  readonly options: ExerciseOptions
+  readonly options: ExerciseLaunchOptions
   /** The directory that holds progress and settings, or null if nothing should be saved. */
   readonly configDir: string | null
   /** Sends a message to the app after the effect has returned, for example when an editor fails later. */
@@ -35,8 +36,8 @@ const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence:
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedTask(exercise, text)) return null
-  // `!` resets the file, and `r` toggles the problem statement (the task). An untouched file opens with the statement
-  // already shown, so `r` would hide it.
+  // `!` resets the file, and `r` toggles the task. An untouched file opens with the task already shown,
+  // so `r` would hide it.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }

@@ -32,20 +32,20 @@ const found = (run: RunInputs): FindingSearchProgress => ({ kind: 'found', run }
 const notFound = (reason: string): FindingSearchProgress => ({ kind: 'not-found', reason })
 
 /**
- * Looks for a run that shows `task.finding`, and yields its progress and then the result.
+ * Looks for a run that shows `job.finding`, and yields its progress and then the result.
  *
- * It first repeats the run of `task.seedSweep` with many seeds, on the worker threads of `pool`. It then searches the
+ * It first repeats the run of `job.seedSweep` with many seeds, on the worker threads of `pool`. It then searches the
  * lab's runs with at most two faults. Both phases have a time limit, and the second is skipped if the lab has clients
  * that never stop.
  */
 export async function* findRunWithFinding(
-  task: FindingSearchJob,
+  job: FindingSearchJob,
   signal: AbortSignal,
   { seedSweepMs, exhaustiveSearchMs }: SearchTimeouts = DEFAULT_TIMEOUTS,
   pool?: WorkerPoolOptions,
 ): AsyncGenerator<FindingSearchProgress, void, void> {
-  const { lab, inputs, count } = task.seedSweep
-  const label = task.usesSyntheticRequests ? 'Runs with all clients active' : 'This run with other seeds'
+  const { lab, inputs, count } = job.seedSweep
+  const label = job.usesSyntheticRequests ? 'Runs with all clients active' : 'This run with other seeds'
   yield inProgress(`${label}: 0 of ${count}`)
   // This avoids AbortSignal.any() with AbortSignal.timeout(), because nothing else would reference the timeout signal,
   // and Node may garbage-collect it before it fires.
@@ -53,15 +53,15 @@ export async function* findRunWithFinding(
   const abortSweep = (): void => sweepAbort.abort()
   setTimeout(abortSweep, seedSweepMs).unref()
   signal.addEventListener('abort', abortSweep)
-  for await (const runs of sweepLabInParallel(task.seedSweep, sweepAbort.signal, pool)) {
-    const occurrence = runs.findings[task.finding]
+  for await (const runs of sweepLabInParallel(job.seedSweep, sweepAbort.signal, pool)) {
+    const occurrence = runs.findings[job.finding]
     if (occurrence !== undefined) {
       const run = { ...inputs, seed: occurrence.seed }
-      const commands = task.usesSyntheticRequests
-        ? await shrinkCommands(lab, run, task.finding, sweepAbort.signal)
+      const commands = job.usesSyntheticRequests
+        ? await shrinkCommands(lab, run, job.finding, sweepAbort.signal)
         : (inputs.commands ?? [])
       const openEnded = { seed: run.seed, settings: inputs.settings ?? {}, commands }
-      const { findings, nowUs } = runLab(lab, { ...run, commands }, { findings: [task.finding] })
+      const { findings, nowUs } = runLab(lab, { ...run, commands }, { findings: [job.finding] })
       // The run on the screen is normally open-ended, so it would never show a finding that is reported at the end.
       const isReportedAtEnd = findings[0]?.atUs === nowUs
       yield found(isReportedAtEnd ? { ...openEnded, untilUs: nowUs } : openEnded)
@@ -70,11 +70,11 @@ export async function* findRunWithFinding(
     yield inProgress(`${label}: ${runs.count} of ${count}`)
   }
   if (signal.aborted) return
-  if (startRun(lab, { settings: task.settings }).workloadStates.length > 0) {
+  if (startRun(lab, { settings: job.settings }).workloadStates.length > 0) {
     yield notFound('No such run was found. To look further, switch off the clients that never stop.')
     return
   }
-  yield* searchExhaustively(task, signal, exhaustiveSearchMs)
+  yield* searchExhaustively(job, signal, exhaustiveSearchMs)
 }
 
 /**

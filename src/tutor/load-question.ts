@@ -14,13 +14,13 @@ import type { LoadedQuestion } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
 /**
- * Prepares a quiz item to be asked. An item of the kind `run` asks the learner to predict a run, and needs a page on
+ * Prepares a question to be asked. A question of the kind `run` asks the learner to predict a run, and needs a page on
  * which to show that run. It gets the lesson's page for the same prediction or, if there is none, a page created for
  * the purpose.
  */
-const loadQuizItem = (lesson: Lesson, item: QuizQuestion): LoadedQuestion => {
-  if (item.kind !== 'run') return item
-  const { prediction } = item
+const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion => {
+  if (question.kind !== 'run') return question
+  const { prediction } = question
   const lab = labOf(lesson.lab)
   const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction) ?? {
     ...pageAt(lesson, 0),
@@ -29,25 +29,25 @@ const loadQuizItem = (lesson: Lesson, item: QuizQuestion): LoadedQuestion => {
   }
   const pages = [...lesson.pages, page]
   const predictionPage = openPage({ ...lesson, pages }, lab, pages.indexOf(page), foldProgress([]), null)
-  return { ...resolveQuizQuestion(lesson, lab, item), isCompact: true, predictionPage }
+  return { ...resolveQuizQuestion(lesson, lab, question), isCompact: true, predictionPage }
 }
 
 /**
- * Loads or generates the quiz item that `source` identifies. The item may be a lesson's question or prediction, a
- * question from a track's own quiz (`source.lesson` is then the track's id), or a question generated from a new run.
- * Throws if the lesson has no such item.
+ * Loads or generates the question that `ref` identifies. It may be a lesson's question or prediction, a
+ * question from a track's own quiz (`ref.lesson` is then the track's id), or a question generated from a new run.
+ * Throws if the lesson has no such question.
  */
-export const loadQuestion = (course: Course, source: QuestionRef): LoadedQuestion => {
-  if (source.kind === 'generated') return generateQuizQuestion(source.generatedKind, source.seed)
-  const standalone = course.trackQuizzes()[source.lesson]?.find(({ id }) => id === source.item)
+export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion => {
+  if (ref.kind === 'generated') return generateQuizQuestion(ref.generatedKind, ref.seed)
+  const standalone = course.trackQuizzes()[ref.lesson]?.find(({ id }) => id === ref.item)
   if (standalone) return standalone
-  const lesson = course.lesson(source.lesson)
-  const prediction = labOf(lesson.lab).predictions.find(({ id }) => predictionQuestionId(id) === source.item)
+  const lesson = course.lesson(ref.lesson)
+  const prediction = labOf(lesson.lab).predictions.find(({ id }) => predictionQuestionId(id) === ref.item)
   if (prediction)
-    return loadQuizItem(lesson, { kind: 'run', id: source.item, prediction: prediction.id, misconceptions: [] })
-  const item = lesson.quiz.find(({ id }) => id === source.item)
-  if (!item) throw new Error(`the lesson ${source.lesson} has no question ${source.item}`)
-  return loadQuizItem(lesson, item)
+    return prepareQuestion(lesson, { kind: 'run', id: ref.item, prediction: prediction.id, misconceptions: [] })
+  const question = lesson.quiz.find(({ id }) => id === ref.item)
+  if (!question) throw new Error(`the lesson ${ref.lesson} has no question ${ref.item}`)
+  return prepareQuestion(lesson, question)
 }
 
 /**
@@ -59,8 +59,8 @@ export const loadTrackRecap = (
   { track, progress, next }: Extract<AppEffect, { type: 'load-track-recap' }>,
 ): AppMessage => {
   const mistakes = track.lessons.flatMap(lesson =>
-    firstAttemptMistakesIn(course, lesson, progress, item =>
-      loadQuestion(course, { kind: 'hand-written', lesson: lesson.id, item }),
+    firstAttemptMistakesIn(course, lesson, progress, id =>
+      loadQuestion(course, { kind: 'hand-written', lesson: lesson.id, item: id }),
     ),
   )
   return { type: 'track-recap-ready', state: { track, mistakes, mistakeIndex: 0, next } }

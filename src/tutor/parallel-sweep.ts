@@ -9,7 +9,7 @@ import { mergeSeedSweepResults, type SeedSweep, type SeedSweepResults } from '..
 
 /**
  * The part of a sweep that a worker runs at once: `count` consecutive repetitions, from index `first`. A repetition is
- * either a full run of a lab (`sweepRuns`) or one random trial of the staleness model (`sweepStalenessInParallel`).
+ * either a full run of a lab or one random trial of the staleness model.
  */
 interface Batch {
   readonly first: number
@@ -38,9 +38,9 @@ export const defaultPoolOptions = (): WorkerPoolOptions => ({
   program: fileURLToPath(new URL('../bin/netsplit.js', import.meta.url)),
 })
 
-/** A whole sweep, which simulates `task` a total of `count` times with different random numbers. */
+/** A whole sweep, which simulates `job` a total of `count` times with different random numbers. */
 interface BatchedWork<Result> {
-  readonly task: SweepJob
+  readonly job: SweepJob
   readonly count: number
   readonly batchSize: number
   readonly merge: (a: Result, b: Result) => Result
@@ -48,7 +48,7 @@ interface BatchedWork<Result> {
 
 /** Runs the batches on worker threads, and yields the merged result after each. Ends early if `signal` aborts. */
 async function* runBatches<Result>(
-  { task, count, batchSize, merge }: BatchedWork<Result>,
+  { job, count, batchSize, merge }: BatchedWork<Result>,
   signal: AbortSignal,
   { threads, program }: WorkerPoolOptions,
 ): AsyncGenerator<Result> {
@@ -56,7 +56,7 @@ async function* runBatches<Result>(
   const results = new EventEmitter()
   let dispatched = 0
   const workers = Array.from({ length: Math.min(batchCount, threads) }, () => {
-    const worker = new Worker(program, { argv: ['sweep'], workerData: task })
+    const worker = new Worker(program, { argv: ['sweep'], workerData: job })
     const dispatchNext = (): void => {
       const first = batchSize * dispatched++
       if (first < count) worker.postMessage({ first, count: Math.min(batchSize, count - first) } satisfies Batch)
@@ -97,7 +97,7 @@ export const sweepStalenessInParallel = (
   pool = defaultPoolOptions(),
 ): AsyncGenerator<StalenessTrials> =>
   runBatches(
-    { task: { kind: 'trials', model, seed }, count, batchSize: 100_000, merge: mergeStalenessTrials },
+    { job: { kind: 'trials', model, seed }, count, batchSize: 100_000, merge: mergeStalenessTrials },
     signal,
     pool,
   )
@@ -112,7 +112,7 @@ export const sweepLabInParallel = (
   pool = defaultPoolOptions(),
 ): AsyncGenerator<SeedSweepResults> =>
   runBatches(
-    { task: { kind: 'runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeSeedSweepResults },
+    { job: { kind: 'runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeSeedSweepResults },
     signal,
     pool,
   )

@@ -26,14 +26,14 @@ import type { Terminal } from '../tui/terminal/open-terminal.ts'
 import { createTheme } from '../tui/theme.ts'
 import type { WorkshopRole } from '../tui/workshop/workshop.ts'
 import type { ExerciseEffectContext } from './exercise-effects.ts'
-import type { ExerciseOptions } from './exercise-options.ts'
+import type { ExerciseLaunchOptions } from './exercise-launch-options.ts'
 import { loadQuestion, loadTrackRecap } from './load-question.ts'
-import { openTopicQuiz } from './open-topic-quiz.ts'
+import { openQuizByTopicId } from './open-quiz-by-topic-id.ts'
 import { diskPersistence, inMemoryPersistence } from './persistence.ts'
 
 /**
- * The screen on which the app opens. A lab is passed already loaded, because only the CLI can read run codes and lab
- * files.
+ * The screen on which the app opens, with the flags that apply to every screen. A lab is passed already loaded, because
+ * only the CLI can read run codes and lab files.
  */
 export type AppStart = {
   /**
@@ -47,7 +47,7 @@ export type AppStart = {
   /** `page` is a position in the lesson, from 1. Pages that a route or a workshop leaves out count too. */
   | { readonly kind: 'lesson'; readonly lesson: string; readonly page?: number }
   | { readonly kind: 'route'; readonly id: string; readonly from?: RoutePage }
-  | ({ readonly kind: 'exercise' } & ExerciseOptions)
+  | ({ readonly kind: 'exercise' } & ExerciseLaunchOptions)
   /** `id` is the date of a daily incident (`netsplit today`) or the number of a fixed one (`netsplit incident`). */
   | { readonly kind: 'incident'; readonly id: string }
   | { readonly kind: 'lab'; readonly opened: Extract<AppMessage, { type: 'lab-opened' }> }
@@ -74,7 +74,7 @@ export const startApp = async (
   if (isFresh) notices.push('With --fresh, nothing you do is saved.')
   else if (stored.notice !== null) notices.push(stored.notice)
   const { colour, unicode, screenReader } = terminal.capabilities
-  const exerciseOptions: ExerciseOptions = start.kind === 'exercise' ? start : {}
+  const exerciseOptions: ExerciseLaunchOptions = start.kind === 'exercise' ? start : {}
   const home = createAppModel({
     nowMs: Date.now(),
     size: terminal.size(),
@@ -84,7 +84,7 @@ export const startApp = async (
       screenReader,
     }),
     course: course.index,
-    labs: labEntries(course),
+    labs: sandboxLabSummariesOf(course),
     progress: foldProgress(isFresh ? [] : stored.events, Date.now()),
     settings,
     hasExplicitExerciseFolder: exerciseOptions.folder !== undefined,
@@ -128,8 +128,8 @@ export const startApp = async (
 
 /** `sweep`, `judge` and `searchForFinding` import their modules on first use, to avoid delaying the first frame. */
 const sweep: AppPorts['sweep'] = async function* (...args) {
-  const { sweepLabInParallel: sweepRuns } = await import('./parallel-sweep.ts')
-  yield* sweepRuns(...args)
+  const { sweepLabInParallel } = await import('./parallel-sweep.ts')
+  yield* sweepLabInParallel(...args)
 }
 
 const judge: AppPorts['judge'] = async (...args) => (await import('../exercise/judge-on-save.ts')).judgeOnSave(...args)
@@ -162,7 +162,7 @@ const openStartScreen = (home: AppModel, start: AppStart): UpdateResult => {
     case 'review':
       return update(home, { type: 'chosen', value: 'review' })
     case 'quiz':
-      return openTopicQuiz(home, home.course, start.topic, start.all)
+      return openQuizByTopicId(home, home.course, start.topic, start.all)
     case 'exercise': {
       const [list] = update(home, { type: 'chosen', value: 'exercises' })
       return start.id === undefined ? [list, []] : update(list, { type: 'chosen', value: start.id })
@@ -176,7 +176,7 @@ const openStartScreen = (home: AppModel, start: AppStart): UpdateResult => {
   }
 }
 
-const labEntries = ({ labs }: Course): readonly SandboxLabSummary[] =>
+const sandboxLabSummariesOf = ({ labs }: Course): readonly SandboxLabSummary[] =>
   labs.map(({ name, about, lab }) => ({ name, title: lab.title, about }))
 
 /**
@@ -225,7 +225,7 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
   const switchCourse = (next: Course): AppMessage => {
     const lessons = allLessons(next.index).flatMap(({ id }) => (openedLessonIds.has(id) ? lessonWithLab(next, id) : []))
     course = next
-    return { type: 'course-changed', course: next.index, labs: labEntries(next), lessons }
+    return { type: 'course-changed', course: next.index, labs: sandboxLabSummariesOf(next), lessons }
   }
   return { perform, switchCourse }
 }

@@ -2,6 +2,7 @@ import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, isAbsolute, join } from 'node:path'
 import type { Environment } from '../../progress/config-directory.ts'
 
+/** The text editor in which the learner's solution opens. */
 export interface Editor {
   /** A shell command, to which the file's path is appended. */
   readonly command: string

@@ -10,7 +10,12 @@ import { openFullQuiz, openQuiz } from '../tui/app/open.ts'
  * Opens a quiz on the topic with this id, or on the whole course if `id` is null. For a large topic, the quiz normally
  * has only one round of questions. With `all`, it has every question. Throws ContentError for an unknown topic.
  */
-export const openTopicQuiz = (model: AppModel, course: CourseIndex, id: string | null, all = false): UpdateResult => {
+export const openQuizByTopicId = (
+  model: AppModel,
+  course: CourseIndex,
+  id: string | null,
+  all = false,
+): UpdateResult => {
   const topic = findTopic(course, id ?? 'everything')
   if (!topic)
     throw new ContentError(

@@ -13,9 +13,9 @@ export const hasJsonComments = (text: string): boolean => {
 
 /**
  * Parses hand-edited JSON, which may have comments and trailing commas. Returns undefined if the text has no value.
- * Throws UnreadableFile.
+ * Throws UnreadableFileError.
  */
-export const parseEditedJson = (text: string): unknown => {
+export const parseJsonWithComments = (text: string): unknown => {
   const errors: ParseError[] = []
   let value: unknown
   try {

@@ -1,4 +1,5 @@
-export interface ExerciseOptions {
+/** The arguments of `netsplit exercise`. */
+export interface ExerciseLaunchOptions {
   /** The exercise to open. If omitted, the list of exercises opens. */
   readonly id?: string | undefined
   /** The folder for the learner's exercise files, from `--dir`. */
