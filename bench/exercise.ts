@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import type { Exercise } from '../src/course/exercises/exercise.ts'
 import { readExercise, readExercises, readSampleSolutions } from '../src/course/exercises/read-exercise.ts'
-import { checkExercise } from '../src/exercise/check-exercise.ts'
 import { Realm } from '../src/exercise/code/realm.ts'
+import { findExerciseProblems } from '../src/exercise/exercise-problems.ts'
 import { SolutionRunner } from '../src/exercise/judge/solution-runner.ts'
 import { processTree } from '../test/e2e/processes.ts'
 import { type RunningTerminal, startTerminal } from '../test/e2e/terminal.ts'
@@ -135,7 +135,7 @@ const verdicts = async (exercises: readonly Exercise[]): Promise<void> => {
     for (let seed = 2; seed < 12; seed += 2)
       wrong.push(
         ...(
-          await Promise.all([seed, seed + 1].map(one => checkExercise(join('lessons', 'exercises', id), one)))
+          await Promise.all([seed, seed + 1].map(one => findExerciseProblems(join('lessons', 'exercises', id), one)))
         ).flat(),
       )
     report(`${id}, wrong verdicts on seeds 2 to 11`, wrong.length, 0)

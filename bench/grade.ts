@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import type { Grade } from '../src/cli/commands/class/grades.ts'
+import type { ExerciseGrade } from '../src/cli/commands/class/grades.ts'
 import { readExercise, readSampleSolutions } from '../src/course/exercises/read-exercise.ts'
 
 const FILES = 90
@@ -55,7 +55,7 @@ export const main = ([given]: readonly string[]): void => {
     timed(process.execPath, [PROGRAM, '--version'])
     const graded = timed(process.execPath, [PROGRAM, 'class', 'grade', folder, '--format', 'json'])
     const loop = timed('taskset', ['-c', firstCore(), 'sh', '-c', LOOP, process.execPath, PROGRAM, folder])
-    const grades: readonly Grade[] = JSON.parse(graded.out).grades
+    const grades: readonly ExerciseGrade[] = JSON.parse(graded.out).grades
     const verdicts = loop.out.split('\n')
     const same = grades.filter(({ passed, file }) => verdicts.includes(`${passed ? 0 : 1} ${file}`)).length
     const ratio = graded.seconds / loop.seconds

@@ -7,7 +7,7 @@ const lessonsOption = (folder: string | null): string =>
   folder === null ? '' : ` --lessons ${shellQuote(folder.startsWith('-') ? `./${folder}` : folder)}`
 
 /** The command line that opens a lesson's page. `folder` is the value of `--lessons`, if any. */
-export const learnCommandLine = (lesson: string, page: string, folder: string | null): string =>
+export const commandLineForPage = (lesson: string, page: string, folder: string | null): string =>
   `netsplit learn ${lesson} --page ${shellQuote(page)}${lessonsOption(folder)}`
 
 /**
@@ -15,5 +15,5 @@ export const learnCommandLine = (lesson: string, page: string, folder: string | 
  * file path, the command prints the whole course, because `netsplit notes` accepts only tracks and lessons. `folder` is
  * the value of `--lessons`, if any.
  */
-export const notesCommandLine = (name: string, course: Course, folder: string | null): string =>
+export const commandLineForNotes = (name: string, course: Course, folder: string | null): string =>
   `netsplit notes ${idsOfTracksAndLessons(course).includes(name) ? `${name} ` : ''}--full${lessonsOption(folder)}`

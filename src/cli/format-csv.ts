@@ -24,5 +24,6 @@ type Cell = string | number | null
 
 const formatCell = (cell: Cell): string => (typeof cell === 'string' ? textCell(cell) : `${cell ?? ''}`)
 
+/** Formats rows for a spreadsheet. Text that it would convert, such as a formula, gets a leading apostrophe. */
 export const formatCsv = (rows: readonly (readonly Cell[])[], lineEnding: '\n' | '\r\n' = '\n'): string =>
   rows.map(row => row.map(formatCell).join(',') + lineEnding).join('')

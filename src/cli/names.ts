@@ -8,10 +8,10 @@ import { sanitizeLine } from '../tui/sanitize.ts'
 import { quoted, quotedPath, UsageError } from './usage-error.ts'
 
 /**
- * Whether an argument is meant as a run code: it has a colon, which no lab name has, and is neither a lab file nor a
- * Windows path such as `C:\labs`. The run code's parser does the real validation.
+ * Whether an argument has a colon, which no lab name has, and is neither a lab file nor a Windows path such as
+ * `C:\labs`. The run code's parser does the real validation.
  */
-export const isRunCode = (word: string): boolean =>
+export const looksLikeRunCode = (word: string): boolean =>
   word.includes(':') && !isLabFile(word) && !/^[a-z]:[\\/]/i.test(word)
 
 /**
@@ -62,11 +62,12 @@ export const requireLearnTarget = (noun: string, argument: string, course: Cours
   requireKnownName(noun, name, [...known, ...course.index.routes.map(({ id }) => id)], 'netsplit list')
 }
 
+/** Each track's id, followed by the ids of its lessons. */
 export const idsOfTracksAndLessons = ({ index }: Course): readonly string[] =>
   index.tracks.flatMap(track => [track.id, ...track.lessons.map(({ id }) => id)])
 
 /** The names of the labs that `netsplit lab --list` shows, and those of the lessons' puzzles. */
-export const loadLabNames = async (course: Course): Promise<readonly string[]> => {
+export const loadNamesOfAllLabs = async (course: Course): Promise<readonly string[]> => {
   const { listLabs } = await import('../course/labs/labs.ts')
   const puzzles = course.index.tracks.flatMap(({ lessons }) => lessons.filter(({ hasPuzzle }) => hasPuzzle))
   return [...listLabs(course).map(({ name }) => name), ...puzzles.map(({ id }) => puzzleLabId(id))]
@@ -77,8 +78,9 @@ export const loadLabNames = async (course: Course): Promise<readonly string[]> =
  * here). The lab of the removed lesson `RETIRED_LESSON` is accepted too, because users' scripts may still name it.
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
-  if (isRunCode(argument) || isLabFile(argument)) return
-  if (argument !== RETIRED_LESSON) requireKnownName('lab', argument, await loadLabNames(course), 'netsplit lab --list')
+  if (looksLikeRunCode(argument) || isLabFile(argument)) return
+  if (argument !== RETIRED_LESSON)
+    requireKnownName('lab', argument, await loadNamesOfAllLabs(course), 'netsplit lab --list')
 }
 
 /**

@@ -20,7 +20,9 @@ export const requiredPositional = (describe: string) => ({ ...lastValueSpec(desc
 export const variadicPositional = allValuesSpec
 export const flagOption = (describe: string) => ({ describe, type: 'boolean' }) as const
 export const stringOption = (describe: string) => ({ ...lastValueSpec(describe), requiresArg: true })
-export const listOption = (describe: string) => ({ ...allValuesSpec(describe), requiresArg: true })
+
+/** An option whose values are collected in an array. */
+export const repeatableOption = (describe: string) => ({ ...allValuesSpec(describe), requiresArg: true })
 
 /** An option that can be repeated, and whose values are joined with spaces into one string. */
 export const joinedOption = (describe: string) => ({
@@ -45,6 +47,7 @@ export const runOptions = {
   do: joinedOption('Keys or commands, with times in ms, as in "p@500 w@1000"'),
 }
 
+/** The options that every command accepts. */
 export const globalOptions = {
   lessons: stringOption('Use the course in this folder'),
   ascii: flagOption('Draw with ASCII characters only'),

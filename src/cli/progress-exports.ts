@@ -3,7 +3,7 @@ import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { liveEvents, parseProgressFile } from '../progress/journal.ts'
 import { RESET_BACKUP_PREFIX } from '../progress/read-progress.ts'
 import type { Io } from './io.ts'
-import { describeInput, expandFileArgument, readInput } from './read-input.ts'
+import { describeInput, expandFolderOrGlobArgument, readInput } from './read-input.ts'
 import { UsageError } from './usage-error.ts'
 
 /** The contents of one file written by `netsplit progress export`. */
@@ -14,7 +14,7 @@ export interface ProgressExport {
   readonly damagedLineCount: number
 }
 
-const EXPORT_HINT = 'use a file written by "netsplit progress export"'
+const EXPORT_REMEDY = 'use a file written by "netsplit progress export"'
 
 /** The extensions by which progress exports are recognised in a folder. */
 export const EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
@@ -23,8 +23,8 @@ export const EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
  * The files in a folder that have one of `EXPORT_EXTENSIONS`, or those that match a glob pattern. Null if `path` is
  * neither, and should be used as it is. Throws UsageError if a pattern matches nothing.
  */
-export const expandExportFolderOrPattern = (path: string): readonly string[] | null =>
-  expandFileArgument(path, EXPORT_EXTENSIONS)
+export const listProgressExportFiles = (path: string): readonly string[] | null =>
+  expandFolderOrGlobArgument(path, EXPORT_EXTENSIONS)
 
 /**
  * Reads the progress exports at `paths`, which are files, folders or glob patterns. Each file may have at most
@@ -37,7 +37,7 @@ export const readProgressExports = async (
   paths: readonly string[],
   maxBytes: number,
   io: Io,
-  expand = expandExportFolderOrPattern,
+  expand = listProgressExportFiles,
 ): Promise<readonly ProgressExport[]> => {
   const files = [...new Set(paths.flatMap(path => importableFiles(path, expand(path) ?? [path])))]
   const found: ProgressExport[] = []
@@ -50,7 +50,7 @@ export const readProgressExports = async (
       if (events.length > 0) found.push({ file, events, damagedLineCount })
       else if (damagedLineCount === 0)
         skipReasons.push(`${describeInput(file)} is empty; export it again after some progress has been made`)
-      else throw new UsageError(`${describeInput(file)} contains no progress; ${EXPORT_HINT}`)
+      else throw new UsageError(`${describeInput(file)} contains no progress; ${EXPORT_REMEDY}`)
     } catch (error) {
       // macOS's `._*` metadata files are skipped even if they are on the command line, because `find` and some shells
       // add them.
@@ -61,14 +61,14 @@ export const readProgressExports = async (
   }
   if (found.length === 0 && files.length > 0)
     throw new UsageError(
-      files.length === 1 ? skipReasons[0] : `none of the ${files.length} files contains any progress; ${EXPORT_HINT}`,
+      files.length === 1 ? skipReasons[0] : `none of the ${files.length} files contains any progress; ${EXPORT_REMEDY}`,
     )
   for (const reason of skipReasons) io.stderr.write(`netsplit: skipped: ${reason}\n`)
   return found
 }
 
 const importableFiles = (path: string, files: readonly string[]): readonly string[] => {
-  if (files.length === 0) throw new UsageError(`the folder ${describeInput(path)} has no .jsonl file; ${EXPORT_HINT}`)
+  if (files.length === 0) throw new UsageError(`the folder ${describeInput(path)} has no .jsonl file; ${EXPORT_REMEDY}`)
   // Resetting progress leaves a backup file. Importing it along with the rest of a folder would undo the reset, so
   // backups count only if there is no other file.
   const current = files.filter(file => !basename(file).startsWith(RESET_BACKUP_PREFIX))

@@ -15,7 +15,7 @@ export const readSingleInput = async (
   maxBytes: number,
   io: Pick<Io, 'stdin' | 'stderr'>,
 ): Promise<string> => {
-  const [file = argument, ...others] = expandFileArgument(argument, DATA_EXTENSIONS) ?? []
+  const [file = argument, ...others] = expandFolderOrGlobArgument(argument, DATA_EXTENSIONS) ?? []
   if (others.length > 0)
     throw new UsageError(
       `${describeInput(argument)} matches ${others.length + 1} files; name one of them, such as ${describeInput(file)}`,
@@ -27,11 +27,13 @@ export const readSingleInput = async (
 }
 
 /**
- * Lists the files that match a glob pattern, or those in a folder that have one of `extensions`. Returns null for any
- * other argument. Throws UsageError if a pattern matches nothing, but returns an empty list for a folder without such
- * files.
+ * Like `expandPath`, but returns null for `-` too, and throws UsageError if a glob pattern matches nothing. A folder
+ * with no file that has one of `extensions` gives an empty list.
  */
-export const expandFileArgument = (argument: string, extensions: readonly string[]): readonly string[] | null => {
+export const expandFolderOrGlobArgument = (
+  argument: string,
+  extensions: readonly string[],
+): readonly string[] | null => {
   const files = argument === '-' ? null : expandPath(argument, extensions)
   if (files?.length === 0 && isGlobPattern(argument))
     throw new UsageError(`no file matches ${describeInput(argument)}; check the path`)

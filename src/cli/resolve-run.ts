@@ -6,7 +6,7 @@ import { parseKnobSettings } from '../lab/language/knob-text.ts'
 import { parseScript } from '../lab/language/script-text.ts'
 import type { ParsedRunCode } from '../lab/session/run-code.ts'
 import type { CommandContext } from './context.ts'
-import { isRunCode, requireLab } from './names.ts'
+import { looksLikeRunCode, requireLab } from './names.ts'
 import { parseSeed } from './options.ts'
 import { UsageError } from './usage-error.ts'
 
@@ -33,7 +33,7 @@ export type ResolvedRun = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' |
 export const resolveRunArguments = async (args: RunArguments, context: CommandContext): Promise<ResolvedRun> => {
   const seed = parseSeed(args.seed)
   const course = await context.course()
-  if (isRunCode(args.what)) {
+  if (looksLikeRunCode(args.what)) {
     if ((seed ?? args.set ?? args.do) !== undefined)
       throw new UsageError('a run code has its own seed, switches and commands; leave out --seed, --set and --do')
     const run = await resolveRunCode(course, args.what)

@@ -65,7 +65,7 @@ const describeUnknownArgument = (unknownNames: string, argv: readonly string[]):
   const option = argv.find(word => /^--?[^-]/.test(word) && unknownNames.includes(optionName(word)))
   if (option !== undefined && unknownNames.split(', ')[0] === optionName(option)) {
     const known = [...Object.keys(definition?.options ?? {}), ...globalOptionNames]
-    return `${command} has no option ${quoted(option.split('=')[0] ?? '')}; ${hint(optionName(option), known, '--')}`
+    return `${command} has no option ${quoted(option.split('=')[0] ?? '')}; ${suggestionFor(optionName(option), known, '--')}`
   }
   const word =
     argv.find(candidate => unknownNames === candidate || unknownNames.startsWith(`${candidate}, `)) ?? unknownNames
@@ -74,7 +74,7 @@ const describeUnknownArgument = (unknownNames: string, argv: readonly string[]):
       definition.explainExtraArguments?.(argv) ??
       `${command} takes no ${quoted(word)}; use "netsplit ${definition.command}"`
     )
-  return `netsplit has no command ${quoted(word)}; ${hint(
+  return `netsplit has no command ${quoted(word)}; ${suggestionFor(
     word,
     cliCommands.map(({ name }) => name),
     '',
@@ -83,7 +83,7 @@ const describeUnknownArgument = (unknownNames: string, argv: readonly string[]):
 
 const optionName = (word: string): string => word.replace(/^-+/, '').split('=')[0] ?? ''
 
-const hint = (word: string, known: readonly string[], prefix: string): string =>
+const suggestionFor = (word: string, known: readonly string[], prefix: string): string =>
   formatSuggestion(
     `${prefix}${word}`,
     known.map(name => `${prefix}${name}`),

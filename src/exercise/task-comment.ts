@@ -31,7 +31,7 @@ const taskLines = (exercise: Exercise): readonly string[] => [
   lastSentenceOf(exercise),
 ]
 
-/** The stages of a project share one solution file (`exercise.file`), whose header cannot hold all their tasks. */
+/** The exercises of a project share one solution file (`exercise.file`), whose header cannot hold all their tasks. */
 const hasSeparateTaskFile = (exercise: Exercise): boolean => exercise.file !== undefined
 
 /** The task as a Markdown file, or null if the task goes in the solution file's header comment. */

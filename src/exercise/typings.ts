@@ -71,8 +71,8 @@ export const adaptForWorkspace = (fileName: string, { text }: TextFile): string 
     .replace(/(?<=\} catch \(\w+)(?=\) \{)/g, ': any')
 
 /**
- * The source of the simulated machines that do not run the solution, such as clients, for the learner to read. Type
- * checking is off, in case the folder lies inside a TypeScript project with stricter settings.
+ * The text of NAME.machines.ts, in which the learner can read the code of the machines that do not run the solution.
+ * Type checking is off, in case the folder lies inside a TypeScript project with stricter settings.
  */
-export const otherMachinesSource = (exercise: Exercise): string =>
+export const machinesFileText = (exercise: Exercise): string =>
   `// @ts-nocheck\n${adaptForWorkspace(exerciseFileStem(exercise), exercise.files.machines)}`

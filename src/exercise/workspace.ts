@@ -6,9 +6,9 @@ import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFile } from '../files/read-file.ts'
 import { UnusableCodeError } from './code/code-error.ts'
-import { describeDocumentFormat } from './code/document-kind.ts'
+import { detectNonPlainTextFormat } from './code/non-plain-text.ts'
 import { taskFileOf, withTaskComment } from './task-comment.ts'
-import { adaptForWorkspace, otherMachinesSource, sharedTypings, writeTsconfig } from './typings.ts'
+import { adaptForWorkspace, machinesFileText, sharedTypings, writeTsconfig } from './typings.ts'
 
 const MAX_FILE_BYTES = 2 ** 20
 
@@ -19,8 +19,8 @@ export const starterText = (exercise: Exercise): string =>
   withTaskComment(exercise, adaptForWorkspace(exerciseFileStem(exercise), exercise.files.starter))
 
 /**
- * The path of an exercise's solution file in a folder, whether or not it exists yet. It is the `.ts` file, unless only
- * a `.js` file exists.
+ * The path of the learner's file in a folder, whether or not it exists yet. It is the `.ts` file, unless only a `.js`
+ * file exists.
  */
 export const solutionFile = (exercise: Exercise, folder: string): string => {
   const base = join(folder, exerciseFileStem(exercise))
@@ -52,8 +52,8 @@ export const readSolution = (file: string): TextFile => {
   try {
     const bytes = readUserFile(file, MAX_FILE_BYTES)
     if (bytes === null) throw new UnreadableFile(whyMissing(file))
-    const kind = describeDocumentFormat(bytes)
-    if (kind !== undefined) throw new UnreadableFile(`is ${kind}, not code; save it as plain text`)
+    const format = detectNonPlainTextFormat(bytes)
+    if (format !== undefined) throw new UnreadableFile(`is ${format}, not code; save it as plain text`)
     return { file, text: decodeTextOrThrow(bytes) }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error
@@ -111,7 +111,7 @@ export const prepareWorkspace = (exercise: Exercise, folder: string): string => 
     for (const { file, text } of [...sharedTypings(), taskFileOf(exercise) ?? []].flat())
       updateGeneratedFile(join(folder, file), text)
     updateGeneratedFile(join(folder, `${name}.messages.d.ts`), adaptForWorkspace(name, files.messages))
-    updateGeneratedFile(join(folder, `${name}.machines.ts`), otherMachinesSource(exercise))
+    updateGeneratedFile(join(folder, `${name}.machines.ts`), machinesFileText(exercise))
     return file
   })
 }

@@ -1,6 +1,6 @@
 import { lexer, marked } from 'marked'
 import { describe, expect, test } from 'vitest'
-import { runGoalSolution } from '../../src/cli/commands/notes/demo-runs.ts'
+import { playGoalSolution } from '../../src/cli/commands/notes/demo-runs.ts'
 import { renderLessonNotes } from '../../src/cli/commands/notes/lesson-notes.ts'
 import { renderMarkdown } from '../../src/cli/commands/notes/render-markdown.ts'
 import { findPage, type Lesson } from '../../src/course/lesson/lesson.ts'
@@ -81,7 +81,7 @@ test('a solution that begins at time 0 reaches its goal', () => {
   const lesson = builtCourse.lesson('fallacies/latency')
   const lab = labOf(lesson.lab)
   const goal = lab.goals.find(({ id }) => id === 'one-fetch')!
-  const { running, actionPhrases } = runGoalSolution(
+  const { running, actionPhrases } = playGoalSolution(
     goal,
     findPage(lesson, 'request-coalescing')!,
     lab,

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { resolveLearnTarget } from '../../src/cli/commands/learn.ts'
-import { describeHowToReproduce, describeMistakes } from '../../src/cli/commands/teach/describe-attempt.ts'
+import { describeHowToReproduce, describeWrongAttempts } from '../../src/cli/commands/teach/describe-attempt.ts'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { incidentOf } from '../../src/course/incidents/incident.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
@@ -99,7 +99,7 @@ describe('teach', () => {
         const lab = labOf(page.task.kind === 'puzzle' ? one.puzzle : one.lab)
         const goals = lab.puzzle ? [lab.puzzle] : lab.goals.filter(({ id }) => page.task.goals?.includes(id))
         return goals.flatMap(goal =>
-          describeMistakes(lab, page, goal).map(text =>
+          describeWrongAttempts(lab, page, goal).map(text =>
             [text, `${describeHowToReproduce(lab, page, goal.solution)}. `].map(untimed),
           ),
         )

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { exerciseFolders, readExercise, readSampleSolutions } from '../../src/course/exercises/read-exercise.ts'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
-import { checkExercise } from '../../src/exercise/check-exercise.ts'
+import { findExerciseProblems } from '../../src/exercise/exercise-problems.ts'
 import { DEFAULT_JUDGE_SEED } from '../../src/exercise/judge/verdict.ts'
 
 const folders = exerciseFolders('lessons')
@@ -20,6 +20,6 @@ it.each(folders.filter(folder => readExercise(folder).project === undefined))(
     expect(specimens.length).toBeGreaterThan(wrong.length)
     expect(exercise.runs).toBeGreaterThanOrEqual(300)
     expect(allLessons(openCompiledCourse('dist/content').index).map(({ id }) => id)).toContain(exercise.after)
-    expect(await checkExercise(folder, DEFAULT_JUDGE_SEED, 5)).toEqual([])
+    expect(await findExerciseProblems(folder, DEFAULT_JUDGE_SEED, 5)).toEqual([])
   },
 )

@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readExercise } from '../../src/course/exercises/read-exercise.ts'
-import { checkExercise } from '../../src/exercise/check-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
+import { findExerciseProblems } from '../../src/exercise/exercise-problems.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { summaryRowsOf } from '../../src/exercise/replay/summary-rows.ts'
 import { toExerciseScenario } from '../../src/exercise/run/scenario.ts'
@@ -71,7 +71,7 @@ describe("a teacher's stages", () => {
       rules: { small: 'It stays small', two: 'It counts to two' },
       files: { starter: { text: counting(1) } },
     })
-    expect(await checkExercise(folder)).toEqual([])
+    expect(await findExerciseProblems(folder)).toEqual([])
   })
 
   it.each([

@@ -1,7 +1,6 @@
 import { MAX_HISTORY_BYTES } from '../../check/history/read-history.ts'
 import type { Json } from '../../kernel/json.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
-import { checkWithTimeLimit } from '../check-with-time-limit.ts'
 import { defineCommand } from '../command.ts'
 import {
   choiceOption,
@@ -12,6 +11,7 @@ import {
   stringOption,
 } from '../options.ts'
 import { readSingleInput } from '../read-input.ts'
+import { runWithTimeLimit } from '../run-with-time-limit.ts'
 
 /** For a history with more characters than this, a status line is shown, because parsing takes a noticeable time. */
 const LARGE_HISTORY_CHARACTERS = 2 * 1024 * 1024
@@ -65,7 +65,7 @@ export const checkCommand = defineCommand({
       ...(initial === undefined ? {} : { initial: parseInitialValue(initial, model) }),
     })
     const initialStatus = text.length > LARGE_HISTORY_CHARACTERS ? 'Reading the history.' : ''
-    const report = await checkWithTimeLimit(work, seconds, context, initialStatus)
+    const report = await runWithTimeLimit(work, seconds, context, initialStatus)
     context.stdout.write(
       format === 'json' ? formatReportJson(report) : `${formatReportText(report).map(sanitizeLine).join('\n')}\n`,
     )

@@ -4,10 +4,10 @@ import { requireLearnTarget } from '../names.ts'
 import {
   choiceOption,
   flagOption,
-  listOption,
   optionalPositional,
   parseRunCount,
   parseSeed,
+  repeatableOption,
   stringOption,
   variadicPositional,
 } from '../options.ts'
@@ -60,7 +60,7 @@ export const classCommand = defineCommand({
     files: variadicPositional('For report, the exports or their folder; for grade, the folder of solutions'),
   },
   options: {
-    about: listOption(
+    about: repeatableOption(
       'Cover only this track, or anything else that "netsplit learn" opens; for grade, also an exercise',
     ),
     format: choiceOption('Output format (default text); html is for report, csv for grade', [

@@ -12,11 +12,11 @@ import { defineCommand } from '../command.ts'
 import { type CommandContext, requireTerminal } from '../context.ts'
 import { formatTable } from '../format-table.ts'
 import { requireKnownName } from '../names.ts'
-import { flagOption, listOption, optionalPositional, parseRunCount, parseSeed, stringOption } from '../options.ts'
+import { flagOption, optionalPositional, parseRunCount, parseSeed, repeatableOption, stringOption } from '../options.ts'
 import { quotedPath, UsageError } from '../usage-error.ts'
 
-const JUDGE_MANY_HINT = 'to judge several, use "netsplit class grade FOLDER"'
-const ONE_FILE_MESSAGE = `--check judges one file; ${JUDGE_MANY_HINT}`
+const JUDGE_MANY_REMEDY = 'to judge several, use "netsplit class grade FOLDER"'
+const ONE_FILE_MESSAGE = `--check judges one file; ${JUDGE_MANY_REMEDY}`
 
 const exerciseIdsOf = ({ index }: Course): readonly string[] => index.exercises.map(({ id }) => id)
 
@@ -54,7 +54,7 @@ const judgeLastFile = async (
     await judge(file)
   } finally {
     if (fileCount > 1)
-      context.warn(`--check judged only ${quotedPath(file)}, the last of ${fileCount} files; ${JUDGE_MANY_HINT}`)
+      context.warn(`--check judged only ${quotedPath(file)}, the last of ${fileCount} files; ${JUDGE_MANY_REMEDY}`)
     else if (isGlobPattern(file) || isFolder(file)) context.warn(ONE_FILE_MESSAGE)
   }
 }
@@ -66,7 +66,7 @@ export const exerciseCommand = defineCommand({
   options: {
     dir: stringOption(`The folder for your files (default ${EXERCISE_FOLDER})`),
     file: stringOption('Open the exercise with this file instead'),
-    check: listOption(
+    check: repeatableOption(
       'Judge this file and print the result. Exits with 0 if it passes, 1 if it fails, and 2 if it cannot be read or compiled',
     ),
     runs: stringOption('Number of runs (usually 300)'),

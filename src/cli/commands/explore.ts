@@ -2,9 +2,8 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
-import { checkWithTimeLimit } from '../check-with-time-limit.ts'
 import { defineCommand } from '../command.ts'
-import { isRunCode, loadLabNames } from '../names.ts'
+import { loadNamesOfAllLabs, looksLikeRunCode } from '../names.ts'
 import {
   flagOption,
   joinedOption,
@@ -14,8 +13,9 @@ import {
   runOptions,
   stringOption,
 } from '../options.ts'
+import { runWithTimeLimit } from '../run-with-time-limit.ts'
 import { quoted, UsageError } from '../usage-error.ts'
-import type { ExploreCommandOptions, ExploreReport, SearchReport } from './explore/explore-lab.ts'
+import type { ExploreCommandOptions, ExploreReport, ExploreSearchReport } from './explore/explore-lab.ts'
 import { formatRunStory } from './run/format-run.ts'
 
 export const exploreCommand = defineCommand({
@@ -44,11 +44,11 @@ export const exploreCommand = defineCommand({
     ['$0 explore server --set again=at-once --find duplicate-applied', 'How can one write be applied twice?'],
     ["$0 explore 'RUN-CODE' --find stale-read", 'Shrink a run to the steps that cause the finding'],
   ],
-  complete: loadLabNames,
+  complete: loadNamesOfAllLabs,
   handler: async (args, context) => {
     const options: ExploreCommandOptions = {
       finding: args.find,
-      isRunCode: isRunCode(args.what),
+      isRunCode: looksLikeRunCode(args.what),
       faults: (args.faults ?? '').split(/[\s,]+/).filter(fault => fault !== ''),
       maxFaults: parseCount(args['most-faults'], 'most-faults'),
       maxSteps: parseCount(args.depth, 'depth'),
@@ -57,13 +57,13 @@ export const exploreCommand = defineCommand({
     }
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
-    const { exploreLab } = await import('./explore/explore-lab.ts')
+    const { prepareExploration } = await import('./explore/explore-lab.ts')
     // Unlike `run` and `sweep`, this command only warns, because scripts may rely on its exit code.
     for (const name of ['seed', 'set', 'do'] as const)
       if (options.isRunCode && args[name] !== undefined)
         context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)
     const run = await resolveRunArguments(options.isRunCode ? { what: args.what } : args, context)
-    const report = await checkWithTimeLimit(exploreLab(run, options), seconds, context)
+    const report = await runWithTimeLimit(prepareExploration(run, options), seconds, context)
     context.stdout.write(
       args.format === 'json'
         ? formatExploreJson(report, options)
@@ -125,7 +125,7 @@ const describeBounds = ({ faults, maxFaults, deliversBeforeTimers }: ExploreComm
     faults.length === 0 ? 'no faults' : `up to ${formatCount(maxFaults, 'fault')} (${faults.join(', ')})`,
   ].join('; ')
 
-const formatNotFound = (report: SearchReport, options: ExploreCommandOptions): string => {
+const formatNotFound = (report: ExploreSearchReport, options: ExploreCommandOptions): string => {
   const { exploredStates, isExhaustive, incompleteReason } = report
   const { finding } = options
   const depth = report.depth ?? 0

@@ -3,7 +3,7 @@ import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'
 import { formatTable } from '../format-table.ts'
-import { isRunCode, loadLabNames, requireLab } from '../names.ts'
+import { loadNamesOfAllLabs, looksLikeRunCode, requireLab } from '../names.ts'
 import { flagOption, optionalPositional, parseSeed, stringOption } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
 
@@ -16,7 +16,7 @@ export const labCommand = defineCommand({
     ['$0 lab raft --seed 7', 'Break a Raft cluster'],
     ["$0 lab 'RUN-CODE'", 'Continue a run that you copied with y'],
   ],
-  complete: loadLabNames,
+  complete: loadNamesOfAllLabs,
   handler: async ({ name, seed, list }, context) => {
     const course = await context.course()
     if (list) {
@@ -24,11 +24,11 @@ export const labCommand = defineCommand({
       return context.stdout.write(formatLabList(listLabs(course)))
     }
     const target = name ?? 'raft'
-    if (parseSeed(seed) !== undefined && isRunCode(target))
+    if (parseSeed(seed) !== undefined && looksLikeRunCode(target))
       throw new UsageError('a run code has its own seed; leave out --seed')
     await requireLab(target, course)
     requireTerminal('lab', context)
-    if (isRunCode(target)) {
+    if (looksLikeRunCode(target)) {
       const { resolveRunCode } = await import('../../course/labs/resolve-run-code.ts')
       const { lab, seed, settings, commands, atUs, notice } = await resolveRunCode(course, target)
       const run = { seed, settings, commands }

@@ -6,7 +6,7 @@ import { findRoute } from '../../course/route/route.ts'
 import type { ChosenCourse } from '../../course/workshop/chosen-course.ts'
 import type { AppStart } from '../../tutor/start-app.ts'
 import { defineCommand } from '../command.ts'
-import { notesCommandLine } from '../command-lines.ts'
+import { commandLineForNotes } from '../command-lines.ts'
 import { requireTerminal } from '../context.ts'
 import { redirectRetiredLessonId, requireLearnTarget } from '../names.ts'
 import { flagOption, requiredPositional, stringOption } from '../options.ts'
@@ -36,7 +36,7 @@ export const learnCommand = defineCommand({
     const course = await context.course()
     const name = redirectRetiredLessonId(lesson, course)
     requireLearnTarget('lesson', name, course)
-    requireTerminal('learn', context, `read it with ${notesCommandLine(name, course, context.courseFolder)}`)
+    requireTerminal('learn', context, `read it with ${commandLineForNotes(name, course, context.courseFolder)}`)
     const target = await resolveLearnTarget(
       { name, from, pageIdOrNumber: page, isWorkshop: workshop || projector },
       course,

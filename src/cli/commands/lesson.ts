@@ -82,15 +82,15 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     // Yield to the event loop, so that the output so far is flushed before the next lesson runs.
     await setImmediate()
   }
-  const { checkExercise } = await import('../../exercise/check-exercise.ts')
+  const { findExerciseProblems } = await import('../../exercise/exercise-problems.ts')
   const { precedingLessonErrors } = await import('../../course/loading/check-course.ts')
   for (const path of exercises) {
     const name = `exercises/${basename(resolve(path))}`
     show(`Judging the solutions of ${name}. Press ctrl+c to stop.`)
     const orderProblems = precedingLessonErrors(path, openCompiledCourse(contentFolder)).map(({ message }) => message)
-    // The set removes duplicates, because `precedingLessonErrors` and `checkExercise` both report an unreadable
+    // The set removes duplicates, because `precedingLessonErrors` and `findExerciseProblems` both report an unreadable
     // exercise.yaml.
-    const problems = [...new Set([...orderProblems, ...(await checkExercise(path))])]
+    const problems = [...new Set([...orderProblems, ...(await findExerciseProblems(path))])]
     show('')
     for (const sentence of problems.length === 0 ? [`ok  ${name}`] : problems) print(sentence)
     problemCount += problems.length
@@ -105,8 +105,8 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
  */
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
-    const { partsToCheckWithUiRules: listCheckableParts } = await import('./lesson/check-lessons.ts')
-    return listCheckableParts(folder, openCompiledCourse(contentFolder))
+    const { partsToCheckWithUiRules } = await import('./lesson/check-lessons.ts')
+    return partsToCheckWithUiRules(folder, openCompiledCourse(contentFolder))
   } catch (error) {
     if (error instanceof ContentError) return error
     throw error

@@ -59,6 +59,7 @@ const cellsOf = (lesson: LessonRow, glyphs: Glyphs): string[] => {
   ]
 }
 
+/** The tracks and their lessons, as `netsplit list` prints them. */
 export const formatTrackList = (tracks: readonly TrackRow[], unicode: boolean): string => {
   const glyphs = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const lessons = tracks.flatMap(track => track.lessons)

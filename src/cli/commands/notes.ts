@@ -1,6 +1,6 @@
 import { findRoute } from '../../course/route/route.ts'
 import { defineCommand } from '../command.ts'
-import { notesCommandLine } from '../command-lines.ts'
+import { commandLineForNotes } from '../command-lines.ts'
 import { idsOfTracksAndLessons, requireKnownName, throwIfBrokenRoute } from '../names.ts'
 import { flagOption, optionalPositional } from '../options.ts'
 import { UsageError } from '../usage-error.ts'
@@ -20,7 +20,7 @@ export const notesCommand = defineCommand({
     throwIfBrokenRoute(track, course)
     const route = findRoute(course.index, track)
     if (route !== undefined) {
-      const example = notesCommandLine(route.stops[0]?.lesson ?? '', course, context.courseFolder)
+      const example = commandLineForNotes(route.stops[0]?.lesson ?? '', course, context.courseFolder)
       throw new UsageError(
         `"${route.id}" is a route, and notes are for tracks and lessons; read its first lesson with ${example}`,
       )

@@ -1,5 +1,5 @@
 import { defineCommand } from '../command.ts'
-import { loadLabNames } from '../names.ts'
+import { loadNamesOfAllLabs } from '../names.ts'
 import { outputFormatOption, requiredPositional, runOptions } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
@@ -21,7 +21,7 @@ export const runCommand = defineCommand({
     ["$0 run 'RUN-CODE' --format svg > run.svg", 'Save a run as an animation'],
     ['$0 run raft --do w@500 --format history | $0 check -', 'Check that what the clients saw is linearizable'],
   ],
-  complete: loadLabNames,
+  complete: loadNamesOfAllLabs,
   handler: async ({ format, ...args }, context) => {
     const { stdout, unicode } = context
     const { resolveRunArguments } = await import('../resolve-run.ts')
@@ -35,8 +35,8 @@ export const runCommand = defineCommand({
     if (format === 'story') return stdout.write(formatRunStory(report, unicode))
     if (format === 'history') {
       const { formatNetsplitHistory } = await import('../../check/history/read-netsplit.ts')
-      const { inferObjectModel: inferModel } = await import('../../check/subhistory.ts')
-      return stdout.write(formatNetsplitHistory(report.history, inferModel(report.history)?.name ?? 'register'))
+      const { inferObjectModel } = await import('../../check/subhistory.ts')
+      return stdout.write(formatNetsplitHistory(report.history, inferObjectModel(report.history)?.name ?? 'register'))
     }
     const { exportRun } = await import('../../tui/share/share-run.ts')
     stdout.write(await exportRun(run.lab, run, format))

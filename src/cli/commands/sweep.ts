@@ -1,5 +1,5 @@
 import { defineCommand } from '../command.ts'
-import { loadLabNames } from '../names.ts'
+import { loadNamesOfAllLabs } from '../names.ts'
 import {
   choiceOption,
   outputFormatOption,
@@ -41,7 +41,7 @@ export const sweepCommand = defineCommand({
     ['$0 sweep quorum --set quorum=n3r1w1 --do "w@1000 s@when(alice ok)+1"', 'How often does Bob read a stale value?'],
     ['$0 sweep staleness --latency lnkd-disk --n 3 --r 1 --w 1', 'How soon after a write do reads see it?'],
   ],
-  complete: async course => ['staleness', ...(await loadLabNames(course))],
+  complete: async course => ['staleness', ...(await loadNamesOfAllLabs(course))],
   handler: async (args, context) => {
     const isStaleness = args.lab === 'staleness'
     const trials = parsePositiveInteger(args.trials, 'trials', MAX_TRIALS) ?? (isStaleness ? 1_000_000 : 1000)
@@ -49,15 +49,15 @@ export const sweepCommand = defineCommand({
     else rejectOptions(args, ['latency', 'n', 'r', 'w'], 'applies only to "netsplit sweep staleness"')
     const n = parsePositiveInteger(args.n, 'n', MAX_REPLICAS) ?? 3
     const [r, w] = [parsePositiveInteger(args.r, 'r', n) ?? 1, parsePositiveInteger(args.w, 'w', n) ?? 1]
-    const { runLabSweep: sweepLab, runStalenessSweep: sweepStaleness } = await import('./sweep/sweeps.ts')
+    const { runLabSweep, runStalenessSweep } = await import('./sweep/sweeps.ts')
     const output = isStaleness
-      ? await sweepStaleness(
+      ? await runStalenessSweep(
           { latency: args.latency ?? 'lnkd-ssd', n, r, w },
           parseSeed(args.seed) ?? 1,
           trials,
           context,
         )
-      : await sweepLab({ ...args, what: args.lab }, trials, context)
+      : await runLabSweep({ ...args, what: args.lab }, trials, context)
     if (output === undefined) context.exitCode = 3
     else context.stdout.write(output[args.format])
   },

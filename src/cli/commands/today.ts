@@ -7,7 +7,7 @@ import { quoted, UsageError } from '../usage-error.ts'
 import { instructorSheetOption } from './incident.ts'
 
 /**
- * `netsplit today` opens the daily incident. With `--sheet`, it prints the incident's cause and hints for the
+ * `netsplit today` opens the daily incident. With `--sheet`, it prints the incident's cause and tips for the
  * instructor instead.
  */
 export const todayCommand = defineCommand({

@@ -18,13 +18,13 @@ import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
 import {
   EXPORT_EXTENSIONS,
-  expandExportFolderOrPattern,
+  listProgressExportFiles,
   type ProgressExport,
   readProgressExports,
 } from '../progress-exports.ts'
 import { describeInput } from '../read-input.ts'
 import { quoted, UsageError } from '../usage-error.ts'
-import { studentNamesFromPaths } from './names-from-paths.ts'
+import { participantNamesFromPaths } from './names-from-paths.ts'
 
 /** One person in a workshop or class, as read from the files that they wrote with `netsplit progress export`. */
 export interface WorkshopParticipant {
@@ -61,7 +61,7 @@ const mayBeExport = (file: string): boolean =>
  * Otherwise each subfolder is taken to be one person's, and any .json files beside them are listed too.
  */
 const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn: Warn): readonly string[] | null => {
-  const direct = expandExportFolderOrPattern(path)
+  const direct = listProgressExportFiles(path)
   if (direct === null || !isFolder(path)) return direct
   if (unreadableFolders(path, 0).length > 0)
     throw new UsageError(`the folder ${describeInput(path)} ${UNREADABLE_FOLDER_MESSAGE}`)
@@ -173,7 +173,7 @@ export const readGroupProgress = async (paths: readonly string[], io: Io): Promi
   const all = found.map(progressExport => identifyEvents(progressExport, warn))
   const people = groupByPerson(withoutRedundantFiles(all, warn))
   warnOfAmbiguities(people, warn)
-  const names = studentNamesFromPaths(
+  const names = participantNamesFromPaths(
     people.map(([{ file }]) => file),
     all.map(({ file }) => file),
     paths.length === 1 && paths.every(isFolder) ? 'folder' : 'file',

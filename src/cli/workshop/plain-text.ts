@@ -7,6 +7,7 @@ import { wrapText } from '../../tui/wrap-text.ts'
 
 const TEXT_WIDTH = 79
 
+/** Like `wrapText`, but returns strings instead of styled lines. */
 export const wrapPlainText = (text: string, columns: number): readonly string[] =>
   wrapText(text, columns, columns).map(plainText)
 

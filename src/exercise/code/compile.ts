@@ -32,7 +32,7 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
     after.set(end, (after.get(end) ?? '') + closing)
   }
   const loop = (node: Node & { body: Node }): void => wrap(node.body, `{__hooks.loop(${lineOf(node)});`, '}')
-  const trackExpression = (node: Node): void => wrap(node, ` __hooks.afterExpression(${lineOf(node)},(`, '))')
+  const hookExpression = (node: Node): void => wrap(node, ` __hooks.afterExpression(${lineOf(node)},(`, '))')
   simple(parse(code, { ecmaVersion: ECMA_VERSION, locations: true }), {
     WhileStatement: loop,
     DoWhileStatement: loop,
@@ -56,10 +56,10 @@ const instrument = (code: string, onImport: (name: string, line: number) => void
       if (code.startsWith('```', start)) throw new SyntaxError('Unexpected ```')
     },
     ExpressionStatement: node => {
-      if (!node.directive) trackExpression(node.expression)
+      if (!node.directive) hookExpression(node.expression)
     },
     VariableDeclarator: node => {
-      if (node.init?.type === 'CallExpression' || node.init?.type === 'UpdateExpression') trackExpression(node.init)
+      if (node.init?.type === 'CallExpression' || node.init?.type === 'UpdateExpression') hookExpression(node.init)
     },
     ReturnStatement: node => {
       if (node.argument) wrap(node.argument, ` __hooks.returns(${lineOf(node)},(`, '))')
@@ -111,10 +111,10 @@ export const compileAndInstrument = ({ file, text }: TextFile, canImport: (name:
       fail(loc?.line ?? null, '"using" is not supported; use "try" and "finally".')
     const hasAwait = /\bawait\b/.test(line)
     // Sucrase accepts a misplaced await. Only acorn rejects it, and acorn's errors have `raisedAt`.
-    const hint = hasAwait && 'raisedAt' in (error as Error) ? '; "await" only works inside an async function' : ''
+    const remedy = hasAwait && 'raisedAt' in (error as Error) ? '; "await" only works inside an async function' : ''
     return fail(
       loc?.line ?? null,
-      `Syntax error: ${sanitizeAndTruncate(message.replace(/\.? \(\d+:\d+\)$/, ''))}${hint}.`,
+      `Syntax error: ${sanitizeAndTruncate(message.replace(/\.? \(\d+:\d+\)$/, ''))}${remedy}.`,
     )
   }
 }

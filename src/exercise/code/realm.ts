@@ -7,7 +7,7 @@ import { compileAndInstrument } from './compile.ts'
 import { ExecutionMonitor, type InstrumentationHooks } from './execution-monitor.ts'
 import { formatCodePoint } from './paste-error.ts'
 import { sealAndSnapshotBuiltIns, watchHandledRejections } from './supplied/built-ins.ts'
-import { MISSING_GLOBAL_HINTS } from './supplied/globals.ts'
+import { MISSING_GLOBAL_REMEDIES } from './supplied/globals.ts'
 import { copyIntoRealm, createNodeModuleStandIn, installGlobals } from './supplied/install.ts'
 import { createRealmHost, type MachineRuntime, type RealmHost } from './supplied/realm-host.ts'
 
@@ -175,10 +175,14 @@ const remedyFor = ({ message }: Error): string | null => {
   if (hidden !== undefined && / is not (defined|a function)$/.test(message))
     return `There is an invisible character (${formatCodePoint(hidden)}) in a name; type the name again.`
   const missing = /^(?:globalThis\.)?(\w+) is not (?:defined|a function)$/.exec(message)?.[1] ?? ''
-  const remedy = lookup(MISSING_GLOBAL_HINTS, missing)
+  const remedy = lookup(MISSING_GLOBAL_REMEDIES, missing)
   return remedy === undefined ? null : `A simulated machine has no "${missing}"; ${remedy}.`
 }
 
+/**
+ * A sentence for the learner about a value that the code has thrown. If the cause is a missing global or an invisible
+ * character in a name, the sentence gives the remedy instead of the error.
+ */
 export const describeThrown = (error: unknown): string =>
   types.isNativeError(error)
     ? (remedyFor(error) ?? `The code throws ${nameAndMessageOf(error)}.`)

@@ -33,10 +33,10 @@ const findVerdictMismatch = async (
     for (const id of breaches.keys()) otherBrokenRules.add(id)
     if (codeError === null && (breaks !== null || breaches.size === 0)) continue
     const replay = await runner.record(scenario)
-    const outcome = replay.codeError
+    const whatHappens = replay.codeError
       ? `ends with ${formatCodeError(replay.codeError)}`
       : `breaks "${replay.rule}": ${replay.steps.at(-1)?.text}`
-    return `run ${index + 1} of seed ${seed} ${outcome}`
+    return `run ${index + 1} of seed ${seed} ${whatHappens}`
   }
   if (breaks === null) return null
   if (failures > 0)

@@ -15,7 +15,7 @@ export interface JudgeOptions {
 }
 
 /** Workers on other cores that try upcoming runs in parallel, to speed up the judge's search for a failing run. */
-export interface SearchWorkers {
+export interface JudgeWorkers {
   start(): void
   stop(): void
   /** Tells the workers which run the judge has reached, so that they stay ahead of it. */
@@ -25,7 +25,7 @@ export interface SearchWorkers {
    * still counts its cost, so that the verdict does not depend on the workers. Null if the run fails or no worker has
    * tried it, in which case the judge executes the run itself.
    */
-  costOfPassingRun(index: number): Promise<number | null>
+  costOfPassingRun(runIndex: number): Promise<number | null>
 }
 
 interface Failure extends ScenarioResult {
@@ -50,7 +50,7 @@ const SHRINKING_BUDGET_EVENTS = 15_000
 const COUNTING_BUDGET_EVENTS = 250_000
 
 /**
- * `SearchWorkers` are slow to start. The judge starts them only after executing `runs` runs itself, and only if it
+ * `JudgeWorkers` are slow to start. The judge starts them only after executing `runs` runs itself, and only if it
  * expects the remaining runs to cost more than `events` simulated events.
  */
 const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
@@ -116,7 +116,7 @@ const MAX_FAILURES_PER_RULE = 100
 export async function* judge(
   runner: SolutionRunner,
   options: JudgeOptions,
-  workers?: SearchWorkers,
+  workers?: JudgeWorkers,
 ): AsyncGenerator<Partial<ExerciseVerdict>> {
   const { seed, runs, lastFailedScenario, maxReplays = 1 } = options
   const failures: Failure[] = []
@@ -124,11 +124,11 @@ export async function* judge(
   const brokenRules = (): string[] =>
     [CODE_ERROR_RULE, ...Object.keys(runner.exercise.rules)].filter(id => Object.hasOwn(broken, id))
   let runCount = 0
-  const countRun = (originalScenario: ExerciseScenario, outcome: ScenarioResult): void => {
+  const countRun = (originalScenario: ExerciseScenario, result: ScenarioResult): void => {
     runCount++
-    for (const id of outcome.breaches.keys()) broken[id] = (broken[id] ?? 0) + 1
-    if ([...outcome.breaches.keys()].some(id => broken[id]! <= MAX_FAILURES_PER_RULE))
-      failures.push({ ...outcome, originalScenario })
+    for (const id of result.breaches.keys()) broken[id] = (broken[id] ?? 0) + 1
+    if ([...result.breaches.keys()].some(id => broken[id]! <= MAX_FAILURES_PER_RULE))
+      failures.push({ ...result, originalScenario })
   }
   async function* runWhile(shouldContinue: () => boolean): AsyncGenerator<Partial<ExerciseVerdict>> {
     while (runCount < runs && !(CODE_ERROR_RULE in broken) && shouldContinue()) {

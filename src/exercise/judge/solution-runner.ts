@@ -6,12 +6,12 @@ import type { TextFile } from '../../course/loading/read-content-file.ts'
 import { type CodeError, sanitizeAndTruncate, UnusableCodeError } from '../code/code-error.ts'
 import { findJsonProblem } from '../code/json-problem.ts'
 import { type CompiledModule, describeThrown, type Realm } from '../code/realm.ts'
-import { INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
+import { MACHINE_INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
 import { Cluster } from '../run/cluster.ts'
-import type { CompiledExercise, CreateInvariantWatcher } from '../run/compiled-exercise.ts'
+import type { CompiledExercise, WatcherFactory } from '../run/compiled-exercise.ts'
 import { callErrorReportOf, uncaughtErrorOf } from '../run/machine/call-error.ts'
 import { type ExerciseScenario, findScenarioProblem, toExerciseScenario } from '../run/scenario.ts'
-import { observedRunOf } from './observed-run.ts'
+import { toJudgeApiRun } from './judge-api-run.ts'
 import { createScenarioHelpersModule } from './scenario-helpers-module.ts'
 import type { Replay } from './verdict.ts'
 
@@ -25,7 +25,7 @@ interface JudgeModule {
    */
   goodDay?(random: Random): Day
   readonly rules?: Rules
-  readonly watch?: CreateInvariantWatcher
+  readonly watch?: WatcherFactory
 }
 
 /** The result of running a solution through one scenario of requests and faults. */
@@ -82,7 +82,7 @@ export class SolutionRunner {
     const judgeExports: unknown = this.#runAuthorCode(realm.load(exercise.files.judge, false, imports).evaluate)
     this.#judge = judgeExports as JudgeModule
     const { day, rules = {}, watch } = this.#judge
-    this.#compiled = { ...this.#compiled, createInvariantWatcher: watch }
+    this.#compiled = { ...this.#compiled, createWatcher: watch }
     if (typeof day !== 'function') this.#throwJudgeError('There is no "export function day(random)"; add it.')
     const [declared, implemented] = [Object.keys(exercise.rules).sort(), Object.keys(rules)]
     // Every rule in exercise.yaml needs a function in `rules`, unless judge.ts exports `watch`, which can check the
@@ -167,7 +167,7 @@ export class SolutionRunner {
       replay.rule,
     )
     if (recording.fingerprint === replay.fingerprint) return { ...replay, ...recording }
-    return { ...replay, inspectProblem: INSPECT_PROBLEMS.hasSideEffect }
+    return { ...replay, inspectProblem: MACHINE_INSPECT_PROBLEMS.hasSideEffect }
   }
 
   /**
@@ -217,7 +217,7 @@ export class SolutionRunner {
     const { breach: invariantBreach } = cluster.invariantMonitor ?? {}
     // If an invariant was broken, the run ended early, so the other rules cannot be judged.
     if (invariantBreach) return new Map([[invariantBreach.rule, invariantBreach]])
-    const run = observedRunOf(cluster)
+    const run = toJudgeApiRun(cluster)
     const breaches = new Map<string, Breach>()
     for (const id of Object.keys(this.exercise.rules)) {
       const breach = this.#runAuthorCode(() => this.#judge.rules?.[id]?.(run))

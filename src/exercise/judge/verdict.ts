@@ -2,7 +2,10 @@ import type { CodeError } from '../code/code-error.ts'
 import type { ExerciseRecording } from '../run/recording.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 
-/** A recorded run that can be watched, and rerun with more faults or different code. */
+/**
+ * A recording with the judge's result for that run, and with the scenario that produced it. The scenario lets the
+ * learner rerun it with more faults or different code.
+ */
 export interface Replay extends ExerciseRecording {
   readonly scenario: ExerciseScenario
   /** The id of the broken rule, or null if the run passes. It is `CODE_ERROR_RULE` if `codeError` is set. */
@@ -43,6 +46,7 @@ export interface ExerciseVerdict {
   readonly replays: readonly Replay[]
 }
 
+/** The verdict before the judge has reported anything. */
 export const PENDING_VERDICT: ExerciseVerdict = { status: 'judging', runs: 0, broken: {}, codeError: null, replays: [] }
 
 /** The seed from which the judge derives its runs, unless `--seed` gives another. */

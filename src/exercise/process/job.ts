@@ -9,9 +9,9 @@ import type { ExerciseScenario } from '../run/scenario.ts'
 /**
  * A job for the judge's process, which reads it from standard input:
  * - `judge`: judges a solution
- * - `worker`: executes runs on behalf of another judge process; see `SearchWorkerPool`
+ * - `worker`: executes runs on behalf of another judge process; see `JudgeWorkerPool`
  * - `replay`: records the run of one given scenario
- * - `validate`: tests the exercise itself, with `checkJudge`
+ * - `check-judge`: tests the exercise itself, with `checkJudge`
  */
 export type JudgeJob = {
   readonly exercise: Exercise
@@ -26,12 +26,12 @@ export type JudgeJob = {
   | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)
   | { readonly kind: 'worker'; readonly source: TextFile; readonly seed: number }
   | { readonly kind: 'replay'; readonly source: TextFile; readonly scenario: ExerciseScenario }
-  | ({ readonly kind: 'validate'; readonly samples: readonly SampleSolution[] } & JudgeCheckOptions)
+  | ({ readonly kind: 'check-judge'; readonly samples: readonly SampleSolution[] } & JudgeCheckOptions)
 )
 
 /** What the judge's process has reported so far about its `JudgeJob`. */
 export interface JobReport extends ExerciseVerdict {
-  /** For a `validate` job, the mistakes found in the exercise's files. */
+  /** For a `check-judge` job, the mistakes found in the exercise's files. */
   readonly problems?: readonly CodeError[]
   /**
    * Whether the process has begun to read the solution's variables for display, through the learner's `machine.inspect`
@@ -41,11 +41,11 @@ export interface JobReport extends ExerciseVerdict {
 }
 
 /**
- * The name that an error message blames if the job's process dies. It is the solution's file, except that a `validate`
- * job runs several solutions and so blames the exercise's id.
+ * The name that an error message blames if the job's process dies. It is the solution's file, except that a
+ * `check-judge` job runs several solutions and so blames the exercise's id.
  */
 export const sourceNameToBlame = (job: JudgeJob): string =>
-  job.kind === 'validate' ? job.exercise.id : job.source.file
+  job.kind === 'check-judge' ? job.exercise.id : job.source.file
 
 /** The watchdog kills a judge process whose resident memory exceeds this. */
 export const MAX_JUDGE_MEMORY_MB = 256

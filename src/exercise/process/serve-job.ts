@@ -9,9 +9,9 @@ import { checkJudge } from '../judge/check-judge.ts'
 import { judge } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
 import type { Replay } from '../judge/verdict.ts'
-import { INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
+import { MACHINE_INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
 import { type JobReport, type JudgeJob, sourceNameToBlame } from './job.ts'
-import { SearchWorkerPool, type SearchWorkerResult } from './search-worker-pool.ts'
+import { JudgeWorkerPool, type JudgeWorkerResult } from './judge-worker-pool.ts'
 import { startWatchdog } from './watchdog.ts'
 
 /** Writes an update of the job's report to standard output, where `runJudgeJob` reads it. */
@@ -26,7 +26,7 @@ const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partia
   const inspected = new Map<Replay, Replay>()
   const inspect = async (replay: Replay): Promise<Replay> => {
     if (!replay.usesInspect) return replay
-    if (job.skipsInspect) return { ...replay, inspectProblem: INSPECT_PROBLEMS.skipped }
+    if (job.skipsInspect) return { ...replay, inspectProblem: MACHINE_INSPECT_PROBLEMS.skipped }
     if (inspected.size === 0) report({ hasInspected: true })
     if (!inspected.has(replay)) inspected.set(replay, await runner.inspect(replay))
     return inspected.get(replay)!
@@ -48,14 +48,14 @@ const serveAsWorker = async (runner: SolutionRunner, seed: number): Promise<void
   const messages = on(process, 'message')
   // Tells the pool that this worker is ready.
   process.send?.({})
-  for await (const [index] of messages) {
-    const { breaches, costInEvents } = await runner.run(runner.generateScenario(seed, index))
-    process.send?.({ index, costInEvents: breaches.size === 0 ? costInEvents : null } satisfies SearchWorkerResult)
+  for await (const [runIndex] of messages) {
+    const { breaches, costInEvents } = await runner.run(runner.generateScenario(seed, runIndex))
+    process.send?.({ runIndex, costInEvents: breaches.size === 0 ? costInEvents : null } satisfies JudgeWorkerResult)
   }
 }
 
 const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
-  if (job.kind === 'validate') {
+  if (job.kind === 'check-judge') {
     const problems = await checkJudge(realm, job.exercise, job.samples, job)
     return report({ status: problems.length === 0 ? 'passed' : 'failed', problems })
   }
@@ -66,7 +66,7 @@ const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
     return reportUpdate({ status: replay.rule === null ? 'passed' : 'failed', replays: [replay] })
   }
   if (job.kind === 'worker') return serveAsWorker(runner, job.seed)
-  const workers = new SearchWorkerPool(job, Math.min(job.cores ?? availableParallelism(), MAX_CORES) - 1)
+  const workers = new JudgeWorkerPool(job, Math.min(job.cores ?? availableParallelism(), MAX_CORES) - 1)
   try {
     for await (const change of judge(runner, job, workers)) await reportUpdate(change)
   } finally {

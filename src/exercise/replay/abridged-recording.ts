@@ -28,7 +28,7 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: Summary): Reado
   // run. The other ranks are kept in this order while there is room:
   // 1. entries that the run's summary shows
   // 2. changes of variables
-  // 3. other entries with the role `main`, except message faults in a `faultGroup`
+  // 3. other entries of importance `main`, except message faults in a `faultGroup`
   // 4. the remaining message faults, and the sends of the messages that they affect
   // 5. the rest
   const rankOf = (entry: RunLogEntry, index: number): number => {
@@ -64,7 +64,11 @@ const bodiesOf = (
   return bodies
 }
 
-const envelopeOf = (packet: ExercisePacket, latencyMs: number | null, isHiddenInSummary: boolean): RecordedMessage => {
+const recordedMessageOf = (
+  packet: ExercisePacket,
+  latencyMs: number | null,
+  isHiddenInSummary: boolean,
+): RecordedMessage => {
   const { from, to, atMs } = packet
   const arrivesUs = latencyMs === null ? null : msToUs(atMs) + msToUs(latencyMs)
   return { from, to, label: packetLabelOf(packet), sentUs: msToUs(atMs), arrivesUs, isHiddenInSummary }
@@ -100,10 +104,10 @@ export const buildAbridgedRecording = (
   let skipped = 0
   let latestState: RunLogEntry['clusterState'] | null = null
   for (const entry of entries) {
-    const { atUs, kind, line, machine, packet, latenciesMs = [], arrow, clusterState } = entry
+    const { atUs, kind, line, machine, packet, latenciesMs = [], arrowKind, clusterState } = entry
     if (packet !== null && (kept.has(entry) || summaryPackets.has(packet))) {
       const isHiddenInSummary = !summaryPackets.has(packet) && !summaryPackets.has(packet.call ?? packet)
-      messages.push(...latenciesMs.map(ms => envelopeOf(packet, ms, isHiddenInSummary)))
+      messages.push(...latenciesMs.map(ms => recordedMessageOf(packet, ms, isHiddenInSummary)))
     }
     // `latestState` is null only at the first entry, which is kept to give the recording an initial state.
     if (!kept.has(entry) && latestState !== null) {
@@ -117,8 +121,8 @@ export const buildAbridgedRecording = (
       skipped = 0
       const sentence = summary.get(entry)?.mergedText ?? text + (entry.summarySuffix ?? '')
       const summaryText = summary.has(entry) ? sanitizeAndTruncate(sentence, MAX_SUMMARY_SENTENCE_LENGTH) : null
-      const latencyMs = arrow === 'lost' ? null : (latenciesMs[0] ?? atUs / 1000 - (packet?.atMs ?? 0))
-      const envelope = packet && arrow ? envelopeOf(packet, latencyMs, false) : null
+      const latencyMs = arrowKind === 'lost' ? null : (latenciesMs[0] ?? atUs / 1000 - (packet?.atMs ?? 0))
+      const envelope = packet && arrowKind ? recordedMessageOf(packet, latencyMs, false) : null
       steps.push({ atUs, kind, text, summaryText, line, machine, envelope, messageBody: bodies.get(packet) ?? null })
     }
     if (clusterState !== latestState) clusterStates.push({ ...clusterState, atUs, stepCount: steps.length })

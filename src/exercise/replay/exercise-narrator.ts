@@ -44,19 +44,19 @@ const replyLabelOf = (body: unknown): string => {
   return value ? (name.length <= 8 ? sanitizeAndTruncate(name) : 'yes') : 'no'
 }
 
-/** The short label that the map shows on a message in flight. */
+/** The short label that the map shows on a packet in flight. */
 export const packetLabelOf = (packet: ExercisePacket): string => {
   if (packet.kind === 'answer') return replyLabelOf(packet.body)
   return packet.kind === 'refusal' ? 'no' : sanitizeAndTruncate(packet.type, 12)
 }
 
-/** What a sentence calls a message: its type, such as `charge`, or for a reply `answer` or `refusal`. */
+/** What a sentence calls a packet: its type, such as `charge`, or for a reply `answer` or `refusal`. */
 const nounOf = ({ kind, type, call }: ExercisePacket): string => {
   const isReply = call !== null
   return isReply ? kind : type
 }
 
-/** Describes machines and messages for the story, using the exercise's sentence templates where it has any. */
+/** Describes machines and packets for the story, using the exercise's sentence templates where it has any. */
 export class ExerciseNarrator {
   readonly #exercise: Exercise
 
@@ -69,17 +69,17 @@ export class ExerciseNarrator {
     return lookup(this.#exercise.machines, id)?.client ? toDisplayName(id) : id
   }
 
-  /** Names a message in a sentence: `shop's charge to bank`. */
+  /** Names a packet in a sentence: `shop's charge to bank`. */
   describePacket(packet: ExercisePacket): string {
     return `${this.nameOf(packet.from)}'s ${nounOf(packet)} to ${this.nameOf(packet.to)}`
   }
 
-  /** Names a message in a sentence about its receiver: `n2's gossip`, or `n2's late gossip`. */
+  /** Names a packet in a sentence about its receiver: `n2's gossip`, or `n2's late gossip`. */
   describeIncoming(packet: ExercisePacket, isDelayed: boolean): string {
     return `${this.nameOf(packet.from)}'s ${isDelayed ? 'late ' : ''}${nounOf(packet)}`
   }
 
-  /** Whether the story omits this message, because its sentence template under `story` in exercise.yaml is empty. */
+  /** Whether the story omits this packet, because its sentence template under `story` in exercise.yaml is empty. */
   isHidden({ kind, type }: ExercisePacket): boolean {
     return lookup(this.#exercise.story, `${kind} ${type}`) === ''
   }

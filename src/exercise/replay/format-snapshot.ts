@@ -34,10 +34,7 @@ const bracketsAndItemsOf = (value: object, isBrief: boolean): readonly [string, 
   return kind === 'array' ? ['[', items, ']'] : [name ? `${formatSnapshot(name)} {` : '{', items, '}']
 }
 
-/**
- * Formats a snapshot (a copy of a machine's value, made by `Snapshotter`) on one line. `isBrief` shortens each UUID to
- * its first four digits.
- */
+/** Formats a value that `Snapshotter` has copied, on one line. `isBrief` cuts each UUID to its first four digits. */
 export const formatSnapshot = (value: unknown, isBrief = false): string => {
   if (!isSnapshotContainer(value)) return formatScalar(value, isBrief)
   const [open, items, close] = bracketsAndItemsOf(value, isBrief)
@@ -45,8 +42,8 @@ export const formatSnapshot = (value: unknown, isBrief = false): string => {
 }
 
 /**
- * Formats a recorded copy of a machine's variable or disk value (see `Snapshotter`) in about `maxLength` characters. An
- * object keeps its first fields, and an array, Set or Map its last items.
+ * Like `formatValueSnapshot`, but in about `maxLength` characters. An object keeps its first fields, and an array, Set
+ * or Map its last items.
  */
 export const abbreviateSnapshot = (value: unknown, maxLength: number): string => {
   const full = formatSnapshot(value, true)

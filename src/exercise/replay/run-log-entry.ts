@@ -58,7 +58,7 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
   /** Set on the entry that sends `packet`: its latency, then that of each duplicate. Empty if the packet is lost. */
   readonly latenciesMs?: readonly number[]
   /** The kind of arrow to draw for the message in the space-time diagram. */
-  readonly arrow?: 'lost' | 'arrives' | undefined
+  readonly arrowKind?: 'lost' | 'arrives' | undefined
   readonly clusterState: Omit<ClusterState, 'atUs' | 'stepCount'>
 }
 

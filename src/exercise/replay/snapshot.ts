@@ -30,10 +30,10 @@ const isPlaceholder = (value: unknown): boolean => types.isStringObject(value)
 export const isSnapshotContainer = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
-/** The key-value pairs of a copy made by `Snapshotter`. For an array or a Set, the keys are indexes. */
-export const snapshotEntriesOf = (value: object): readonly Pair[] => {
-  if (value instanceof Map) return [...value]
-  return value instanceof Set || Array.isArray(value) ? [...[...value].entries()] : Object.entries(value)
+/** For an array or a Set, the keys are indexes. */
+export const snapshotEntriesOf = (snapshot: object): readonly Pair[] => {
+  if (snapshot instanceof Map) return [...snapshot]
+  return snapshot instanceof Set || Array.isArray(snapshot) ? [...[...snapshot].entries()] : Object.entries(snapshot)
 }
 
 type ContainerKind = 'array' | 'set' | 'map' | 'object'

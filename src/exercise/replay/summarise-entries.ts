@@ -9,7 +9,10 @@ const MIN_REPEATS = 4
 /** The summary reports the faults of a `FaultGroup` in one sentence once there are this many. */
 const MIN_GROUPED_FAULTS = 3
 
-/** The log entries that a run's summary shows. Where several are merged, the first has a `mergedText` for them all. */
+/**
+ * The short form of an exercise run's story, which the screen calls folded. The keys are the log entries that it shows.
+ * Where several are merged, the first has a `mergedText` for them all.
+ */
 export type Summary = Map<RunLogEntry, { readonly mergedText?: string }>
 
 /** For an entry about a reply, the call that the reply answers. For any other entry, its own packet. */

@@ -14,15 +14,18 @@ const describeGap = (us: number): string => {
   return seconds < 120 ? `${seconds} s pass` : `${Math.round(seconds / 60)} min pass`
 }
 
-/** The steps that the summary shows, with a row for each long gap between them. */
+/**
+ * The short form of an exercise run's story, which `exercise --check --json` prints as `story`. It has a row for each
+ * step with a `summaryText`, and for each long gap between them.
+ */
 export const summaryRowsOf = ({ steps }: Pick<ExerciseRecording, 'steps'>): readonly SummaryRow[] => {
   const rows: SummaryRow[] = []
-  for (const [step, { atUs, summaryText, line }] of steps.entries()) {
+  for (const [stepIndex, { atUs, summaryText, line }] of steps.entries()) {
     if (summaryText === null) continue
     const sinceUs = rows.at(-1)?.atUs ?? 0
     if (atUs - sinceUs >= LONG_GAP_US)
       rows.push({ atUs: sinceUs, text: describeGap(atUs - sinceUs), line: null, stepIndex: null })
-    rows.push({ atUs, text: summaryText, line, stepIndex: step })
+    rows.push({ atUs, text: summaryText, line, stepIndex })
   }
   return rows
 }

@@ -42,9 +42,9 @@ export class TrafficTracker {
   }
 
   /**
-   * Records a send, and returns the `importance` that decides whether the run's summary shows it. A message is background
-   * traffic if it stems from a machine's own activity, such as a gossip timer, and repeats the body last sent with that
-   * type to that receiver.
+   * Records a send, and returns the `importance` that decides whether the run's summary shows it. A message is
+   * background traffic if it stems from a machine's own activity, such as a gossip timer, and repeats the body last
+   * sent with that type to that receiver.
    */
   recordSend(packet: ExercisePacket): RunLogEntry['importance'] {
     const repeatKey = repeatKeyOf(packet)

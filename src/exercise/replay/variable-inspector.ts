@@ -15,7 +15,7 @@ const CALLBACK = 'The callback of machine.inspect'
 const EXAMPLE = 'write machine.inspect(() => ({ a, b }))'
 
 /** What the learner is told when a `machine.inspect` callback cannot be used. */
-export const INSPECT_PROBLEMS = {
+export const MACHINE_INSPECT_PROBLEMS = {
   notAFunction: `machine.inspect takes a function; ${EXAMPLE}.`,
   noResult: `${CALLBACK} returns nothing; ${EXAMPLE}.`,
   returnsPromise: `${CALLBACK} returns a promise; remove "async".`,
@@ -43,7 +43,7 @@ export class VariableInspector {
    * failing that, the first one found.
    */
   get problem(): string | null {
-    return this.#problem ?? (this.#snapshots.hasTruncated ? INSPECT_PROBLEMS.resultTooLarge : null)
+    return this.#problem ?? (this.#snapshots.hasTruncated ? MACHINE_INSPECT_PROBLEMS.resultTooLarge : null)
   }
 
   /**
@@ -59,13 +59,13 @@ export class VariableInspector {
     const variables = 'variables' in first ? first.variables : null
     if ('problem' in first && !isMidEvent) this.#problem ??= first.problem
     if (this.#steps + this.#snapshots.visitedValueCount > MAX_EFFORT_PER_RUN)
-      return this.#stop(INSPECT_PROBLEMS.resultTooLarge)
+      return this.#stop(MACHINE_INSPECT_PROBLEMS.resultTooLarge)
     if (variables === null || variables === before) return variables
     // Call the callback again. A different result means that it has a side effect.
     const second = this.#call(machineProcess, variables)
     return 'variables' in second && second.variables === variables
       ? variables
-      : this.#stop(INSPECT_PROBLEMS.hasSideEffect)
+      : this.#stop(MACHINE_INSPECT_PROBLEMS.hasSideEffect)
   }
 
   #stop(problem: string): null {
@@ -82,16 +82,16 @@ export class VariableInspector {
     this.#isReading = false
     this.#steps += steps
     if (steps <= MAX_STEPS_PER_SNAPSHOT) return result
-    this.#stop(INSPECT_PROBLEMS.tooManySteps)
-    return { problem: INSPECT_PROBLEMS.tooManySteps }
+    this.#stop(MACHINE_INSPECT_PROBLEMS.tooManySteps)
+    return { problem: MACHINE_INSPECT_PROBLEMS.tooManySteps }
   }
 
   #evaluate({ inspectCallback, realm, module }: MachineProcess, before: InspectedVariables): InspectResult {
-    if (typeof inspectCallback !== 'function') return { problem: INSPECT_PROBLEMS.notAFunction }
+    if (typeof inspectCallback !== 'function') return { problem: MACHINE_INSPECT_PROBLEMS.notAFunction }
     try {
       const state = inspectCallback()
-      if (state === undefined) return { problem: INSPECT_PROBLEMS.noResult }
-      if (types.isPromise(state)) return { problem: INSPECT_PROBLEMS.returnsPromise }
+      if (state === undefined) return { problem: MACHINE_INSPECT_PROBLEMS.noResult }
+      if (types.isPromise(state)) return { problem: MACHINE_INSPECT_PROBLEMS.returnsPromise }
       return { variables: this.#snapshots.variablesOf(state, before) }
     } catch (error) {
       if (!types.isNativeError(error)) return { problem: `${CALLBACK} throws.` }

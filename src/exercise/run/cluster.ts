@@ -13,7 +13,7 @@ import { NoteLog } from './note-log.ts'
 import { Recorder } from './recorder.ts'
 import { RequestScheduler } from './request-scheduler.ts'
 import type { ExerciseScenario } from './scenario.ts'
-import { Simulation } from './simulation.ts'
+import { ExerciseSimulation } from './simulation.ts'
 
 /**
  * The simulated machines, network and faults of one run of an exercise. The cluster wires up these parts, plays the
@@ -21,7 +21,7 @@ import { Simulation } from './simulation.ts'
  */
 export class Cluster {
   readonly scenario: ExerciseScenario
-  readonly simulation: Simulation
+  readonly simulation: ExerciseSimulation
   /** Null unless the run is recorded for the learner to replay. */
   readonly recorder: Recorder | null
   readonly faults: FaultLog
@@ -36,7 +36,7 @@ export class Cluster {
 
   constructor(compiled: CompiledExercise, scenario: ExerciseScenario, isRecorded: boolean) {
     const { exercise } = compiled
-    const simulation: Simulation = new Simulation(exercise, scenario.seed, {
+    const simulation: ExerciseSimulation = new ExerciseSimulation(exercise, scenario.seed, {
       boot: (...machine) => new MachineIncarnation(environment, ...machine),
       onUndelivered: packet => recorder?.recordUndelivered(network.packets[packet]!),
     })
@@ -52,8 +52,8 @@ export class Cluster {
     const triggered = new NoteTriggeredFaults(exercise, simulation, injector, faults, scenario.faults)
     const network = new Network(simulation, sampler, injector, recorder)
     const notes = new NoteLog(simulation, injector, triggered, recorder)
-    const invariantMonitor = compiled.createInvariantWatcher
-      ? new InvariantMonitor(compiled.createInvariantWatcher, compiled, simulation, notes, recorder)
+    const invariantMonitor = compiled.createWatcher
+      ? new InvariantMonitor(compiled.createWatcher, compiled, simulation, notes, recorder)
       : null
     const quota = new Quota(compiled.realm.monitor, simulation)
     const environment = {

@@ -3,10 +3,10 @@ import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { CompiledModule, Realm } from '../code/realm.ts'
 
 /**
- * The type of the `watch` function that an exercise's judge.ts may export. It creates a `Watcher`, which checks the
- * exercise's invariants after each event.
+ * The `watch` function that an exercise's judge.ts may export. The `Watcher` checks the exercise's invariants, and
+ * `InvariantMonitor` calls it after each event.
  */
-export type CreateInvariantWatcher = (tools: WatchTools) => Watcher
+export type WatcherFactory = (tools: WatchTools) => Watcher
 
 /** The compiled code that a run needs: the solution, and the exercise's own machines and invariant checks. */
 export interface CompiledExercise {
@@ -17,5 +17,5 @@ export interface CompiledExercise {
   /** The exercise's machines.ts: the code of the machines that do not run the solution. */
   readonly machines: CompiledModule
   /** Undefined if the exercise has no invariants. */
-  readonly createInvariantWatcher?: CreateInvariantWatcher | undefined
+  readonly createWatcher?: WatcherFactory | undefined
 }

@@ -1,8 +1,5 @@
-/** The contents of a machine's disk, as JSON texts. Each key is stored with a prefix (see `diskPropertyOf`). */
+/** The contents of a machine's disk, as JSON texts. Each key is stored with a prefix (see `prefixedDiskKey`). */
 export type DiskContents = Record<string, string>
 
-/**
- * The property of `DiskContents` that stores a key. The prefix keeps a key such as "constructor" apart from what every
- * object inherits.
- */
-export const diskPropertyOf = (key: string): string => `:${key}`
+/** The prefix keeps a key such as "constructor" apart from what every object inherits. */
+export const prefixedDiskKey = (key: string): string => `:${key}`

@@ -1,11 +1,11 @@
 import type { Breach, Watcher } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
-import { ChangeLineTracker } from '../replay/change-line-tracker.ts'
-import type { CompiledExercise, CreateInvariantWatcher } from './compiled-exercise.ts'
+import { VariableChangeTracker } from '../replay/variable-change-tracker.ts'
+import type { CompiledExercise, WatcherFactory } from './compiled-exercise.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
 import type { NoteLog } from './note-log.ts'
 import type { Recorder } from './recorder.ts'
-import type { Simulation } from './simulation.ts'
+import type { ExerciseSimulation } from './simulation.ts'
 
 /** A breach of an invariant, which is a rule that is checked after every event rather than at the end of the run. */
 export interface InvariantBreach extends Breach {
@@ -36,17 +36,17 @@ export class InvariantMonitor {
   #watcher: Watcher | null = null
   // The machine most recently passed to the `Watcher`. The watcher's reports are attributed to this machine.
   #observedMachine = ''
-  readonly #lines = new ChangeLineTracker()
-  readonly #createWatcher: CreateInvariantWatcher
+  readonly #variableChanges = new VariableChangeTracker()
+  readonly #createWatcher: WatcherFactory
   readonly #compiled: CompiledExercise
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #notes: NoteLog
   readonly #recorder: Recorder | null
 
   constructor(
-    createWatcher: CreateInvariantWatcher,
+    createWatcher: WatcherFactory,
     compiled: CompiledExercise,
-    simulation: Simulation,
+    simulation: ExerciseSimulation,
     notes: NoteLog,
     recorder: Recorder | null,
   ) {
@@ -64,7 +64,7 @@ export class InvariantMonitor {
   beforeEvent(machineProcess: MachineProcess): void {
     const isInspectRerun = Boolean(this.#recorder?.inspector)
     if (isInspectRerun)
-      machineProcess.realm.monitor.onStatement = line => this.#lines.afterStatement(machineProcess, line)
+      machineProcess.realm.monitor.onStatement = line => this.#variableChanges.afterStatement(machineProcess, line)
   }
 
   /**
@@ -94,7 +94,12 @@ export class InvariantMonitor {
     this.#observedMachine = machine
     this.#watcher ??= this.#createWatcher({
       note: (type, data = {}, field) =>
-        this.#notes.add(this.#observedMachine, type, data, this.#lines.lineOf(this.#observedMachine, field)),
+        this.#notes.add(
+          this.#observedMachine,
+          type,
+          data,
+          this.#variableChanges.lineOfLastChange(this.#observedMachine, field),
+        ),
       complain: message => realm.monitor.halt({ file: solution.file, line: null }, sanitizeAndTruncate(message, 400)),
       breach: (rule, text, { field, item: offendingListPosition } = {}) => {
         if (!Object.hasOwn(exercise.rules, rule))
@@ -106,7 +111,7 @@ export class InvariantMonitor {
           rule,
           text,
           offendingListPosition,
-          line: this.#lines.lineOf(this.#observedMachine, field),
+          line: this.#variableChanges.lineOfLastChange(this.#observedMachine, field),
           atMs: this.#simulation.nowMs,
         }
       },

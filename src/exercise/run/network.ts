@@ -3,9 +3,9 @@ import type { Outbox } from '../../kernel/protocol.ts'
 import { getOrCreateLinkState } from '../../sim/network.ts'
 import type { FaultInjector } from './faults/fault-injector.ts'
 import type { FaultSampler } from './faults/fault-sampler.ts'
-import type { CallExchange, ExercisePacket } from './packet.ts'
+import type { ExerciseCall, ExercisePacket } from './packet.ts'
 import type { Recorder } from './recorder.ts'
-import type { Simulation } from './simulation.ts'
+import type { ExerciseSimulation } from './simulation.ts'
 
 /**
  * Carries packets between an exercise's machines, subject to the scenario's faults. It logs every packet, for the
@@ -15,13 +15,18 @@ import type { Simulation } from './simulation.ts'
 export class Network {
   /** Every packet sent so far. The simulator carries only a packet's index in this list. */
   readonly packets: ExercisePacket[] = []
-  readonly calls: CallExchange[] = []
-  readonly #simulation: Simulation
+  readonly calls: ExerciseCall[] = []
+  readonly #simulation: ExerciseSimulation
   readonly #sampler: FaultSampler
   readonly #injector: FaultInjector
   readonly #recorder: Recorder | null
 
-  constructor(simulation: Simulation, sampler: FaultSampler, injector: FaultInjector, recorder: Recorder | null) {
+  constructor(
+    simulation: ExerciseSimulation,
+    sampler: FaultSampler,
+    injector: FaultInjector,
+    recorder: Recorder | null,
+  ) {
     this.#simulation = simulation
     this.#sampler = sampler
     this.#injector = injector

@@ -2,7 +2,7 @@ import type { Note } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import type { FaultInjector } from './faults/fault-injector.ts'
 import type { NoteTriggeredFaults } from './faults/note-triggered-faults.ts'
 import type { Recorder } from './recorder.ts'
-import type { Simulation } from './simulation.ts'
+import type { ExerciseSimulation } from './simulation.ts'
 
 /**
  * The notes of a run: records such as "an account was charged", which the exercise's code makes with `world.note`. The
@@ -10,13 +10,13 @@ import type { Simulation } from './simulation.ts'
  */
 export class NoteLog {
   readonly all: Note[] = []
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
   readonly #triggered: NoteTriggeredFaults
   readonly #recorder: Recorder | null
 
   constructor(
-    simulation: Simulation,
+    simulation: ExerciseSimulation,
     injector: FaultInjector,
     triggered: NoteTriggeredFaults,
     recorder: Recorder | null,

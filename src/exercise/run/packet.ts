@@ -13,11 +13,11 @@ export class ExercisePacket implements Message {
   declare readonly type: string
   declare readonly json: string
   declare readonly atMs: number
-  /** `Simulation.originId` at the send. */
+  /** `ExerciseSimulation.originId` at the send. */
   declare readonly originId: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null
-  /** For a reply, the call that it answers. */
+  /** For a reply, the request packet of the call that it answers. */
   declare readonly call: ExercisePacket | null
   // When the packet's first copy arrived, or null if no copy has arrived.
   receivedMs: number | null = null
@@ -50,8 +50,8 @@ export interface PacketFate {
   duplicateDelaysMs: number[]
 }
 
-/** A call and its outcome. */
-export class CallExchange implements Call {
+/** A call from its request packet to its reply or timeout. The rules see it as a `Call` of the judge's API. */
+export class ExerciseCall implements Call {
   readonly from: string
   readonly to: string
   readonly type: string
@@ -78,10 +78,10 @@ export class CallExchange implements Call {
   }
 
   /** The call, including a reply that was sent but has not reached the caller. */
-  asSeenByServer(): CallExchange {
+  asSeenByServer(): ExerciseCall {
     const { reply } = this.request
     if (this.receivedReply !== null || reply === null) return this
-    const served = new CallExchange(this.request)
+    const served = new ExerciseCall(this.request)
     served.end(reply.atMs, reply)
     return served
   }

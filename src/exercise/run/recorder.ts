@@ -9,12 +9,12 @@ import { buildAbridgedRecording, REPLAY_STEP_DEFAULTS } from '../replay/abridged
 import { DiskTracker } from '../replay/disk-tracker.ts'
 import { ExerciseNarrator, formatRoughDurationMs } from '../replay/exercise-narrator.ts'
 import { describeVariableChanges } from '../replay/format-snapshot.ts'
-import { hideEntriesOutsideOutline } from '../replay/outline.ts'
+import { limitSummaryToOutline } from '../replay/outline.ts'
 import type { FaultGroup, RunLogEntry } from '../replay/run-log-entry.ts'
 import { Snapshotter } from '../replay/snapshot.ts'
 import { TrafficTracker } from '../replay/traffic-tracker.ts'
 import type { VariableInspector } from '../replay/variable-inspector.ts'
-import { type DiskContents, diskPropertyOf } from './disk-contents.ts'
+import { type DiskContents, prefixedDiskKey } from './disk-contents.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
 import type { ExercisePacket, PacketFate } from './packet.ts'
 import { EMPTY_MACHINE_STATE, type ExerciseRecording, type MachineState } from './recording.ts'
@@ -63,7 +63,7 @@ export class Recorder {
     const atUs = msToUs(atMs)
     const { outline } = this.#exercise
     const all = this.#entries.filter((entry, index) => index === 0 || entry.atUs <= atUs)
-    const entries = outline ? hideEntriesOutsideOutline(all, lookup(outline, brokenRule ?? '')) : all
+    const entries = outline ? limitSummaryToOutline(all, lookup(outline, brokenRule ?? '')) : all
     const { steps, ...rest } = buildAbridgedRecording(entries, this.#narrator)
     const hash = createHash('sha256').update(`${this.#world.nowUs / 1000}`)
     for (const entry of this.#entries)
@@ -145,7 +145,7 @@ export class Recorder {
    * Logs the delivery of a client request, or of a custom fault that the exercise defines itself. The exercise API
    * calls a custom fault an `event`.
    */
-  recordScenarioInput(kind: 'request' | 'event', machine: string, type: string, body: unknown): void {
+  recordRequestOrCustomFault(kind: 'request' | 'event', machine: string, type: string, body: unknown): void {
     const custom = this.#narrator.fillTemplate(`${kind} ${type}`, { by: machine }, body)
     if (kind === 'event') this.#logScenarioFault(custom ?? `${this.#narrator.nameOf(machine)}: ${type}`, machine)
     else this.#logScenarioEntry(custom || null, { machine, requestOrNoteType: type })
@@ -168,7 +168,7 @@ export class Recorder {
       packet,
       line,
       latenciesMs: isLost ? [] : [extraDelayMs, ...duplicateDelaysMs].map(ms => baseLatencyMs + ms),
-      arrow: isLost ? undefined : 'arrives',
+      arrowKind: isLost ? undefined : 'arrives',
     })
     if (isLost && isCut) this.#logLoss(packet, ' at the cut', this.#traffic.unreachableGroup('are lost at the cut'))
     else if (isLost) this.#logLoss(packet, '', this.#traffic.randomFaultGroup(packet, 'are lost'))
@@ -301,7 +301,7 @@ export class Recorder {
       repeatKey: `change ${id} ${names}`,
       machine: id,
       line: cause?.line ?? null,
-      arrow: arrival ? 'arrives' : undefined,
+      arrowKind: arrival ? 'arrives' : undefined,
     })
   }
 
@@ -316,7 +316,7 @@ export class Recorder {
 
   #diskOf(machine: string): DiskTracker {
     const durable = (key: string): string | undefined =>
-      (this.#world.nodes[machine]?.durable as DiskContents | undefined)?.[diskPropertyOf(key)]
+      (this.#world.nodes[machine]?.durable as DiskContents | undefined)?.[prefixedDiskKey(key)]
     const disk = this.#disks.get(machine) ?? new DiskTracker(this.#snapshots, durable)
     this.#disks.set(machine, disk)
     return disk
@@ -343,7 +343,7 @@ export class Recorder {
       kind: 'fault',
       packet,
       faultGroup,
-      arrow: 'lost',
+      arrowKind: 'lost',
     })
   }
 

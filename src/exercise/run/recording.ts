@@ -1,14 +1,14 @@
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { InspectedVariables } from '../replay/snapshot.ts'
 
-/** A message in flight, which the map draws as an envelope. `arrivesUs` is null if it is lost. */
+/** When a packet left and arrived, for the map and the diagrams. `arrivesUs` is null if it is lost. */
 export interface RecordedMessage {
   readonly from: string
   readonly to: string
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /** The map hides such a message while the summary is shown. */
+  /** The map hides such a message while the story is folded to its summary (see `ReplayStep.summaryText`). */
   readonly isHiddenInSummary: boolean
 }
 
@@ -18,6 +18,7 @@ export interface MessageBody {
   readonly title: string
   /** The body, which is truncated if the recording had no room for all of it. */
   readonly json: string
+  /** The number of characters in the body before truncation. */
   readonly fullLength: number
 }
 
@@ -74,6 +75,7 @@ export interface MachineState {
   readonly omittedKeyCount: number
 }
 
+/** Stands in for a machine whose variables and disk have not been recorded yet. */
 export const EMPTY_MACHINE_STATE: MachineState = {
   variables: {},
   hasLostVariables: false,
@@ -113,5 +115,6 @@ export interface ExerciseRecording {
   readonly inspectProblem: string | null
 }
 
+/** The step's sentence, followed by its line of the solution if it has one. */
 export const formatReplayStep = ({ text, line }: Pick<ReplayStep, 'text' | 'line'>): string =>
   line === null ? text : `${text} (line ${line})`

@@ -2,7 +2,7 @@ import type { Run } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import type { Recorder } from './recorder.ts'
 import type { ScenarioRequest } from './scenario.ts'
-import type { Simulation } from './simulation.ts'
+import type { ExerciseSimulation } from './simulation.ts'
 
 /** Hands a scenario's requests to the clients, and keeps track of the unfinished ones. */
 export class RequestScheduler {
@@ -14,10 +14,10 @@ export class RequestScheduler {
   /** The requests that are due and not yet finished, oldest first. */
   #open: ScenarioRequest[] = []
   readonly #machines: Exercise['machines']
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #recorder: Recorder | null
 
-  constructor(machines: Exercise['machines'], simulation: Simulation, recorder: Recorder | null) {
+  constructor(machines: Exercise['machines'], simulation: ExerciseSimulation, recorder: Recorder | null) {
     this.#machines = machines
     this.#simulation = simulation
     this.#recorder = recorder
@@ -65,7 +65,7 @@ export class RequestScheduler {
       result: undefined,
     }
     this.started.push(observed)
-    this.#recorder?.recordScenarioInput('request', by, type, body)
+    this.#recorder?.recordRequestOrCustomFault('request', by, type, body)
     const done = (result: unknown): void => {
       observed.endMs = simulation.nowMs
       observed.result = result
@@ -76,6 +76,6 @@ export class RequestScheduler {
         if (next !== undefined) this.#start(next)
       })
     }
-    simulation.deliverScenarioInput(by, { originId, type, body, done })
+    simulation.deliverRequestOrCustomFault(by, { originId, type, body, done })
   }
 }

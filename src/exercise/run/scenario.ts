@@ -65,8 +65,8 @@ export const toExerciseScenario = (
 })
 
 /**
- * Adds a fault that the learner has injected with a key press. The fault strikes at `atMs`, or at the next matching
- * action of a machine, such as a send, if it targets one. By default, it strikes only once.
+ * Adds the fault of one of the exercise's `keys`. The fault strikes at `atMs`, or at the next matching action of a
+ * machine, such as a send, if it targets one. By default, it strikes only once.
  */
 export const withKeyPressFault = (
   scenario: ExerciseScenario,

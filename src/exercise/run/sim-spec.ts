@@ -41,8 +41,8 @@ export type BootMachine = (
  * the simulator gets indexes instead:
  * - a node's memory is an index into `instances`
  * - a message is an index into `Network.packets`
- * - the `config` of a `configured` event is an index into `Simulation.scenarioInputs`. Client requests and custom
- *   faults arrive this way, because the simulator's `request` event carries only operations on a key.
+ * - the `config` of a `configured` event is an index into `ExerciseSimulation.requestsAndCustomFaults`. Client requests
+ *   and custom faults arrive this way, because the simulator's `request` event carries only operations on a key.
  *
  * As a result, the simulator's state cannot be copied, and the screen uses a recording to step backwards.
  */

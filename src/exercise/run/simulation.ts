@@ -8,13 +8,13 @@ import type { World } from '../../sim/world.ts'
 import { type BootMachine, exerciseSimSpecOf } from './sim-spec.ts'
 
 /**
- * A client request or a custom fault, as delivered to a machine that does not run the solution. The machine registers a
- * handler for the input's type with `world.on`.
+ * What a scenario delivers to a machine that does not run the solution. The machine registers a handler for the `type`
+ * with `world.on`.
  *
  * A custom fault is a disturbance that the exercise's author defines, and its handler carries it out.
  */
-export interface ScenarioInput {
-  /** The request's id or, for a custom fault, its type. See `Simulation.originId`. */
+export interface RequestOrCustomFault {
+  /** The request's id or, for a custom fault, its type. See `ExerciseSimulation.originId`. */
   readonly originId: string
   readonly type: string
   readonly body: unknown
@@ -31,13 +31,10 @@ interface SimulationListener {
 }
 
 /** Drives the simulator for one run of an exercise, and starts the scenario's requests and faults between events. */
-export class Simulation {
+export class ExerciseSimulation {
   readonly world: World
-  /**
-   * The client requests and custom faults delivered so far. An event of the simulator carries only an index into this
-   * list.
-   */
-  readonly scenarioInputs: ScenarioInput[] = []
+  /** Those delivered so far. An event of the simulator carries only an index into this list. */
+  readonly requestsAndCustomFaults: RequestOrCustomFault[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
    * What the current event stems from: a client request (its id), a custom fault (its type) or a machine's start (the
@@ -123,8 +120,8 @@ export class Simulation {
   }
 
   /** Delivers a client request or a custom fault to a machine; see `createProtocolAdapter`. */
-  deliverScenarioInput(machine: string, input: ScenarioInput): void {
-    this.apply({ act: 'configure', node: nodeId(machine), config: this.scenarioInputs.push(input) - 1 })
+  deliverRequestOrCustomFault(machine: string, input: RequestOrCustomFault): void {
+    this.apply({ act: 'configure', node: nodeId(machine), config: this.requestsAndCustomFaults.push(input) - 1 })
   }
 
   /**

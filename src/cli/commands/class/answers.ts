@@ -9,7 +9,7 @@ import {
   resolveQuizQuestions,
 } from '../../../tui/quiz/resolved-questions.ts'
 
-/** The questions and predictions of some lessons. A key has the form "LESSON-ID ITEM-ID". */
+/** The questions and predictions of some lessons. A key has the form "LESSON-ID QUESTION-ID". */
 export type QuestionIndex = ReadonlyMap<string, ResolvedQuestion>
 
 /**
@@ -29,7 +29,7 @@ export const indexQuestions = (lessons: readonly Lesson[]): QuestionIndex =>
         }),
       )
       return [...predictions, ...resolveQuizQuestions(lesson, lab)].map(
-        item => [`${lesson.id} ${item.id}`, item] as const,
+        question => [`${lesson.id} ${question.id}`, question] as const,
       )
     }),
   )
@@ -37,7 +37,7 @@ export const indexQuestions = (lessons: readonly Lesson[]): QuestionIndex =>
 /** One answer by one person to a question or prediction. `lesson` is the lesson's id. */
 export interface ParticipantAnswer {
   readonly lesson: string
-  readonly item: ResolvedQuestion
+  readonly question: ResolvedQuestion
   readonly right: boolean
   /** The indexes of the chosen options. Empty if the answer is not a choice, such as an estimate. */
   readonly choices: readonly number[]
@@ -58,24 +58,24 @@ export const participantAnswersOf = (
     if (!('lesson' in event)) return []
     const { lesson } = event
     if (event.kind === 'answered') {
-      const item = questions.get(`${lesson} ${event.item}`)
+      const question = questions.get(`${lesson} ${event.item}`)
       const choices = event.answer.kind === 'choices' ? event.answer.choices : []
-      return item ? { lesson, item, right: event.right, choices, isSecondVote: false } : []
+      return question ? { lesson, question, right: event.right, choices, isSecondVote: false } : []
     }
     if (event.kind !== 'predicted' && event.kind !== 'observed') return []
-    const item = questions.get(`${lesson} ${predictionQuestionId(event.prediction)}`)
-    if (item?.kind !== 'single' || seen.has(item)) return []
+    const question = questions.get(`${lesson} ${predictionQuestionId(event.prediction)}`)
+    if (question?.kind !== 'single' || seen.has(question)) return []
     if (event.kind === 'observed') {
-      seen.add(item)
+      seen.add(question)
       return []
     }
-    const optionIndex = indexOfStoredId(item.sourcePrediction?.options ?? [], event.option)
+    const optionIndex = indexOfStoredId(question.sourcePrediction?.options ?? [], event.option)
     return optionIndex < 0
       ? []
       : {
           lesson,
-          item,
-          right: item.options[optionIndex]?.right === true,
+          question,
+          right: question.options[optionIndex]?.right === true,
           choices: [optionIndex],
           isSecondVote: event.vote === 2,
         }
@@ -90,14 +90,14 @@ export const misconceptionStatusById = (
   answers: readonly ParticipantAnswer[],
 ): ReadonlyMap<string, MisconceptionStatus> => {
   const statuses = new Map<string, MisconceptionStatus>()
-  for (const { item, right, choices } of answers) {
+  for (const { question, right, choices } of answers) {
     const optionMisconceptions =
-      'options' in item ? item.options.map(option => (option.right ? undefined : option.misconception)) : []
+      'options' in question ? question.options.map(option => (option.right ? undefined : option.misconception)) : []
     const chosen = choices.flatMap(index => optionMisconceptions[index] ?? [])
     if (right) {
-      for (const id of [...optionMisconceptions, ...item.misconceptions])
+      for (const id of [...optionMisconceptions, ...question.misconceptions])
         if (id !== undefined && statuses.has(id)) statuses.set(id, 'corrected')
-    } else for (const id of chosen.length > 0 ? chosen : item.misconceptions) statuses.set(id, 'held')
+    } else for (const id of chosen.length > 0 ? chosen : question.misconceptions) statuses.set(id, 'held')
   }
   return statuses
 }

@@ -14,7 +14,7 @@ import { sum } from '../../../kernel/sum.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import { indexQuestions, misconceptionStatusById, type ParticipantAnswer, participantAnswersOf } from './answers.ts'
 import type { PeopleCounter } from './headcount.ts'
-import { exerciseReports, incidentReports, puzzleReports } from './task-reports.ts'
+import { classResultsByExercise, classResultsByIncident, classResultsByPuzzle } from './task-reports.ts'
 
 type PersonWithAnswers = WorkshopParticipant & { readonly answers: readonly ParticipantAnswer[] }
 
@@ -31,12 +31,14 @@ const tally = (answers: readonly ParticipantAnswer[]) => ({
  * answers to one question.
  */
 const commonestMistake = (answersByPerson: readonly (readonly ParticipantAnswer[])[]) => {
-  const item = answersByPerson.flat()[0]?.item
-  if (item === undefined || !('options' in item)) return null
-  const wrong = gradeAnswer(item, { kind: 'choices', choices: [] }).options.flatMap(({ say, why, right }, index) => {
-    const count = answersByPerson.filter(answers => answers.some(({ choices }) => choices.includes(index))).length
-    return right || count === 0 ? [] : { say, why, count }
-  })
+  const question = answersByPerson.flat()[0]?.question
+  if (question === undefined || !('options' in question)) return null
+  const wrong = gradeAnswer(question, { kind: 'choices', choices: [] }).options.flatMap(
+    ({ say, why, right }, index) => {
+      const count = answersByPerson.filter(answers => answers.some(({ choices }) => choices.includes(index))).length
+      return right || count === 0 ? [] : { say, why, count }
+    },
+  )
   return wrong.sort((a, b) => b.count - a.count)[0] ?? null
 }
 
@@ -47,13 +49,13 @@ const commonestMistake = (answersByPerson: readonly (readonly ParticipantAnswer[
  */
 const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[]) => {
   const answersByPerson = group.map(({ answers }) =>
-    answers.filter(answer => answer.lesson === lesson && answer.item.id === id),
+    answers.filter(answer => answer.lesson === lesson && answer.question.id === id),
   )
   const first = answersByPerson.flatMap(answers => answers[0] ?? [])
   const second = answersByPerson.map(answers => answers.findLast(({ isSecondVote }) => isSecondVote))
   if (first[0] === undefined) return null
   return {
-    question: first[0].item.stem,
+    question: first[0].question.stem,
     first: tally(first),
     second: tally(second.flatMap(vote => vote ?? [])),
     settled: tally(answersByPerson.flatMap((answers, index) => second[index] ?? answers[0] ?? [])),
@@ -120,7 +122,7 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
         ),
       ),
       votes: task.kind === 'predict' ? resultOf(lesson.id, predictionQuestionId(task.prediction), group) : null,
-      questions: questionsOn(page, lesson.quiz).flatMap(item => resultOf(lesson.id, item.id, group) ?? []),
+      questions: questionsOn(page, lesson.quiz).flatMap(question => resultOf(lesson.id, question.id, group) ?? []),
     }
   })
   return {
@@ -167,9 +169,9 @@ export const buildClassReport = (course: Course, people: readonly WorkshopPartic
     people: countPeople(group),
     lessons: lessons.map(lesson => lessonReport(lesson, group, countPeople)),
     misconceptions,
-    puzzles: puzzleReports(lessons, people, countPeople),
-    exercises: exerciseReports(course.index.exercises, people, countPeople),
-    incidents: incidentReports(people, countPeople),
+    puzzles: classResultsByPuzzle(lessons, people, countPeople),
+    exercises: classResultsByExercise(course.index.exercises, people, countPeople),
+    incidents: classResultsByIncident(people, countPeople),
   }
 }
 

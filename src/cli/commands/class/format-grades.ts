@@ -9,13 +9,13 @@ import { wrapText } from '../../../tui/wrap-text.ts'
 import { formatCsv } from '../../format-csv.ts'
 import { formatTable } from '../../format-table.ts'
 import { sanitizeWithAsciiFallback } from '../../workshop/plain-text.ts'
-import type { Grade } from './grades.ts'
+import type { ExerciseGrade } from './grades.ts'
 
 const TEXT_WIDTH = 79
-/** The minimum width of the outcome beside a student's name. A row with a long name may therefore overflow. */
-const MIN_OUTCOME_COLUMNS = 40
+/** The minimum width of the remark beside a student's name. A row with a long name may therefore overflow. */
+const MIN_REMARK_COLUMNS = 40
 
-const describeOutcome = ({ status, runs, rules, error }: Grade, exercise: Exercise, folder: string): string => {
+const describeGrade = ({ status, runs, rules, error }: ExerciseGrade, exercise: Exercise, folder: string): string => {
   if (error !== null) return formatCodeError({ ...error, file: relative(folder, error.file) })
   if (status === 'missing') return `There is no ${exerciseFileStem(exercise)}.ts or .js.`
   if (status === 'untouched') return 'The file is still the starter.'
@@ -26,23 +26,23 @@ const describeOutcome = ({ status, runs, rules, error }: Grade, exercise: Exerci
     : `Breaks ${violations.join(', ')} of ${formatCount(runs, 'run')}.`
 }
 
-const remarkOn = (grade: Grade, exercise: Exercise, folder: string): string => {
-  const outcome = describeOutcome(grade, exercise, folder)
+const remarkOn = (grade: ExerciseGrade, exercise: Exercise, folder: string): string => {
+  const result = describeGrade(grade, exercise, folder)
   const otherFiles = grade.otherFiles.map(file => relative(folder, file)).join(' or ')
-  if (otherFiles === '') return sanitizeLine(outcome)
+  if (otherFiles === '') return sanitizeLine(result)
   const choice =
     grade.file === null
       ? `Rename ${otherFiles} if it is the solution.`
       : `Took ${relative(folder, grade.file)}, not ${otherFiles}.`
-  return sanitizeLine(`${outcome} ${choice}`)
+  return sanitizeLine(`${result} ${choice}`)
 }
 
-const exerciseSection = (exercise: Exercise, grades: readonly Grade[], folder: string): readonly string[] => {
+const exerciseSection = (exercise: Exercise, grades: readonly ExerciseGrade[], folder: string): readonly string[] => {
   const cells = grades.map(({ student, status }) => [sanitizeLine(student), status])
   const prefixes = formatTable(cells, ['left', 'left'])
   const indent = Math.max(...prefixes.map(prefix => stringWidth(prefix))) + 2
   const rows = grades.flatMap((grade, index) =>
-    wrapText(remarkOn(grade, exercise, folder), Math.max(TEXT_WIDTH - indent, MIN_OUTCOME_COLUMNS)).map((line, row) => {
+    wrapText(remarkOn(grade, exercise, folder), Math.max(TEXT_WIDTH - indent, MIN_REMARK_COLUMNS)).map((line, row) => {
       const prefix = row === 0 ? (prefixes[index] ?? '') : ''
       return prefix + ' '.repeat(indent - stringWidth(prefix)) + plainText(line)
     }),
@@ -65,7 +65,7 @@ const exerciseSection = (exercise: Exercise, grades: readonly Grade[], folder: s
  * to `folder`.
  */
 export const formatGradesText = (
-  grades: readonly Grade[],
+  grades: readonly ExerciseGrade[],
   exercises: readonly Exercise[],
   folder: string,
   unicode: boolean,
@@ -83,7 +83,11 @@ const CSV_HEADER = ['student', 'exercise', 'status', 'kept', 'rules', 'broken', 
  * The grades as CSV, with a row for each student and exercise, and paths relative to `folder`. It starts with a byte
  * order mark, without which Excel would not read it as UTF-8.
  */
-export const formatGradesCsv = (grades: readonly Grade[], exercises: readonly Exercise[], folder: string): string => {
+export const formatGradesCsv = (
+  grades: readonly ExerciseGrade[],
+  exercises: readonly Exercise[],
+  folder: string,
+): string => {
   const rows = grades.map(grade => {
     const { student, status, rules, runs, file } = grade
     const exercise = exercises.find(({ id }) => id === grade.exercise)!
@@ -107,7 +111,7 @@ export const formatGradesCsv = (grades: readonly Grade[], exercises: readonly Ex
  * The grades as JSON, with the `seed` that generated the judge's runs. Terminal control characters are escaped rather
  * than removed, so that every path stays usable.
  */
-export const formatGradesJson = (grades: readonly Grade[], seed: number): string =>
+export const formatGradesJson = (grades: readonly ExerciseGrade[], seed: number): string =>
   `${JSON.stringify({ seed, grades }, null, 2).replace(
     /[\x7f-\x9f\p{Bidi_Control}]/gu,
     character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

@@ -15,7 +15,7 @@ import { createStatusLine } from '../../status-line.ts'
 import { quoted, quotedPath, UsageError } from '../../usage-error.ts'
 import { formatProgressBar } from '../sweep/format-sweep.ts'
 import { formatGradesCsv, formatGradesJson, formatGradesText } from './format-grades.ts'
-import { type Grade, gradeFromVerdict, prepareForGrading, type SolutionToGrade } from './grades.ts'
+import { type ExerciseGrade, gradeFromVerdict, prepareForGrading, type SolutionToGrade } from './grades.ts'
 import { exerciseNamesOf } from './solution-name.ts'
 import { findSubmissions } from './submissions.ts'
 
@@ -73,8 +73,8 @@ const judgeAll = async (
   seed: number,
   runs: number | undefined,
   context: CommandContext,
-): Promise<readonly Grade[]> => {
-  const grades = new Map<SolutionToGrade, Grade>()
+): Promise<readonly ExerciseGrade[]> => {
+  const grades = new Map<SolutionToGrade, ExerciseGrade>()
   const queue = entries.flatMap(entry => (entry.codeToJudge === undefined ? [] : { entry, source: entry.codeToJudge }))
   const total = queue.length
   if (total === 0) return entries.map(({ grade }) => grade)

@@ -6,12 +6,12 @@ import type { ExerciseVerdict } from '../../../exercise/judge/verdict.ts'
 import { isUntouchedStarter } from '../../../exercise/task-comment.ts'
 import { readSolution, tryReadSolutionText } from '../../../exercise/workspace.ts'
 import { UNREADABLE_FOLDER_MESSAGE, unreadableFolders } from '../../../files/list-files.ts'
-import type { Student, SubmittedFile } from './submissions.ts'
+import type { StudentSubmission, SubmittedFile } from './submissions.ts'
 
 /**
  * One student's result in one exercise. `class grade --format json` prints these, so existing fields must not change.
  */
-export interface Grade {
+export interface ExerciseGrade {
   readonly student: string
   readonly exercise: string
   /**
@@ -40,7 +40,7 @@ export interface Grade {
 /** A student's solution to one exercise. `grade` is already final unless there is `codeToJudge`. */
 export interface SolutionToGrade {
   readonly exercise: Exercise
-  readonly grade: Grade
+  readonly grade: ExerciseGrade
   readonly codeToJudge?: TextFile
 }
 
@@ -52,7 +52,7 @@ const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): re
   const penaltiesOf = ({ file, rest, exercises }: SubmittedFile): readonly number[] => {
     const text = tryReadSolutionText(file)
     const isUnedited = text !== null && (text.trim() === '' || isStarter(exercise, text))
-    // pay-once.ts beats pay-once-v2.ts, and a file named after one stage beats a file named after the whole project.
+    // pay-once.ts beats pay-once-v2.ts, and a file named after one exercise beats one named after its whole project.
     const hasMoreInName = rest !== ''
     const matchingExerciseCount = exercises.length
     const depth = file.split(sep).length
@@ -73,11 +73,14 @@ const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): re
  * Chooses and reads a student's file for an exercise, without running it. The result has `codeToJudge` only if the
  * judge must run the file. Otherwise, as for a missing file, the result's grade is already final.
  */
-export const prepareForGrading = ({ name, files, folders, misnamed }: Student, exercise: Exercise): SolutionToGrade => {
+export const prepareForGrading = (
+  { name, files, folders, misnamed }: StudentSubmission,
+  exercise: Exercise,
+): SolutionToGrade => {
   const isForExercise = ({ exercises }: SubmittedFile): boolean => exercises.includes(exercise)
   const [file = null, ...others] = rankCandidates(exercise, files.filter(isForExercise))
   const otherFiles = file === null ? misnamed.filter(isForExercise).map(submitted => submitted.file) : others
-  const entry = (status: Grade['status'], error: CodeError | null = null): SolutionToGrade => ({
+  const entry = (status: ExerciseGrade['status'], error: CodeError | null = null): SolutionToGrade => ({
     exercise,
     grade: {
       student: name,
@@ -109,7 +112,7 @@ export const prepareForGrading = ({ name, files, folders, misnamed }: Student, e
 export const gradeFromVerdict = (
   { exercise, grade }: SolutionToGrade,
   { status, runs, broken, codeError }: ExerciseVerdict,
-): Grade => {
+): ExerciseGrade => {
   if (status === 'judging') return grade
   if (status === 'unusable') return { ...grade, status, error: codeError }
   if (codeError !== null) return { ...grade, status: 'error', runs, error: codeError }

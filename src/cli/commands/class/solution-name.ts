@@ -1,12 +1,12 @@
 import { parse } from 'node:path'
 import { type Exercise, exerciseFileStem } from '../../../course/exercises/exercise.ts'
 import { hasExtension } from '../../../files/list-files.ts'
-import { normaliseStudentName } from '../../workshop/names-from-paths.ts'
+import { normalisePersonName } from '../../workshop/names-from-paths.ts'
 
 /**
  * The name of a submitted file, such as ada-pay-once.ts, split into the exercises that it fits and the remaining text.
  */
-export interface ParsedFileName {
+export interface ParsedSolutionName {
   /**
    * The exercises that the name fits. There can be several, because the exercises of a multi-part project share one
    * file.
@@ -41,8 +41,8 @@ const trimSeparators = (text: string): string => text.replace(/^[\s._-]+|[\s._-]
 
 const restOf = (before: string, after: string): string => {
   if (CANVAS_PREFIX.test(before) && /^(-\d+)?$/.test(after))
-    return normaliseStudentName(before.replace(CANVAS_PREFIX, '$1$2'))
-  const parts = [normaliseStudentName(before), after.replace(COPY_SUFFIX, '')]
+    return normalisePersonName(before.replace(CANVAS_PREFIX, '$1$2'))
+  const parts = [normalisePersonName(before), after.replace(COPY_SUFFIX, '')]
     .map(trimSeparators)
     .filter(part => part !== '')
   return parts.join('-').normalize() || trimSeparators(after)
@@ -56,11 +56,10 @@ const patternOf = (exerciseName: string): RegExp =>
   new RegExp(`(?<![\\p{L}\\p{N}])${exerciseName.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
 
 /**
- * Returns a function that splits a file name such as ada-pay-once.ts into the exercise and the rest ("ada"). The
- * function accepts only .ts and .js solutions to the `known` exercises. It returns null for any other file, including
+ * The parser accepts only .ts and .js solutions to the `known` exercises. It returns null for any other file, including
  * tests and backups.
  */
-export const createFileNameParser = (known: readonly Exercise[]): ((file: string) => ParsedFileName | null) => {
+export const createSolutionNameParser = (known: readonly Exercise[]): ((file: string) => ParsedSolutionName | null) => {
   // The longest name wins, because one may contain another, as with `cart` and `cart-2`.
   const patterns = [...new Set(known.flatMap(exerciseNamesOf))]
     .sort((a, b) => b.length - a.length)

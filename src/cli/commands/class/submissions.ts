@@ -2,11 +2,16 @@ import { basename, dirname, join, resolve } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { EXERCISE_FOLDER } from '../../../exercise/judging-setup.ts'
 import { filesBelow, foldersIn } from '../../../files/list-files.ts'
-import { normaliseStudentName } from '../../workshop/names-from-paths.ts'
-import { createFileNameParser, exerciseNamesOf, mayBeMisnamedSolution, type ParsedFileName } from './solution-name.ts'
+import { normalisePersonName } from '../../workshop/names-from-paths.ts'
+import {
+  createSolutionNameParser,
+  exerciseNamesOf,
+  mayBeMisnamedSolution,
+  type ParsedSolutionName,
+} from './solution-name.ts'
 
 /** A submitted file: its path, and the exercises that it is named after. */
-export interface SubmittedFile extends ParsedFileName {
+export interface SubmittedFile extends ParsedSolutionName {
   readonly file: string
 }
 
@@ -17,8 +22,8 @@ interface StudentSolutions {
   readonly folders: readonly string[]
 }
 
-/** A student's solutions, plus their misnamed files. */
-export interface Student extends StudentSolutions {
+/** Everything that one student has handed in. */
+export interface StudentSubmission extends StudentSolutions {
   /** The student's files that are named after an exercise but have the wrong extension, such as pay-once.ts.txt. */
   readonly misnamed: readonly SubmittedFile[]
 }
@@ -26,7 +31,7 @@ export interface Student extends StudentSolutions {
 /** The contents of a folder of handed-in solutions, by student. */
 export interface Submissions {
   /** Sorted by name. */
-  readonly students: readonly Student[]
+  readonly students: readonly StudentSubmission[]
   /**
    * The files outside the students' folders that may have been meant as solutions, but have the wrong extension or name
    * no exercise.
@@ -58,12 +63,12 @@ const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]
   return {
     students: [
       ...topLevelSolutions.map(solution => ({
-        name: solution.rest || normaliseStudentName(basename(resolve(folder))),
+        name: solution.rest || normalisePersonName(basename(resolve(folder))),
         files: [solution],
         folders: [],
       })),
       ...folders.map(path => ({
-        name: normaliseStudentName(basename(path)),
+        name: normalisePersonName(basename(path)),
         files: submittedBelow(path),
         folders: [path],
       })),
@@ -104,14 +109,14 @@ const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSol
  * are named CLASS/STUDENT.
  */
 export const findSubmissions = (folder: string, known: readonly Exercise[]): Submissions => {
-  const readName = createFileNameParser(known)
+  const parseName = createSolutionNameParser(known)
   const solutionsIn = (files: readonly string[], extension = ''): readonly SubmittedFile[] =>
     files.flatMap(file => {
-      const name = readName(file + extension)
+      const name = parseName(file + extension)
       return name === null ? [] : { ...name, file }
     })
-  const withMisnamed = (owner: StudentSolutions): Student => {
-    const others = owner.folders.flatMap(path => filesBelow(path)).filter(file => readName(file) === null)
+  const withMisnamed = (owner: StudentSolutions): StudentSubmission => {
+    const others = owner.folders.flatMap(path => filesBelow(path)).filter(file => parseName(file) === null)
     return { ...owner, misnamed: solutionsIn(others.filter(mayBeMisnamedSolution), '.ts') }
   }
   const topLevelSolutions = solutionsIn(filesBelow(folder, 0))

@@ -7,10 +7,10 @@ import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
 
 /**
- * Reports on each puzzle that somebody has opened: who solved it, who needed tips, and the fewest moves that anybody
- * took. A move is a command, such as a key press, or a changed knob.
+ * Covers the puzzles that somebody has opened. A move, as in `fewestMoves`, is a changed knob or a command, such as a
+ * key press.
  */
-export const puzzleReports = (
+export const classResultsByPuzzle = (
   lessons: readonly Lesson[],
   people: readonly WorkshopParticipant[],
   countPeople: PeopleCounter,
@@ -36,7 +36,7 @@ export const puzzleReports = (
     }
   })
 
-interface RuleReport {
+interface RuleClassResult {
   readonly id: string
   /** The rule's description. */
   readonly say: string
@@ -45,31 +45,32 @@ interface RuleReport {
   readonly everBroken: Headcount
 }
 
-export interface ExerciseReport {
+/** How the whole class did on one exercise, for `netsplit class report`. */
+export interface ExerciseClassResult {
   readonly id: string
   readonly title: string
   readonly passed: Headcount
   readonly notPassed: Headcount
   /** The rules that somebody has broken. An error in the code counts as one more rule. */
-  readonly rules: readonly RuleReport[]
+  readonly rules: readonly RuleClassResult[]
 }
 
 /**
- * Reports on each exercise that somebody has attempted. Saved progress has only one rule for a failed attempt, even if
- * it broke several.
+ * Covers the exercises that somebody has attempted. Saved progress has only one rule for a failed attempt, even if it
+ * broke several.
  */
-export const exerciseReports = (
+export const classResultsByExercise = (
   exercises: readonly ExerciseSummary[],
   people: readonly WorkshopParticipant[],
   countPeople: PeopleCounter,
-): readonly ExerciseReport[] =>
+): readonly ExerciseClassResult[] =>
   exercises.flatMap(({ id, title, rules }) => {
     const tried = people.flatMap(({ name, events, progress }) => {
-      const outcome = progress.exercises.get(id)
+      const result = progress.exercises.get(id)
       const broken = events.flatMap(event =>
         event.kind === 'exercise-judged' && event.exercise === id ? event.rule : [],
       )
-      return outcome ? { name, broken, ...outcome } : []
+      return result ? { name, broken, ...result } : []
     })
     if (tried.length === 0) return []
     return {
@@ -90,10 +91,10 @@ export const exerciseReports = (
   })
 
 /**
- * Reports on each incident that somebody has solved, using the first time that each person solved it. Unsolved
- * incidents are left out, because saved progress does not record them.
+ * Covers only the incidents that somebody has solved, because saved progress does not record the others. Each person's
+ * first solution counts.
  */
-export const incidentReports = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
+export const classResultsByIncident = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({
     name,
     incidents: new Map([...progress.lessons.values()].flatMap(({ incidents }) => [...incidents])),

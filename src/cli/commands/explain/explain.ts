@@ -11,9 +11,9 @@ import { quoted, UsageError } from '../../usage-error.ts'
 import { wrapPlainText } from '../../workshop/plain-text.ts'
 import {
   type CourseToSearch,
-  explanationOf,
-  type FindingDefinition,
-  findingDefinitionFor,
+  explanationOfFinding,
+  explanationOfTerm,
+  type FindingExplanation,
   type TermExplanation,
 } from './explanation.ts'
 import { findGlossaryEntries, isSameTerm, suggestTerms } from './find-entries.ts'
@@ -40,7 +40,7 @@ const coursesToSearch = (course: Course, folder: string | null): readonly Course
 ]
 
 interface LookupResult extends TermExplanation {
-  readonly finding: FindingDefinition | null
+  readonly finding: FindingExplanation | null
   readonly others: readonly string[]
 }
 
@@ -97,8 +97,8 @@ export const explainTerm = async (query: string, json: boolean, context: Command
   if (best.page !== undefined && !courses.some(({ pages }) => findReferencedPage(best, pages)))
     context.warn(`there is no page ${quoted(best.page)}; correct the entry ${best.id} of glossary.yaml`)
   const result: LookupResult = {
-    ...explanationOf(best, glossary, courses),
-    finding: findingDefinitionFor(query, best),
+    ...explanationOfTerm(best, glossary, courses),
+    finding: explanationOfFinding(query, best),
     others: others.map(({ term }) => term),
   }
   context.stdout.write(json ? formatJson(result) : formatLookupResult(result, context))

@@ -1,7 +1,7 @@
 import { allDetectors } from '../../../check/findings/detectors.ts'
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import { blockTexts } from '../../../course/lesson/prose.ts'
-import { learnCommandLine } from '../../command-lines.ts'
+import { commandLineForPage } from '../../command-lines.ts'
 import { isSameTerm } from './find-entries.ts'
 import { findTeachingPage, type PageWithLesson } from './teaching-page.ts'
 
@@ -22,6 +22,7 @@ export interface TermExplanation {
   } | null
   /** The "see also" list: the terms of related glossary entries. */
   readonly see: readonly string[]
+  /** The paper, book or manual to cite for the term, if any. */
   readonly source: string | null
 }
 
@@ -43,7 +44,7 @@ const findUsage = ({ page }: PageWithLesson, id: string): string | undefined =>
     .join('')
 
 /** Explains a glossary entry. `courses` are searched in order for a lesson page that teaches the term. */
-export const explanationOf = (
+export const explanationOfTerm = (
   entry: GlossaryEntry,
   glossary: readonly GlossaryEntry[],
   courses: readonly CourseToSearch[],
@@ -64,7 +65,7 @@ export const explanationOf = (
           lessonTitle: found.lesson.title,
           page: found.page.id,
           pageTitle: found.page.title,
-          command: learnCommandLine(found.lesson.id, found.page.id, found.folder),
+          command: commandLineForPage(found.lesson.id, found.page.id, found.folder),
         }
       : null,
     see: entry.see.flatMap(id => glossary.find(related => related.id === id)?.term ?? []),
@@ -72,7 +73,8 @@ export const explanationOf = (
   }
 }
 
-export interface FindingDefinition {
+/** A finding's name, and the sentence that defines it. */
+export interface FindingExplanation {
   readonly name: string
   readonly definition: string
 }
@@ -82,7 +84,7 @@ export interface FindingDefinition {
  * entry. People look findings up because `netsplit run` reports them by name, but the glossary may have only a broader
  * term. Null if the query names no finding, or if the entry itself defines the finding.
  */
-export const findingDefinitionFor = (query: string, { id }: GlossaryEntry): FindingDefinition | null => {
+export const explanationOfFinding = (query: string, { id }: GlossaryEntry): FindingExplanation | null => {
   const detector = allDetectors.find(({ name }) => name !== id && isSameTerm(name, query))
   return detector === undefined ? null : { name: detector.name, definition: detector.definition }
 }

@@ -23,7 +23,7 @@ export interface ExploreCommandOptions {
   readonly finding: string
   /** Whether the user gave a run code. That run is then shrunk to the steps that cause the finding, with no search. */
   readonly isRunCode: boolean
-  /** The kinds of fault that the search may inject, as typed after `--faults`. `exploreLab` validates them. */
+  /** The kinds of fault that the search may inject, as typed after `--faults`. `prepareExploration` validates them. */
   readonly faults: readonly string[]
   readonly maxFaults: number
   /** The maximum number of steps in one run. A step is one event, such as a request, a delivery or a timeout. */
@@ -48,12 +48,13 @@ interface Counterexample {
 }
 
 /** The result of `netsplit explore`, which looks for a finding, such as a stale read. */
-export type ExploreReport = SearchReport | ShrinkReport | ImpossibleReport
+export type ExploreReport = ExploreSearchReport | ShrinkReport | ImpossibleReport
 
 /** The result of `--count`, which is undefined without that option. */
 type OrderCounts = InterleavingCounts | 'too-many'
 
-export interface SearchReport {
+/** The interleavings of the clients' requests were searched for the finding. */
+export interface ExploreSearchReport {
   readonly kind: 'searched'
   readonly found: Counterexample | null
   readonly exploredStates: number
@@ -132,10 +133,10 @@ const replayCounterexample = (lab: Lab, inputs: RunInputs, finding: FindingName)
 }
 
 /**
- * Prepares the search of `netsplit explore`, as a generator that the caller can stop at a time limit. Throws UsageError
- * for invalid options before the search starts.
+ * The work of `netsplit explore`, which the caller can stop at a time limit. It searches for the finding or, if the
+ * user described one particular run, shrinks that run. Throws UsageError for invalid options before any work starts.
  */
-export const exploreLab = (
+export const prepareExploration = (
   resolvedRun: ResolvedRun,
   options: ExploreCommandOptions,
 ): InterruptibleWork<ExploreReport> => {

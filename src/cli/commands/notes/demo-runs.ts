@@ -20,7 +20,7 @@ import {
 
 /** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
 export interface DemoRun {
-  readonly running: StageRun
+  readonly run: StageRun
   /** The actions that produced the run, as phrases for the printed caption, such as "let time run". */
   readonly actionPhrases: readonly string[]
 }
@@ -35,10 +35,10 @@ const FRAME_MS = 200
 const MAX_PLAYBACK_MS = 30_000
 
 const playUntil = (from: StageRun, untilUs: number): StageRun => {
-  let running: StageRun = playLab(from)
-  for (let ms = 0; ms < MAX_PLAYBACK_MS && running.playing && running.session.nowUs < untilUs; ms += FRAME_MS)
-    running = tickLab(running, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
-  return pauseLab(running)
+  let run: StageRun = playLab(from)
+  for (let ms = 0; ms < MAX_PLAYBACK_MS && run.playing && run.session.nowUs < untilUs; ms += FRAME_MS)
+    run = tickLab(run, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
+  return pauseLab(run)
 }
 
 interface KeyPress {
@@ -76,7 +76,7 @@ const describeActions = (
  * Runs a goal's solution until the goal is reached, and describes the knob changes and key presses that a learner would
  * make. The knob changes are relative to `pageRun`, the run with which the page opens.
  */
-export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): DemoRun => {
+export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): DemoRun => {
   const { settings, seed, commands, untilUs } = goal.solution
   const opening = createStageRun(lab, { settings, seed, commands }, page.showsBackgroundTraffic)
   const session = opening.session.advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
@@ -95,8 +95,8 @@ export const runGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stage
   )
   // A later page may continue this run and restart it. The restart must replay the page's own `script`, not the
   // solution's commands that `opening` was created with.
-  const running = withSession({ ...opening, script: pageRun.script }, session)
-  return { running, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_RUN] }
+  const run = withSession({ ...opening, script: pageRun.script }, session)
+  return { run, actionPhrases: presses.length > 0 ? actionPhrases : [...actionPhrases, LET_RUN] }
 }
 
 /**
@@ -134,32 +134,31 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
 
 const playKeys = (keys: readonly string[], from: StageRun): DemoRun => {
   const presses: KeyPress[] = []
-  let running = from
+  let run = from
   for (const key of keys.slice(0, keys.findLastIndex(candidate => candidate !== 'space') + 1)) {
-    const { lab, nowUs, settings } = running.session
+    const { lab, nowUs, settings } = run.session
     // Space plays only half of the remaining time, to leave some for the keys that follow.
-    if (key === 'space') running = playUntil(running, (nowUs + lab.untilUs) / 2)
-    else running = key === 'u' ? restartLab(running, settings) : onLabKey(running, key).running
+    if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
+    else run = key === 'u' ? restartLab(run, settings) : onLabKey(run, key).running
     presses.push({ letter: key, atUs: nowUs })
   }
-  running = playUntil(running, Number.POSITIVE_INFINITY)
+  run = playUntil(run, Number.POSITIVE_INFINITY)
   const undone = keys.includes('u') ? ['undo everything'] : []
   return {
-    running,
-    actionPhrases: [...undone, ...describeActions(running.session, [...new Set(keys)], presses), LET_RUN],
+    run,
+    actionPhrases: [...undone, ...describeActions(run.session, [...new Set(keys)], presses), LET_RUN],
   }
 }
 
 /**
- * Acts out a page's instructions by pressing the keys that are set in bold in its prose. `opening` is the run with
- * which the page opens.
+ * Presses the keys that are set in bold in the page's prose. `opening` is the run with which the page opens.
  *
  * Returns the runs to draw. There is normally one, but several if the prose plays a run and then changes a knob that
  * restarts it. If the prose names no keys, the only run is `opening`.
  */
-export const runPageInstructions = (page: Page, opening: StageRun): readonly DemoRun[] => {
+export const playKeysNamedOnPage = (page: Page, opening: StageRun): readonly DemoRun[] => {
   const runs: DemoRun[] = []
   for (const keys of splitKeysByRun(keysNamedBy(page), opening.session.lab))
-    runs.push(playKeys(keys, runs.at(-1)?.running ?? opening))
-  return runs.length > 0 ? runs : [{ running: opening, actionPhrases: [] }]
+    runs.push(playKeys(keys, runs.at(-1)?.run ?? opening))
+  return runs.length > 0 ? runs : [{ run: opening, actionPhrases: [] }]
 }

@@ -19,8 +19,8 @@ import {
 import { showsRun } from '../../../tui/stage/requested-sections.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
-import { learnCommandLine } from '../../command-lines.ts'
-import { type DemoRun, runGoalSolution, runPageInstructions } from './demo-runs.ts'
+import { commandLineForPage } from '../../command-lines.ts'
+import { type DemoRun, playGoalSolution, playKeysNamedOnPage } from './demo-runs.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 import { renderPanelsAsText } from './stage-text.ts'
 import {
@@ -49,7 +49,7 @@ interface PageContext extends LessonPrintOptions {
 }
 
 const commandFor = ({ state, folder }: PageContext): Inline =>
-  inlineCode(learnCommandLine(state.lesson.id, currentPageOf(state).id, folder))
+  inlineCode(commandLineForPage(state.lesson.id, currentPageOf(state).id, folder))
 
 /** Removes the time ("1.5 s") from a panel's heading, so that a panel is not reprinted just for a new time. */
 const withoutTimeInHeading = (text: string): string => text.replace(/ [\u2500-]+ (now )?[\d.]+ s$/m, '')
@@ -59,11 +59,11 @@ const withoutTimeInHeading = (text: string): string => text.replace(/ [\u2500-]+
  * as text. Panels that were already printed in this lesson are left out.
  */
 const pictureBlocks = (
-  { running, actionPhrases }: DemoRun,
+  { run, actionPhrases }: DemoRun,
   { state, theme, printedPanels }: PageContext,
-  views = currentPageOf(state).showList,
+  showList = currentPageOf(state).showList,
 ): readonly Block[] => {
-  const panels = renderPanelsAsText(running, views, theme)
+  const panels = renderPanelsAsText(run, showList, theme)
   const newPanels = panels.filter(text => !printedPanels.has(withoutTimeInHeading(text)))
   const earlierTitle = newPanels.length > 0 ? undefined : printedPanels.get(withoutTimeInHeading(panels[0] ?? ''))
   for (const text of newPanels) printedPanels.set(withoutTimeInHeading(text), currentPageOf(state).title)
@@ -73,8 +73,8 @@ const pictureBlocks = (
   return [...(actionPhrases.length > 0 ? [caption] : []), ...(newPanels.length > 0 ? [picture] : [])]
 }
 
-const initialPictureBlocks = (context: PageContext, views?: readonly ShowEntry[]): readonly Block[] =>
-  pictureBlocks({ running: context.state.running, actionPhrases: [] }, context, views)
+const initialPictureBlocks = (context: PageContext, showList?: readonly ShowEntry[]): readonly Block[] =>
+  pictureBlocks({ run: context.state.running, actionPhrases: [] }, context, showList)
 
 /**
  * The blocks for a prediction's options, and for the stage as the page opens. If nothing has run by then, the panels
@@ -97,16 +97,16 @@ const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context
 
 const runsToShow = (state: LessonState): readonly DemoRun[] => {
   const { task, running, lab } = state
-  if (task.kind === 'goal') return task.goals.map(goal => runGoalSolution(goal, currentPageOf(state), lab, running))
+  if (task.kind === 'goal') return task.goals.map(goal => playGoalSolution(goal, currentPageOf(state), lab, running))
   const isWatched = task.kind === 'read' || task.kind === 'answer'
-  return isWatched && !takesWholeWidth(currentPageOf(state)) ? runPageInstructions(currentPageOf(state), running) : []
+  return isWatched && !takesWholeWidth(currentPageOf(state)) ? playKeysNamedOnPage(currentPageOf(state), running) : []
 }
 
 /** Everything between a page's title and its "More" section (its further reading). */
 const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[] => {
   const { task } = context.state
   const { blocks, offeredKeys } = currentPageOf(context.state)
-  const pictures = runs.map(run => pictureBlocks(run, context))
+  const pictures = runs.map(demo => pictureBlocks(demo, context))
   switch (task.kind) {
     case 'read':
       return [...blocks, ...pictures.flat()]
@@ -171,7 +171,7 @@ const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string
   return lesson.pages.flatMap((page, index) => {
     const state = openPage(lesson, trimLabForPage(lesson, index, lab), index, progress, previousRun)
     const runs = runsToShow(state)
-    previousRun = runs.at(-1)?.running ?? state.running
+    previousRun = runs.at(-1)?.run ?? state.running
     return [
       renderMarkdownHeading(3, titleOf(page)),
       renderMarkdown(bodyOf({ ...options, state, theme, printedPanels }, runs)),

@@ -25,22 +25,18 @@ const textOf = (lines: readonly Line[], theme: Theme): string =>
     .replace(/^\n+|\n+$/g, '')
 
 /**
- * Renders each panel of the stage as plain text, for `netsplit notes`. `views` are the entries of the page's `show:`
- * list. The story is left out if nothing has happened yet, and is titled as an excerpt if it does not fit.
+ * Renders each panel of the stage as plain text, for `netsplit notes`. The story is left out if nothing has happened
+ * yet, and is titled as an excerpt if it does not fit.
  */
-export const renderPanelsAsText = (
-  running: StageRun,
-  showList: readonly ShowEntry[],
-  theme: Theme,
-): readonly string[] => {
+export const renderPanelsAsText = (run: StageRun, showList: readonly ShowEntry[], theme: Theme): readonly string[] => {
   if (showList.length === 0) return []
   const width = LAYOUT.stageColumns
-  const fullStory = storyForShowList(showList, storyViewOf(running), running.session, theme)
+  const fullStory = storyForShowList(showList, storyViewOf(run), run.session, theme)
   const isLong =
     storyRows(fullStory, width, STORY_ROWS + 1, theme).filter(({ storyLine }) => storyLine).length <
     fullStory.lines.length
   const story = isLong ? { ...fullStory, title: `${fullStory.title} (excerpt)` } : fullStory
-  return layOutStage(running, LAYOUT, { showList, story })
+  return layOutStage(run, LAYOUT, { showList, story })
     .filter(({ panel }) => panel.section !== 'story' || story.lines.length > 0)
     .map(({ panel, height }) =>
       textOf(panel.draw(width, panel.section === 'story' ? STORY_ROWS + 2 : height, theme), theme),

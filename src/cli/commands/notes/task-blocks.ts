@@ -17,10 +17,10 @@ export const listBlockUnlessEmpty = (items: readonly string[], ordered = false):
 /** Adds a full stop, unless the text already ends like a sentence. */
 export const withFullStop = (text: string): string => (/[.!?]"?$/.test(text) ? text : `${text}.`)
 
-/** A goal and its steps as blocks for the printed notes, without its tips or solution. */
+/** A goal and its parts as blocks for the printed notes, without its tips or solution. */
 export const goalBlocks = ({ description, parts }: Goal): readonly Block[] => [
   labelledParagraph('Goal:', withFullStop(description)),
-  ...listBlockUnlessEmpty(parts.map(step => step.description)),
+  ...listBlockUnlessEmpty(parts.map(part => part.description)),
 ]
 
 /** Blocks for a puzzle's goal, the scenarios in which it must hold, and the allowed keys, without tips or solution. */
@@ -40,38 +40,39 @@ export const puzzleBlocks = ({ lab, puzzle }: PuzzleTask, keyLetters: readonly s
   ]
 }
 
-const codeOf = (item: ResolvedQuestion): readonly Block[] => {
-  if (!('code' in item) || item.code === undefined) return []
-  const lines = item.code.trimEnd().split('\n')
-  if (item.kind !== 'line') return [{ kind: 'code', language: '', lines }]
+const codeOf = (question: ResolvedQuestion): readonly Block[] => {
+  if (!('code' in question) || question.code === undefined) return []
+  const lines = question.code.trimEnd().split('\n')
+  if (question.kind !== 'line') return [{ kind: 'code', language: '', lines }]
   const numbered = lines.map((line, index) => `${`${index + 1}`.padStart(2)}  ${line}`.trimEnd())
-  return [{ kind: 'code', language: item.language, lines: numbered }]
+  return [{ kind: 'code', language: question.language, lines: numbered }]
 }
 
 /** A question's options, shuffled as on the screen, because their order in the file can give the answer away. */
-const choicesOf = (item: ResolvedQuestion): readonly Block[] => {
-  if (item.kind === 'estimate') return []
-  if (item.kind === 'line')
+const choicesOf = (question: ResolvedQuestion): readonly Block[] => {
+  if (question.kind === 'estimate') return []
+  if (question.kind === 'line')
     return [
       paragraphBlock(
-        `Choose from lines ${optionOrderOf(item)
-          .map(index => item.options[index]?.line)
+        `Choose from lines ${optionOrderOf(question)
+          .map(index => question.options[index]?.line)
           .join(', ')}.`,
       ),
     ]
-  const options = item.kind === 'order' ? item.steps : item.options
-  return listBlockUnlessEmpty(optionOrderOf(item).flatMap(index => options[index]?.say ?? []))
+  const options = question.kind === 'order' ? question.steps : question.options
+  return listBlockUnlessEmpty(optionOrderOf(question).flatMap(index => options[index]?.say ?? []))
 }
 
-const instructionOf = (item: ResolvedQuestion): string => {
-  if (item.kind === 'estimate') return item.unit === '' ? '(Give a number.)' : `(Give a number: ${item.unit}.)`
-  if (item.kind === 'multiple') return '(Choose all that apply.)'
-  return item.kind === 'order' ? '(The steps are shuffled.)' : ''
+const instructionOf = (question: ResolvedQuestion): string => {
+  if (question.kind === 'estimate')
+    return question.unit === '' ? '(Give a number.)' : `(Give a number: ${question.unit}.)`
+  if (question.kind === 'multiple') return '(Choose all that apply.)'
+  return question.kind === 'order' ? '(The steps are shuffled.)' : ''
 }
 
 /** A quiz question as blocks for the printed notes, without its answer. It is numbered `index + 1`. */
-export const questionBlocks = (item: ResolvedQuestion, index: number): readonly Block[] => [
-  labelledParagraph(`Question ${index + 1}.`, `${item.stem} ${instructionOf(item)}`),
-  ...codeOf(item),
-  ...choicesOf(item),
+export const questionBlocks = (question: ResolvedQuestion, index: number): readonly Block[] => [
+  labelledParagraph(`Question ${index + 1}.`, `${question.stem} ${instructionOf(question)}`),
+  ...codeOf(question),
+  ...choicesOf(question),
 ]

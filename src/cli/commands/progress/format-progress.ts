@@ -3,13 +3,15 @@ import { formatCount } from '../../../kernel/plural.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 import { formatTable } from '../../format-table.ts'
 import type { TrackRow } from '../../tracks.ts'
-import type { Recommendations } from './recommendations.ts'
+import type { ProgressRecommendations } from './recommendations.ts'
 
+/** What `netsplit progress` prints as text. */
 export interface ProgressReport {
   readonly progress: Progress
-  readonly recommendations: Recommendations
+  readonly recommendations: ProgressRecommendations
   readonly tracks: readonly TrackRow[]
   readonly progressFile: string
+  /** The number of events in `progressFile`. */
   readonly eventCount: number
 }
 
@@ -19,7 +21,7 @@ const CERTAINTY_LABELS = [
   [1, 'a guess'],
 ] as const
 
-const positionLines = ({ position }: Progress, { next }: Recommendations): readonly string[] => {
+const positionLines = ({ position }: Progress, { next }: ProgressRecommendations): readonly string[] => {
   const name = next && sanitizeLine(`${next.id}  ${next.title}`)
   if (name === null) return ['Every lesson is finished.']
   if (position === null) return [`Nothing started yet. Start with  ${name}`]
@@ -27,7 +29,7 @@ const positionLines = ({ position }: Progress, { next }: Recommendations): reado
   return [`Continue with  ${name}`, ...last]
 }
 
-const weakTopicLines = ({ weakTopics }: Recommendations): readonly string[] => {
+const weakLessonLines = ({ weakTopics }: ProgressRecommendations): readonly string[] => {
   const rows = weakTopics.map(({ id, title, right, asked, page }) => [
     `  ${sanitizeLine(title)}: ${right} of ${asked} right`,
     `    netsplit ${sanitizeLine(page === null ? `quiz ${id}` : `learn ${id} --page ${page}`)}`,
@@ -65,7 +67,7 @@ export const formatProgress = ({
   return [
     ...positionLines(progress, recommendations),
     '',
-    ...weakTopicLines(recommendations),
+    ...weakLessonLines(recommendations),
     'Tracks',
     ...formatTable(tracksTable, ['left', 'right', 'right']),
     '',

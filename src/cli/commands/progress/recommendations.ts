@@ -5,7 +5,7 @@ import { routeToContinue } from '../../../course/route/route-progress.ts'
 import { lessonToContinue } from '../../../tui/home/next-lesson.ts'
 
 /** The output of `netsplit progress --json`. This format is stable: fields may be added, but never changed. */
-export interface Recommendations {
+export interface ProgressRecommendations {
   /** The lesson or route to continue with, or null once everything is finished. `netsplit learn ID` opens it. */
   readonly next: { readonly id: string; readonly title: string } | null
   /**
@@ -25,8 +25,8 @@ export interface Recommendations {
   }[]
 }
 
-/** What the learner should do next: the lesson or route to continue with, and the topics to revise. */
-export const recommendationsOf = (course: CourseIndex, progress: Progress): Recommendations => {
+/** What the learner should do next: the lesson or route to continue with, and the lessons to revise. */
+export const recommendationsOf = (course: CourseIndex, progress: Progress): ProgressRecommendations => {
   const next = routeToContinue(course, progress) ?? lessonToContinue(course, progress)
   return {
     next: next === undefined ? null : { id: next.id, title: next.title },

@@ -22,7 +22,10 @@ export interface LabSweepReport {
   readonly lab: string
   /** The seed of the first run. Later runs count up from it. */
   readonly seed: number
-  /** The total number of runs, one per seed. It is less than requested after ctrl+c. */
+  /**
+   * The number of runs, one per seed, which is less than requested after ctrl+c. Unlike the Monte Carlo trials of
+   * `sweep staleness`, each is a full run of the lab.
+   */
   readonly trials: number
   readonly findings: readonly FindingProportion[]
   /** The latency of successful reads, or null if none succeeded. `writeMs` is the same for writes. */
@@ -40,7 +43,7 @@ export interface LabSweepReport {
  * The quorum store that `netsplit sweep staleness` models. It has `n` replicas, a read quorum of `r` and a write quorum
  * of `w`. `latency` names a set of published latency measurements.
  */
-export type QuorumStoreOptions = Readonly<{ latency: PublishedLatencyName; n: number; r: number; w: number }>
+export type StalenessSweepOptions = Readonly<{ latency: PublishedLatencyName; n: number; r: number; w: number }>
 
 const BAR_COLUMNS = 20
 
@@ -135,7 +138,7 @@ export const formatLabSweep = (report: LabSweepReport, unicode: boolean): string
  */
 export const formatStalenessReport = (
   { trials, pConsistent, t999Ms, read999Ms, write999Ms }: StalenessReport,
-  { latency, n, r, w }: QuorumStoreOptions,
+  { latency, n, r, w }: StalenessSweepOptions,
   unicode: boolean,
 ): string => {
   const rows = pConsistent.map(({ tMs, p, ...confidence }) => [

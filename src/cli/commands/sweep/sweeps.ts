@@ -4,7 +4,7 @@ import { findingProportions, latencyPercentilesOf, nonLinearizableProportion } f
 import { sweepLabInParallel, sweepStalenessInParallel } from '../../../tutor/parallel-sweep.ts'
 import type { CommandContext } from '../../context.ts'
 import type { Io } from '../../io.ts'
-import { isRunCode } from '../../names.ts'
+import { looksLikeRunCode } from '../../names.ts'
 import { type RunArguments, resolveRunArguments } from '../../resolve-run.ts'
 import { createStatusLine } from '../../status-line.ts'
 import { UsageError } from '../../usage-error.ts'
@@ -15,7 +15,7 @@ import {
   formatStalenessCsv,
   formatStalenessReport,
   type LabSweepReport,
-  type QuorumStoreOptions,
+  type StalenessSweepOptions,
 } from './format-sweep.ts'
 import { requireClientActivity } from './require-activity.ts'
 
@@ -51,7 +51,7 @@ const runWithProgress = async <Result extends { readonly count: number }>(
  * undefined if ctrl+c came before any result.
  */
 export const runStalenessSweep = async (
-  options: QuorumStoreOptions,
+  options: StalenessSweepOptions,
   seed: number,
   trials: number,
   io: Io,
@@ -81,7 +81,7 @@ export const runLabSweep = async (
   if (!Number.isSafeInteger(seed + (trials - 1)))
     throw new UsageError('the last run would need too large a seed; give a smaller --seed')
   const inputs = { seed, settings, commands, untilUs: endUs }
-  if (!isRunCode(args.what)) requireClientActivity(lab, inputs)
+  if (!looksLikeRunCode(args.what)) requireClientActivity(lab, inputs)
   const last = await runWithProgress(
     signal => sweepLabInParallel({ lab, inputs, count: trials }, signal),
     trials,

@@ -47,11 +47,11 @@ const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution
   )
 
 /**
- * Describes a goal's typical wrong attempts, as listed by the lab's author, for the instructor. Each text says why the
+ * Describes, for the instructor, the wrong attempts that the lab's author lists for a goal. Each text says why the
  * attempt fails and, if the page's keys can reproduce it, what the learner does. If only the timing of those keys
  * differs from the solution, the text begins "The right keys at the wrong time".
  */
-export const describeMistakes = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
+export const describeWrongAttempts = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
   const inputsWithoutTiming = (run: DeclaredRun): string =>
     JSON.stringify([completeKnobSettings(lab, run.settings), pressesOf(page, run).map(keyOf)])
   const otherCommands = ({ commands }: DeclaredRun): readonly string[] =>

@@ -7,10 +7,10 @@ import { version } from '../../version.ts'
 import { underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import { plainParagraphsOf } from './page-notes.ts'
 import {
+  activityGoToInput,
   activityTitle,
   exampleGoToInput,
   formatFileNames,
-  goToInputFor,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -122,11 +122,14 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
     wrapParagraph(
       `If you are late or lost, press @ and type where the group is: ${example.place} and enter takes you to ${example.meaning}. If you have quit, paste the line again first. Your votes are saved.`,
     ),
-    ...plan.schedule.flatMap(slot => {
-      const place = goToInputFor(slot)
-      return slot.kind === 'break'
+    ...plan.schedule.flatMap(activity => {
+      const place = activityGoToInput(activity)
+      return activity.kind === 'break'
         ? []
-        : [underlinedHeading(activityTitle(slot) + (place && ` (@ ${place})`)), ...tasksOf(slot, workshop)].join('\n')
+        : [
+            underlinedHeading(activityTitle(activity) + (place && ` (@ ${place})`)),
+            ...tasksOf(activity, workshop),
+          ].join('\n')
     }),
     underlinedHeading('Afterwards'),
     wrapParagraph(

@@ -8,6 +8,7 @@ export type InstructorNote = readonly [label: string, text: string]
 export const labelledNotes = (label: string, texts: readonly string[]): readonly InstructorNote[] =>
   texts.map((text, index) => [index === 0 ? label : '', text])
 
+/** The learner's tips, numbered, as entries of the instructor's notes. */
 export const tipNotes = (tips: readonly string[]): readonly InstructorNote[] =>
   labelledNotes(
     'Tips',

@@ -6,10 +6,10 @@ import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../work
 import { instructorNotesForPage } from './page-notes.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './task-notes.ts'
 import {
+  activityGoToInput,
   activityTitle,
   exampleGoToInput,
   formatFileNames,
-  goToInputFor,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -72,25 +72,25 @@ const notesOnPages = (
     ].join('\n'),
   )
 
-const slotNotes = (slot: ScheduledActivity, workshop: WorkshopContext): readonly string[] => {
-  switch (slot.kind) {
+const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): readonly string[] => {
+  switch (activity.kind) {
     case 'lesson':
       return [
-        wrapParagraph(`Lesson ${slot.number} [${slot.lesson.id}]. The point: ${slot.lesson.recap}`),
-        ...notesOnPages(slot, workshop),
+        wrapParagraph(`Lesson ${activity.number} [${activity.lesson.id}]. The point: ${activity.lesson.recap}`),
+        ...notesOnPages(activity, workshop),
       ]
     case 'puzzle':
-      return notesOnPages(slot, workshop)
+      return notesOnPages(activity, workshop)
     case 'exercise':
       return [
-        `Everybody presses @, types ${goToInputFor(slot)} and presses enter. [${slot.exercise.id}]`,
-        instructorNotesForExercise(slot.exercise).map(formatNote).join('\n'),
-        slot.exercise.files.solution.text.trim().replace(/^(?=.)/gm, '  '),
+        `Everybody presses @, types ${activityGoToInput(activity)} and presses enter. [${activity.exercise.id}]`,
+        instructorNotesForExercise(activity.exercise).map(formatNote).join('\n'),
+        activity.exercise.files.solution.text.trim().replace(/^(?=.)/gm, '  '),
       ]
     case 'incident':
       return [
-        pasteableCommand({ ...workshop, lessonsArgument: null }, `incident ${slot.number}`),
-        instructorNotesForIncident(`${slot.number}`).map(formatNote).join('\n'),
+        pasteableCommand({ ...workshop, lessonsArgument: null }, `incident ${activity.number}`),
+        instructorNotesForIncident(`${activity.number}`).map(formatNote).join('\n'),
       ]
     case 'break':
       return []
@@ -113,8 +113,8 @@ const aboutCopies = ({ handedOutFiles }: WorkshopContext): string => {
  */
 export const renderInstructorNotes = (workshop: WorkshopContext): readonly string[] => {
   const { learnArgument, plan } = workshop
-  const kinds = plan.schedule.flatMap((slot): string[] =>
-    'pages' in slot ? slot.pages.map(({ page }) => ACTIVITY_BY_TASK[page.task.kind]) : [slot.kind],
+  const kinds = plan.schedule.flatMap((activity): string[] =>
+    'pages' in activity ? activity.pages.map(({ page }) => ACTIVITY_BY_TASK[page.task.kind]) : [activity.kind],
   )
   return [
     underlinedHeading('Notes for the leader', '='),
@@ -140,14 +140,14 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       'Do',
       'Seat people in twos or threes. Everybody pastes the line from the handout. Go through its keys: a letter does something to the cluster, but time only passes after space. Have everybody press # to show DONE, and enter to get back.',
     ]),
-    ...plan.schedule.flatMap(slot => [
-      underlinedHeading(`${formatWorkshopTime(slot.at)}  ${activityTitle(slot)} (${slot.minutes} min)`),
-      ...slotNotes(slot, workshop),
+    ...plan.schedule.flatMap(activity => [
+      underlinedHeading(`${formatWorkshopTime(activity.at)}  ${activityTitle(activity)} (${activity.minutes} min)`),
+      ...activityNotes(activity, workshop),
     ]),
     underlinedHeading(`${formatWorkshopTime(plan.minutes - ACTIVITY_MINUTES.closing)}  Closing`),
     formatNote(['Ask', 'What surprised you? What will you check in your own system?']),
-    ...plan.schedule.flatMap(slot =>
-      slot.kind === 'lesson' && !slot.isPartialLesson ? formatNote(['Say', slot.lesson.recap]) : [],
+    ...plan.schedule.flatMap(activity =>
+      activity.kind === 'lesson' && !activity.isPartialLesson ? formatNote(['Say', activity.lesson.recap]) : [],
     ),
     formatNote([
       'Do',

@@ -15,10 +15,9 @@ const MAX_STEPS = 40
 const stepUntil = (from: StageRun, storyText: string): StageRun => {
   const hasAppeared = ({ session }: StageRun): boolean =>
     session.story.some(({ index, text }) => index >= from.session.eventCount && text === storyText)
-  let running = from
-  for (let step = 0; step < MAX_STEPS && !hasAppeared(running); step++)
-    running = onRunControlKey(running, 'right').running
-  return running
+  let run = from
+  for (let step = 0; step < MAX_STEPS && !hasAppeared(run); step++) run = onRunControlKey(run, 'right').running
+  return run
 }
 
 /**
@@ -28,7 +27,7 @@ const stepUntil = (from: StageRun, storyText: string): StageRun => {
  */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const pageIndex = lesson.pages.indexOf(page)
-  let { running } = openPage(
+  let { running: run } = openPage(
     lesson,
     lab,
     pageIndex,
@@ -37,17 +36,17 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
   )
   const steps: string[] = []
   for (let step = 0; step < MAX_STEPS; step++) {
-    const advice = adviceForGoal(goal, running.session, page.offeredKeys)
+    const advice = adviceForGoal(goal, run.session, page.offeredKeys)
     if (advice === null || advice.do === 'restart') break
     if (advice.do === 'wait') return `Press ${[...steps, 'space'].join(', then ')}.`
     const when = advice.do === 'press' ? advice.when : 'now'
     if (when === 'later') break
     if (when !== 'now') {
       steps.push(`→ until you read "${when.afterLine}"`)
-      running = stepUntil(running, when.afterLine)
+      run = stepUntil(run, when.afterLine)
     }
-    running = onLabKey(running, advice.key).running
-    const value = labKeyHints(lab, [advice.key], running.session.settings)[0]?.current
+    run = onLabKey(run, advice.key).running
+    const value = labKeyHints(lab, [advice.key], run.session.settings)[0]?.current
     if (advice.do === 'press') steps.push(advice.key)
     else if (advice.times === 1) steps.push(`${advice.key} until it says "${value}"`)
   }

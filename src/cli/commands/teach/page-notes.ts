@@ -12,7 +12,7 @@ import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
 import { type ResolvedQuestion, resolveQuizQuestions } from '../../../tui/quiz/resolved-questions.ts'
 import { withFullStop } from '../notes/task-blocks.ts'
-import { describeHowToReproduce, describeMistakes } from './describe-attempt.ts'
+import { describeHowToReproduce, describeWrongAttempts } from './describe-attempt.ts'
 import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.ts'
 import { describeKeysToGoal } from './keys-to-goal.ts'
 import { instructorNotesForIncident } from './task-notes.ts'
@@ -31,7 +31,7 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
       : goal.description,
   ],
   ...tipNotes(goal.tips),
-  ...describeMistakes(lab, page, goal).map((text): InstructorNote => ['Mistake', text]),
+  ...describeWrongAttempts(lab, page, goal).map((text): InstructorNote => ['Mistake', text]),
   ['Show', solutionKeys ?? `Press t ${formatCount(goal.tips.length + 1, 'time')}, and the solution plays by itself.`],
 ]
 
@@ -76,15 +76,16 @@ const optionNote = ({ say, why }: { say: string; why: string }, position: number
   `${withFullStop(say)} Why: ${why}`,
 ]
 
-const answerNotes = (item: ResolvedQuestion): readonly InstructorNote[] => {
-  if (item.kind === 'estimate') return [['Answer', `${`${item.answer} ${item.unit}`.trim()}. Why: ${item.why}`]]
-  const order = optionOrderOf(item)
-  if (item.kind === 'order')
+const answerNotes = (question: ResolvedQuestion): readonly InstructorNote[] => {
+  if (question.kind === 'estimate')
+    return [['Answer', `${`${question.answer} ${question.unit}`.trim()}. Why: ${question.why}`]]
+  const order = optionOrderOf(question)
+  if (question.kind === 'order')
     return labelledNotes(
       'Answer',
-      item.steps.map(({ say }, index) => `(${order.indexOf(index) + 1}) ${say}`),
+      question.steps.map(({ say }, index) => `(${order.indexOf(index) + 1}) ${say}`),
     )
-  const { options } = gradeAnswer(item, { kind: 'choices', choices: [] })
+  const { options } = gradeAnswer(question, { kind: 'choices', choices: [] })
   return order
     .flatMap(index => options[index] ?? [])
     .flatMap((option, position) => (option.right ? [optionNote(option, position, true)] : []))
@@ -120,7 +121,7 @@ export const instructorNotesForPage = (
       return [...say, ...task.incidents.flatMap(instructorNotesForIncident)]
     case 'questions':
       return resolveQuizQuestions(lesson, lab, questionsOn(page, lesson.quiz)).flatMap(
-        (item, index): readonly InstructorNote[] => [[`No. ${index + 1}`, item.stem], ...answerNotes(item)],
+        (question, index): readonly InstructorNote[] => [[`No. ${index + 1}`, question.stem], ...answerNotes(question)],
       )
   }
 }

@@ -3,15 +3,15 @@ import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/p
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
-import { activityTitle, goToInputFor, pasteableCommand, type WorkshopContext } from './workshop-context.ts'
+import { activityGoToInput, activityTitle, pasteableCommand, type WorkshopContext } from './workshop-context.ts'
 
-const remarksOn = (slot: ScheduledActivity): readonly string[] => {
-  if (!('pages' in slot)) return slot.isOptional ? ['extra'] : []
-  const { pages } = slot
+const remarksOn = (activity: ScheduledActivity): readonly string[] => {
+  if (!('pages' in activity)) return activity.isOptional ? ['extra'] : []
+  const { pages } = activity
   const votes = pages.filter(({ page }) => page.task.kind === 'predict').length
   const measured = pages.filter(({ isMeasured }) => isMeasured).length
   return [
-    ...(slot.lesson.isExcerpt ? ['shortened'] : []),
+    ...(activity.lesson.isExcerpt ? ['shortened'] : []),
     ...(votes > 0 ? [formatCount(votes, 'vote')] : []),
     ...(measured > 0 ? [measured === pages.length ? 'measured' : 'partly measured'] : []),
     ...new Set(pages.flatMap(({ page }) => (page.unlockCode ? `code ${page.unlockCode}` : []))),
@@ -19,7 +19,7 @@ const remarksOn = (slot: ScheduledActivity): readonly string[] => {
 }
 
 const describeTimeSources = ({ plan, pastProgressFileCount }: WorkshopContext): string => {
-  if (plan.schedule.some(slot => 'pages' in slot && slot.pages.some(({ isMeasured }) => isMeasured)))
+  if (plan.schedule.some(activity => 'pages' in activity && activity.pages.some(({ isMeasured }) => isMeasured)))
     return `Measured times are the median of each page in ${formatCount(pastProgressFileCount, 'export')}, so half of that group needed longer. All other times are estimates.`
   const remedy =
     pastProgressFileCount > 0
@@ -38,7 +38,7 @@ const describeSelection = ({ schedule, leftOut, minutesToCoverAllLessons }: Work
     ...(puzzles > 0 ? [formatCount(puzzles, 'puzzle')] : []),
   ]
   const sentences = [
-    ...(schedule.some(slot => 'pages' in slot && slot.lesson.isExcerpt)
+    ...(schedule.some(activity => 'pages' in activity && activity.lesson.isExcerpt)
       ? ['A shortened lesson does not count as finished, so people can take it in full later.']
       : []),
     ...(missing.length > 0 ? [`There is no time for ${missing.join('; ')}.`] : []),
@@ -66,18 +66,18 @@ const describeLeftOut = (plan: WorkshopPlan): readonly string[] => {
 }
 
 const describeOptionalPages = ({ schedule }: WorkshopPlan): readonly string[] => {
-  const places = schedule.flatMap(slot => {
-    if (slot.kind !== 'lesson') return []
-    const first = numberedPages(slot.lesson).findIndex(({ optional, skipped }) => optional && !skipped)
-    return first < 0 ? [] : `${slot.number}.${first + 1}`
+  const places = schedule.flatMap(activity => {
+    if (activity.kind !== 'lesson') return []
+    const first = numberedPages(activity.lesson).findIndex(({ optional, skipped }) => optional && !skipped)
+    return first < 0 ? [] : `${activity.number}.${first + 1}`
   })
   return places.length === 0
     ? []
     : [wrapParagraph(`Anybody who is ahead can go deeper: optional pages begin at ${places.join(', ')}.`)]
 }
 
-const row = (startMinute: number, minutes: number, activity: string, place = ''): string =>
-  wrapParagraph(activity, `  ${formatWorkshopTime(startMinute)} ${`${minutes}`.padStart(3)} min  ${place.padEnd(6)}`)
+const row = (startMinute: number, minutes: number, title: string, place = ''): string =>
+  wrapParagraph(title, `  ${formatWorkshopTime(startMinute)} ${`${minutes}`.padStart(3)} min  ${place.padEnd(6)}`)
 
 /** The workshop's one-page timetable for the instructor, as paragraphs of plain text. */
 export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[] => {
@@ -87,9 +87,14 @@ export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[]
   const rows = [
     '  start  length @     activity',
     row(0, ACTIVITY_MINUTES.welcome, 'Welcome'),
-    ...schedule.map(slot => {
-      const remarks = remarksOn(slot).join(', ')
-      return row(slot.at, slot.minutes, activityTitle(slot) + (remarks && ` (${remarks})`), goToInputFor(slot))
+    ...schedule.map(activity => {
+      const remarks = remarksOn(activity).join(', ')
+      return row(
+        activity.at,
+        activity.minutes,
+        activityTitle(activity) + (remarks && ` (${remarks})`),
+        activityGoToInput(activity),
+      )
     }),
     ...(spareMinutes > 0 ? [row(closing - spareMinutes, spareMinutes, 'Spare time, open questions')] : []),
     row(closing, ACTIVITY_MINUTES.closing, 'Closing'),

@@ -33,7 +33,7 @@ export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): str
  * What to type after pressing @ (the tutor's "go to" key) to open an activity, such as "2.5" (lesson 2, page 5) or "e1"
  * (exercise 1). Empty for an incident or a break, which @ cannot open.
  */
-export const goToInputFor = (activity: Activity): string =>
+export const activityGoToInput = (activity: Activity): string =>
   'pages' in activity
     ? `${activity.number}.${activity.pages[0]?.displayedNumber}`
     : activity.kind === 'exercise'
@@ -45,7 +45,7 @@ export const goToInputFor = (activity: Activity): string =>
  * as in "lesson 2, page 5".
  */
 export const exampleGoToInput = ({ schedule }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
-  const lesson = schedule.find((slot): slot is PagesActivity & ScheduledActivity => 'pages' in slot)
+  const lesson = schedule.find((activity): activity is PagesActivity & ScheduledActivity => 'pages' in activity)
   if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }
   const page = lesson.pages.slice(0, 5).at(-1)?.displayedNumber
   return { place: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }

@@ -48,7 +48,7 @@ export const installDomEventClasses = ({ define }: RealmHost): void => {
 }
 
 /** Adds `AbortController` and `AbortSignal`, whose timeouts use simulated time. Call `installDomEventClasses` first. */
-export const installAbort = ({ currentRuntime, define }: RealmHost): void => {
+export const installAbortController = ({ currentRuntime, define }: RealmHost): void => {
   const abort = (signal: Signal, reason: unknown = new DOMException('This operation was aborted', 'AbortError')) => {
     if (signal.aborted) return signal
     Object.assign(signal, { aborted: true, reason }).dispatchEvent(new Event('abort'))

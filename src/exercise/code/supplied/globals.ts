@@ -82,7 +82,7 @@ export const installSeededRandomness = ({ currentRuntime }: RealmHost): void => 
 }
 
 /** Gives the realm `structuredClone`, and a console whose output appears in the run's story. */
-export const installConsoleAndClone = ({ currentRuntime }: RealmHost): void => {
+export const installConsoleAndStructuredClone = ({ currentRuntime }: RealmHost): void => {
   // Node's own structuredClone would create its copies outside the learner's `node:vm` context, so `copy instanceof
   // Map` would be false there.
   const clone = (value: unknown, seen: Map<unknown, unknown>): unknown => {
@@ -105,7 +105,7 @@ export const installConsoleAndClone = ({ currentRuntime }: RealmHost): void => {
 }
 
 /** Advice for a learner who uses a global that simulated machines lack, keyed by the global's name. */
-export const MISSING_GLOBAL_HINTS: Readonly<Record<string, string>> = {
+export const MISSING_GLOBAL_REMEDIES: Readonly<Record<string, string>> = {
   fetch: 'use machine.call to reach another machine',
   process: 'use machine.id for its name, performance.now for the time and console.log to print',
   localStorage: 'use machine.disk',

@@ -1,7 +1,7 @@
 import { type Context, runInContext } from 'node:vm'
-import { installAbort, installDomEventClasses } from './abort.ts'
+import { installAbortController, installDomEventClasses } from './abort.ts'
 import {
-  installConsoleAndClone,
+  installConsoleAndStructuredClone,
   installSeededRandomness,
   installSimulatedTime,
   makeIntlAtomicsAndGcDeterministic,
@@ -30,9 +30,9 @@ const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   installIteratorGlobal,
   installSimulatedTime,
   installSeededRandomness,
-  installConsoleAndClone,
+  installConsoleAndStructuredClone,
   installDomEventClasses,
-  installAbort,
+  installAbortController,
   installTextEncoding,
 ]
 

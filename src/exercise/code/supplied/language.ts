@@ -131,6 +131,7 @@ export const installConsumingIteratorHelpers = ({ define }: RealmHost): void => 
   })
 }
 
+/** Adds the global `Iterator`, with `Iterator.from`. */
 export const installIteratorGlobal = ({ define }: RealmHost): void => {
   const prototype = Object.getPrototypeOf(Object.getPrototypeOf([].values()))
   function* from(source: Items | Iterator<unknown>) {
@@ -164,7 +165,10 @@ export const removeUnsupportedBuiltIns = (): void => {
   remove(Uint8Array.prototype, 'setFromBase64 setFromHex toBase64 toHex')
 }
 
-/** Adds `Symbol.dispose` and `Symbol.asyncDispose` to older versions of Node, as newer ones cannot delete them. */
+/**
+ * A solution must see the same built-ins on every version of Node. Newer versions have `Symbol.dispose` and
+ * `Symbol.asyncDispose`, which cannot be deleted, so older versions get them too.
+ */
 export const installDisposeSymbols = (): void => {
   for (const name of ['dispose', 'asyncDispose'])
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol(`Symbol.${name}`) })

@@ -4,7 +4,7 @@ import { nodeId } from '../../../kernel/ids.ts'
 import type { SimAction } from '../../../sim/spec.ts'
 import type { Recorder } from '../recorder.ts'
 import { isTriggeredFault, type ScenarioFault } from '../scenario.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 import type { FaultSampler } from './fault-sampler.ts'
 
@@ -15,7 +15,7 @@ type EndFault = () => void
 export class FaultInjector {
   readonly #cuts = new Set<SimAction>()
   readonly #machines: Exercise['machines']
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #sampler: FaultSampler
   readonly #log: FaultLog
   readonly #recorder: Recorder | null
@@ -23,7 +23,7 @@ export class FaultInjector {
 
   constructor(
     machines: Exercise['machines'],
-    simulation: Simulation,
+    simulation: ExerciseSimulation,
     sampler: FaultSampler,
     log: FaultLog,
     recorder: Recorder | null,
@@ -79,9 +79,9 @@ export class FaultInjector {
     } else if (fault.kind === 'event') {
       const { machines, type, body, forMs = 0 } = fault
       this.#log.addAndExtendRun(fault, forMs)
-      this.#recorder?.recordScenarioInput('event', machines[0] ?? '', type, body)
+      this.#recorder?.recordRequestOrCustomFault('event', machines[0] ?? '', type, body)
       for (const machine of machines)
-        simulation.deliverScenarioInput(machine, { originId: type, type, body, done: () => {} })
+        simulation.deliverRequestOrCustomFault(machine, { originId: type, type, body, done: () => {} })
     }
     return undefined
   }

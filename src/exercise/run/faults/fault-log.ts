@@ -1,6 +1,6 @@
 import type { Fault, Run } from '../../../../lessons/exercises/netsplit-judge.d.ts'
 import { isTriggeredFault, type ScenarioFault } from '../scenario.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 
 /**
  * Records the faults of a run in two forms. `occurrences` is for the exercise's rules to check. `deterministicFaults`
@@ -16,9 +16,9 @@ export class FaultLog {
    * - A random fault becomes one fault for each message or action that it struck.
    */
   readonly deterministicFaults: ScenarioFault[]
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
 
-  constructor(simulation: Simulation, faults: readonly ScenarioFault[]) {
+  constructor(simulation: ExerciseSimulation, faults: readonly ScenarioFault[]) {
     this.#simulation = simulation
     this.deterministicFaults = faults.filter(fault => !isTriggeredFault(fault))
   }

@@ -4,7 +4,7 @@ import type { Word64 } from '../../../sim/fnv.ts'
 import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from '../../../sim/random.ts'
 import type { ExercisePacket, PacketFate } from '../packet.ts'
 import { type ExerciseScenario, isAfterActionFault, isMessageFault, type ScenarioFault } from '../scenario.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 
 type InScenario<Kind> = ScenarioFault & Kind
@@ -38,7 +38,7 @@ const matchesPacket = ({ between, from, to, answers }: MessageFault, packet: Exe
 export class FaultSampler {
   readonly #exercise: Exercise
   readonly #seed: number
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #log: FaultLog
   /**
    * The message faults, keyed by the id of the one message that they target, or by `ANY_MESSAGE`. A scenario that
@@ -46,11 +46,11 @@ export class FaultSampler {
    */
   readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
   readonly #afterActionFaults: readonly InScenario<MachineFault>[]
-  /** How often each kind of message or action has occurred for each `Simulation.originId`. */
+  /** How often each kind of message or action has occurred for each `ExerciseSimulation.originId`. */
   readonly #injectionPointCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
 
-  constructor(exercise: Exercise, scenario: ExerciseScenario, simulation: Simulation, log: FaultLog) {
+  constructor(exercise: Exercise, scenario: ExerciseScenario, simulation: ExerciseSimulation, log: FaultLog) {
     const faults = scenario.faults.filter(fault => !('when' in fault))
     this.#exercise = exercise
     this.#seed = scenario.seed

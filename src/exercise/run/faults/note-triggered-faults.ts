@@ -1,7 +1,7 @@
 import type { Fault } from '../../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { ScenarioFault } from '../scenario.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultInjector } from './fault-injector.ts'
 import type { FaultLog } from './fault-log.ts'
 
@@ -27,13 +27,13 @@ export class NoteTriggeredFaults {
   /** Functions that end the active faults marked `when.untilNextTurn`. */
   #endOnNextTurn: (() => void)[] = []
   readonly #exercise: Exercise
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
   readonly #log: FaultLog
 
   constructor(
     exercise: Exercise,
-    simulation: Simulation,
+    simulation: ExerciseSimulation,
     injector: FaultInjector,
     log: FaultLog,
     faults: readonly ScenarioFault[],

@@ -7,7 +7,7 @@ import type { Network } from '../network.ts'
 import type { NoteLog } from '../note-log.ts'
 import type { ExercisePacket } from '../packet.ts'
 import type { Recorder } from '../recorder.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineDisk } from './disk.ts'
 import type { MachineProcess } from './machine-process.ts'
 import type { MachineMessaging } from './messaging.ts'
@@ -63,7 +63,7 @@ export const createMachineApi = (
 ): Machine => {
   const { id, realm } = machineProcess
   const { wrapInRealm, parse } = realm.intrinsics
-  const checkArguments = (isValid: boolean, usage: string): void => {
+  const validateArguments = (isValid: boolean, usage: string): void => {
     if (!isValid) machineProcess.halt(`The arguments are wrong; write machine.${usage}.`)
   }
   return {
@@ -75,23 +75,23 @@ export const createMachineApi = (
       sync: wrapInRealm(disk.sync.bind(disk)),
     },
     on: wrapInRealm((type: string, handle: Data) => {
-      checkArguments(typeof type === 'string' && typeof handle === 'function', 'on(type, (body, from) => answer)')
+      validateArguments(typeof type === 'string' && typeof handle === 'function', 'on(type, (body, from) => answer)')
       messaging.handlers.set(type, { handle, line: machineProcess.line() })
     }),
     call: wrapInRealm((to: string, type: string, body?: unknown, options: { timeoutMs?: number } = {}): Data => {
       const hasValidOptions =
         typeof options === 'object' && Object.keys(options ?? {}).every(name => name === 'timeoutMs')
-      checkArguments(hasValidOptions, 'call(to, type, body, { timeoutMs: 500 })')
+      validateArguments(hasValidOptions, 'call(to, type, body, { timeoutMs: 500 })')
       return messaging.call(to, type, body, options?.timeoutMs ?? DEFAULT_TIMEOUT_MS)
     }),
     send: wrapInRealm((to: string, type: string, body?: unknown) => void messaging.send('send', to, type, body)),
     refuse: wrapInRealm((errorCode, details) => {
-      checkArguments(typeof errorCode === 'string', "refuse('code', details)")
+      validateArguments(typeof errorCode === 'string', "refuse('code', details)")
       return messaging.createError(errorCode, details, `${id} refuses with "${errorCode}"`, machineProcess.line())
     }),
     sleep: wrapInRealm(ms => new realm.intrinsics.Promise<void>(resolve => timers.start(ms, resolve, false))),
     every: wrapInRealm((ms, action) => {
-      checkArguments(typeof action === 'function', 'every(ms, () => { ... })')
+      validateArguments(typeof action === 'function', 'every(ms, () => { ... })')
       timers.start(ms, action, true)
     }),
     show: wrapInRealm(text => recorder?.recordCard(id, formatLogValues(realm.monitor, [text]))),
@@ -104,10 +104,10 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * A hint about a missing `await` if the rejected message is a reply, or else ''. A machine that replied at the same
+ * Advice to add a missing `await` if the rejected message is a reply, or else ''. A machine that replied at the same
  * instant as it made a call cannot have waited for that call's result.
  */
-const awaitHint = (rejected: ExercisePacket | null, { calls }: Network): string => {
+const missingAwaitRemedy = (rejected: ExercisePacket | null, { calls }: Network): string => {
   if (!rejected?.call) return ''
   const line = calls.find(({ from, atMs }) => from === rejected.from && atMs === rejected.atMs)?.request.line
   return line ? ` Is an "await" missing on line ${line}?` : ''
@@ -117,26 +117,26 @@ const awaitHint = (rejected: ExercisePacket | null, { calls }: Network): string 
  * A machine's handlers for client requests and for faults that the exercise defines itself, by type. The machine's code
  * registers them with `world.on`.
  */
-export type ScenarioInputHandlers = Map<string, (body: unknown) => unknown>
+export type WorldHandlers = Map<string, (body: unknown) => unknown>
 
 /** The parts of a run that the solution cannot reach, but the machines written by the exercise's author can. */
 interface WorldAccess {
   readonly solutionFile: string
   readonly setup: unknown
-  readonly simulation: Simulation
+  readonly simulation: ExerciseSimulation
   readonly network: Network
   readonly notes: NoteLog
 }
 
 /**
- * Creates `world`, the privileged API for machines that do not run the solution (the `World` of `netsplit.d.ts`, not
- * the simulator's). Through it, a machine receives the scenario's requests, records what happened for the correctness
- * checks (`note`), and rejects malformed messages from the solution (`complain`, `expect`).
+ * Creates `world`, the privileged API for machines that do not run the solution. Through it, a machine receives the
+ * scenario's requests, records what happened for the correctness checks (`note`), and rejects malformed messages from
+ * the solution (`complain`, `expect`).
  */
-export const createWorldApi = (
+export const createExerciseWorldApi = (
   machineProcess: MachineProcess,
   messaging: MachineMessaging,
-  handlers: ScenarioInputHandlers,
+  handlers: WorldHandlers,
   access: WorldAccess,
 ): World => {
   const { id, realm } = machineProcess
@@ -160,7 +160,7 @@ export const createWorldApi = (
         const what = `${messaging.lastReceived?.call ? 'answer to' : 'message'} "${messaging.lastReceived?.type}"`
         const wanted = types.replace('|undefined', '').replaceAll('|', ' or ')
         complain(
-          `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${awaitHint(messaging.lastReceived, network)}`,
+          `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${missingAwaitRemedy(messaging.lastReceived, network)}`,
         )
       }
     },

@@ -1,8 +1,8 @@
 import type { Data } from '../../../../lessons/exercises/netsplit.d.ts'
-import { type DiskContents, diskPropertyOf } from '../disk-contents.ts'
+import { type DiskContents, prefixedDiskKey } from '../disk-contents.ts'
 import type { FaultInjector } from '../faults/fault-injector.ts'
 import type { Recorder } from '../recorder.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
 /** The disk of one machine. The simulator decides which of its contents survive a crash. */
@@ -14,14 +14,14 @@ export class MachineDisk {
   readonly #syncs: { readonly outbox: unknown; readonly originId: string; readonly waiting: (() => void)[] }[] = []
   readonly #contents: DiskContents
   readonly #process: MachineProcess
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
   readonly #recorder: Recorder | null
 
   constructor(
     contents: DiskContents,
     machineProcess: MachineProcess,
-    simulation: Simulation,
+    simulation: ExerciseSimulation,
     injector: FaultInjector,
     recorder: Recorder | null,
   ) {
@@ -33,13 +33,13 @@ export class MachineDisk {
   }
 
   get(key: string): Data {
-    const json = this.#contents[diskPropertyOf(key)]
+    const json = this.#contents[prefixedDiskKey(key)]
     return json === undefined ? undefined : this.#process.realm.intrinsics.parse(json)
   }
 
   set(key: string, value: unknown): void {
     const machineProcess = this.#process
-    const property = diskPropertyOf(key)
+    const property = prefixedDiskKey(key)
     if (value === undefined) delete this.#contents[property]
     else this.#contents[property] = machineProcess.serialize(value, 'The value for', `${key}`)
     this.#recorder?.beforeAction(machineProcess)

@@ -11,8 +11,8 @@ import type { NoteLog } from '../note-log.ts'
 import type { Recorder } from '../recorder.ts'
 import type { ExerciseScenario } from '../scenario.ts'
 import type { MachineEventHandler } from '../sim-spec.ts'
-import type { ScenarioInput, Simulation } from '../simulation.ts'
-import { createMachineApi, createMachineRuntime, createWorldApi, type ScenarioInputHandlers } from './api.ts'
+import type { ExerciseSimulation, RequestOrCustomFault } from '../simulation.ts'
+import { createExerciseWorldApi, createMachineApi, createMachineRuntime, type WorldHandlers } from './api.ts'
 import { MachineDisk } from './disk.ts'
 import { MachineProcess } from './machine-process.ts'
 import { MachineMessaging } from './messaging.ts'
@@ -23,7 +23,7 @@ import { MachineTimers } from './timers.ts'
 interface RunEnvironment {
   readonly compiled: CompiledExercise
   readonly scenario: ExerciseScenario
-  readonly simulation: Simulation
+  readonly simulation: ExerciseSimulation
   readonly injector: FaultInjector
   readonly network: Network
   readonly notes: NoteLog
@@ -45,7 +45,7 @@ export class MachineIncarnation implements MachineEventHandler {
   readonly #disk: MachineDisk
   readonly #messaging: MachineMessaging
   readonly #runtime: MachineRuntime
-  readonly #scenarioInputHandlers: ScenarioInputHandlers = new Map()
+  readonly #worldHandlers: WorldHandlers = new Map()
 
   constructor(environment: RunEnvironment, id: string, peers: readonly string[], disk: DiskContents, restarts: number) {
     const { compiled, scenario, simulation, injector, network, quota, recorder, lineFinder } = environment
@@ -78,7 +78,8 @@ export class MachineIncarnation implements MachineEventHandler {
       if (event.type === 'started') this.#start()
       else if (event.type === 'message') this.#messaging.receive(network.packets[event.message]!)
       else if (event.type === 'timer') this.#timers.fire(Number(event.timer))
-      else if (event.type === 'configured') this.#handleScenarioInput(simulation.scenarioInputs[event.config]!)
+      else if (event.type === 'configured')
+        this.#handleRequestOrCustomFault(simulation.requestsAndCustomFaults[event.config]!)
       else if (event.type === 'synced') this.#disk.finishSync()
     } catch (error) {
       machineProcess.fail(error)
@@ -103,18 +104,18 @@ export class MachineIncarnation implements MachineEventHandler {
     const access = { solutionFile: compiled.solution.file, setup: scenario.setup, simulation, network, notes }
     const world = machineProcess.isSolution
       ? undefined
-      : createWorldApi(machineProcess, this.#messaging, this.#scenarioInputHandlers, access)
+      : createExerciseWorldApi(machineProcess, this.#messaging, this.#worldHandlers, access)
     const onStarted = (): void => {
       machineProcess.isStarting = false
     }
     machineProcess.realm.intrinsics.runAsync(() => main(machine, world), onStarted, machineProcess.fail)
   }
 
-  #handleScenarioInput({ originId, type, body = {}, done }: ScenarioInput): void {
+  #handleRequestOrCustomFault({ originId, type, body = {}, done }: RequestOrCustomFault): void {
     const machineProcess = this.#process
     const { runAsync, parse } = machineProcess.realm.intrinsics
     const handler =
-      this.#scenarioInputHandlers.get(type) ??
+      this.#worldHandlers.get(type) ??
       machineProcess.halt(`${machineProcess.id} has no world.on('${type}', ...); add it.`)
     this.#environment.simulation.originId = originId
     runAsync(() => handler(parse(JSON.stringify(body))), done, machineProcess.fail)

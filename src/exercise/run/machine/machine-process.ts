@@ -5,7 +5,7 @@ import { findJsonProblem } from '../../code/json-problem.ts'
 import type { CompiledModule, Realm } from '../../code/realm.ts'
 import type { CallerLineFinder } from '../../replay/caller-line-finder.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 import { uncaughtErrorOf } from './call-error.ts'
 import type { Quota, QuotaResource } from './quota.ts'
 
@@ -29,7 +29,7 @@ export class MachineProcess {
   isStarting = true
   /** The latest callback given to `machine.inspect`. */
   inspectCallback: (() => unknown) | null = null
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #quota: Quota
   readonly #lineFinder: CallerLineFinder | null
   readonly #startedMs: number
@@ -37,7 +37,7 @@ export class MachineProcess {
   constructor(
     id: string,
     compiled: CompiledExercise,
-    simulation: Simulation,
+    simulation: ExerciseSimulation,
     quota: Quota,
     lineFinder: CallerLineFinder | null,
   ) {

@@ -4,9 +4,9 @@ import { formatSuggestion, isLikelyTypo } from '../../../kernel/suggestion.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
 import type { Network } from '../network.ts'
-import { CallExchange, ExercisePacket } from '../packet.ts'
+import { ExerciseCall, ExercisePacket } from '../packet.ts'
 import type { Recorder } from '../recorder.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 import { callErrorReportOf, createCallError, uncaughtErrorOf } from './call-error.ts'
 import type { MachineProcess } from './machine-process.ts'
 import type { MachineTimers } from './timers.ts'
@@ -31,7 +31,7 @@ export class MachineMessaging {
   readonly #process: MachineProcess
   readonly #timers: MachineTimers
   readonly #compiled: CompiledExercise
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
   readonly #network: Network
   readonly #recorder: Recorder | null
 
@@ -39,7 +39,7 @@ export class MachineMessaging {
     machineProcess: MachineProcess,
     timers: MachineTimers,
     compiled: CompiledExercise,
-    simulation: Simulation,
+    simulation: ExerciseSimulation,
     network: Network,
     recorder: Recorder | null,
   ) {
@@ -80,13 +80,13 @@ export class MachineMessaging {
   call(to: unknown, type: unknown, body: unknown, timeoutMs: unknown): Promise<unknown> {
     const { realm } = this.#process
     const request = this.send('call', to, type, body)
-    const exchange = new CallExchange(request)
-    this.#network.calls.push(exchange)
+    const call = new ExerciseCall(request)
+    this.#network.calls.push(call)
     return new realm.intrinsics.Promise((resolve, reject) => {
       const end = (reply: ExercisePacket | null): void => {
         this.#pendingCalls.delete(request)
         this.#timers.stop(timer)
-        exchange.end(this.#simulation.nowMs, reply)
+        call.end(this.#simulation.nowMs, reply)
         if (reply === null) this.#recorder?.recordTimeout(request)
         const answer = reply === null ? { code: 'timeout' } : realm.intrinsics.parse(reply.json)
         const ending = reply === null ? 'times out' : `is refused with "${answer?.code}"`

@@ -1,6 +1,6 @@
 import { formatWithCommas } from '../../../kernel/format-number.ts'
 import type { ExecutionMonitor } from '../../code/execution-monitor.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 
 /**
  * What a `Quota` counts:
@@ -12,8 +12,8 @@ import type { Simulation } from '../simulation.ts'
 export type QuotaResource = 'messages' | 'logs' | 'timers' | 'syncs' | 'characters'
 
 /**
- * Each resource's limit per ten simulated seconds (`Simulation.tenSecondPeriods`), and the error message for exceeding
- * it. In the message, `#` stands for the limit of the whole run.
+ * Each resource's limit per ten simulated seconds (`ExerciseSimulation.tenSecondPeriods`), and the error message for
+ * exceeding it. In the message, `#` stands for the limit of the whole run.
  */
 const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
   messages: [30_000, 'The code floods the network with over # messages in one run; wait between attempts.'],
@@ -30,9 +30,9 @@ const LIMITS: Readonly<Record<QuotaResource, readonly [number, string]>> = {
 export class Quota {
   readonly used: Record<QuotaResource, number> = { messages: 0, logs: 0, timers: 0, syncs: 0, characters: 0 }
   readonly #monitor: ExecutionMonitor
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
 
-  constructor(monitor: ExecutionMonitor, simulation: Simulation) {
+  constructor(monitor: ExecutionMonitor, simulation: ExerciseSimulation) {
     this.#monitor = monitor
     this.#simulation = simulation
   }

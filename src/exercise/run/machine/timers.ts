@@ -1,5 +1,5 @@
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
-import type { Simulation } from '../simulation.ts'
+import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
 /**
@@ -10,7 +10,7 @@ const MAX_PENDING_TIMERS = 5000
 
 interface Timer {
   readonly action: () => unknown
-  /** `Simulation.originId` when the timer was set. Whatever the action sends inherits it. */
+  /** `ExerciseSimulation.originId` when the timer was set. Whatever the action sends inherits it. */
   readonly originId: string
   readonly everyMs: number | null
 }
@@ -20,9 +20,9 @@ export class MachineTimers {
   readonly #pending = new Map<number, Timer>()
   #lastId = 0
   readonly #process: MachineProcess
-  readonly #simulation: Simulation
+  readonly #simulation: ExerciseSimulation
 
-  constructor(machineProcess: MachineProcess, simulation: Simulation) {
+  constructor(machineProcess: MachineProcess, simulation: ExerciseSimulation) {
     this.#process = machineProcess
     this.#simulation = simulation
   }

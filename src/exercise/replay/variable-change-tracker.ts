@@ -18,12 +18,12 @@ const fingerprintOf = (value: unknown): readonly unknown[] =>
  * Tracks which line of the solution last changed each variable that the `machine.inspect` callback returns. It does so
  * by reading those variables after every statement.
  */
-export class ChangeLineTracker {
+export class VariableChangeTracker {
   readonly #changes = new Map<string, { readonly fingerprint: readonly unknown[]; readonly line: number | null }>()
   #isReading = false
 
-  /** The source line that last changed a machine's variable `field`. Null if unknown, or if `field` is undefined. */
-  lineOf(machine: string, field: string | undefined): number | null {
+  /** Null if the line is unknown, or if `field`, the variable's name, is undefined. */
+  lineOfLastChange(machine: string, field: string | undefined): number | null {
     return this.#changes.get(`${machine} ${field}`)?.line ?? null
   }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { InterruptibleWork } from '../../src/check/interruptible-work.ts'
-import { checkWithTimeLimit } from '../../src/cli/check-with-time-limit.ts'
 import type { Io } from '../../src/cli/io.ts'
 import { createProcessIo } from '../../src/cli/process-io.ts'
+import { runWithTimeLimit } from '../../src/cli/run-with-time-limit.ts'
 
 /** Counts to `end`, a second a slice. */
 const counting = (end: number) => {
@@ -23,13 +23,13 @@ const ioAt = (now: Io['now'], terminal = false, onInterrupt: Io['onInterrupt'] =
 test('work that is done in time returns its result, and a pipe hears nothing of it', async () => {
   const { work, now } = counting(5)
   const { io, written } = ioAt(now)
-  expect(await checkWithTimeLimit(work, 10, io)).toBe('done')
+  expect(await runWithTimeLimit(work, 10, io)).toBe('done')
   expect(written).toEqual([])
 })
 
 test('when the time is up, what is known is the result, with the option that gives more time', async () => {
   const { work, now } = counting(Number.POSITIVE_INFINITY)
-  expect(await checkWithTimeLimit(work, 10, ioAt(now).io)).toBe(
+  expect(await runWithTimeLimit(work, 10, ioAt(now).io)).toBe(
     '10: 10 s were not enough to decide it; --seconds 60 gives it more time',
   )
 })
@@ -37,7 +37,7 @@ test('when the time is up, what is known is the result, with the option that giv
 test('a terminal shows that work goes on, and is left clean', async () => {
   const { work, now } = counting(4)
   const { io, written } = ioAt(now, true)
-  await checkWithTimeLimit(work, 10, io, 'Reading the history.')
+  await runWithTimeLimit(work, 10, io, 'Reading the history.')
   expect(written[0]).toBe('\rReading the history.')
   expect(written[1]).toBe('\rChecking for 1 s. Press ctrl+c to stop and see the result so far.')
   expect(written.at(-1)).toMatch(/^\r +\r$/)
@@ -54,6 +54,6 @@ test('ctrl+c ends the work with what is known, and then has its usual meaning ag
     false,
     createProcessIo({ interactive: false, unicode: true }).onInterrupt,
   )
-  expect(await checkWithTimeLimit(work, 10, io)).toBe('3: it was stopped after 3.0 s')
+  expect(await runWithTimeLimit(work, 10, io)).toBe('3: it was stopped after 3.0 s')
   expect(process.listenerCount('SIGINT')).toBe(listeners)
 })

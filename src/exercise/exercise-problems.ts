@@ -5,12 +5,12 @@ import { DEFAULT_JUDGE_SEED } from './judge/verdict.ts'
 import { runJudgeJob } from './process/run-job.ts'
 
 /**
- * Checks the exercise in `folder`, and returns one message per problem for its author.
+ * Checks the exercise in `folder` for its author, and returns one message per problem.
  *
  * This executes the exercise's code: the starter code, the reference solution and any sample solutions. A solution that
  * is wrong on purpose declares which rule it breaks, and must break that rule in at least `minFailingRuns` runs.
  */
-export const checkExercise = async (
+export const findExerciseProblems = async (
   folder: string,
   seed = DEFAULT_JUDGE_SEED,
   minFailingRuns = 1,
@@ -20,6 +20,6 @@ export const checkExercise = async (
     return { exercise, samples: readSampleSolutions(folder, exercise) }
   })
   if (read instanceof ContentError) return [read.message]
-  const { codeError, problems = [] } = await runJudgeJob({ kind: 'validate', ...read, seed, minFailingRuns })
+  const { codeError, problems = [] } = await runJudgeJob({ kind: 'check-judge', ...read, seed, minFailingRuns })
   return (codeError === null ? problems : [codeError]).map(formatCodeError)
 }

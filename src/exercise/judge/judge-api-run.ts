@@ -22,11 +22,8 @@ const operationOf = ({ call, kind, key = '', value = null }: Access, index: numb
   returnedUs: call.endMs === null || call.outcome === 'timeout' ? null : msToUs(call.endMs),
 })
 
-/**
- * Builds the view of a finished run that an exercise's rules check: its requests, calls, messages, notes and faults,
- * and a linearizability check. The result is the `Run` type of `netsplit-judge.d.ts`, not a lab's run.
- */
-export const observedRunOf = ({ scenario, simulation, requests, network, notes, faults, recorder }: Cluster): Run => ({
+/** A finished run as the rules of an exercise's judge.ts receive it. */
+export const toJudgeApiRun = ({ scenario, simulation, requests, network, notes, faults, recorder }: Cluster): Run => ({
   setup: scenario.setup,
   endMs: simulation.nowMs,
   requests: [...requests.started],

@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import type { SearchWorkers } from '../judge/judge.ts'
+import type { JudgeWorkers } from '../judge/judge.ts'
 import type { JudgeJob } from './job.ts'
 
 /** A worker's report on one run. It has no details of a failure, so the judge repeats a failing run itself. */
-export interface SearchWorkerResult {
-  readonly index: number
+export interface JudgeWorkerResult {
+  readonly runIndex: number
   /**
    * The computing effort of a passing run, roughly in simulated events, which the judge counts against its budgets.
    * Null if the run broke a rule or ended in a code error.
@@ -25,7 +25,7 @@ const QUEUED_RUNS = 3
  * run that has passed in a worker, and executes all other runs itself, in order. The verdict therefore does not depend
  * on how many workers there are, or on whether a worker dies.
  */
-export class SearchWorkerPool implements SearchWorkers {
+export class JudgeWorkerPool implements JudgeWorkers {
   readonly #job: JudgeJob & { kind: 'judge' }
   readonly #count: number
   readonly #children: ChildProcess[] = []
@@ -51,8 +51,8 @@ export class SearchWorkerPool implements SearchWorkers {
     this.#judgeRunIndex = runIndex
   }
 
-  async costOfPassingRun(index: number): Promise<number | null> {
-    return (await this.#assignedRuns.get(index)) ?? null
+  async costOfPassingRun(runIndex: number): Promise<number | null> {
+    return (await this.#assignedRuns.get(runIndex)) ?? null
   }
 
   /** Picks a worker's next run, leaving an equal share of the runs for this process to execute itself. */
@@ -72,10 +72,10 @@ export class SearchWorkerPool implements SearchWorkers {
       for (const resolve of pending.values()) resolve(null)
     }
     child.on('error', giveUp).on('exit', giveUp)
-    // The first message has no index and only signals that the worker is ready.
-    child.on('message', ({ index, costInEvents }: SearchWorkerResult) => {
-      pending.get(index)?.(costInEvents)
-      pending.delete(index)
+    // The first message has no `runIndex` and only signals that the worker is ready.
+    child.on('message', ({ runIndex, costInEvents }: JudgeWorkerResult) => {
+      pending.get(runIndex)?.(costInEvents)
+      pending.delete(runIndex)
       while (pending.size < QUEUED_RUNS && child.connected && !child.killed) {
         const next = this.#assignNextRun()
         if (next >= this.#job.runs) return

@@ -9,12 +9,12 @@ const TIME_SLICE_MS = 20
 const STATUS_DELAY_MS = 1000
 
 /**
- * Runs a check until it finishes, `seconds` have passed or the user presses ctrl+c. In the last two cases, returns the
+ * Runs `work` until it finishes, `seconds` have passed or the user presses ctrl+c. In the last two cases, returns the
  * partial result. The status line shows `initialStatus` from the start, and later the elapsed time.
  *
  * The time until `work` first yields does not count, because `netsplit check` spends it parsing the history.
  */
-export const checkWithTimeLimit = async <Result>(
+export const runWithTimeLimit = async <Result>(
   work: InterruptibleWork<Result>,
   seconds: number,
   io: Io,

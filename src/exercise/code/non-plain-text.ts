@@ -7,5 +7,5 @@ const SIGNATURES: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Names the format of a file that was saved as a formatted document, such as RTF. Undefined for any other file. */
-export const describeDocumentFormat = (bytes: Buffer): string | undefined =>
+export const detectNonPlainTextFormat = (bytes: Buffer): string | undefined =>
   SIGNATURES.find(([signature]) => signature.test(bytes.toString('latin1', 0, 100)))?.[1]
