@@ -87,7 +87,7 @@ export type AppMessage =
   /** The results so far of a seed sweep, which repeats the sandbox's run with many seeds. */
   | { readonly type: 'sweep-progress'; readonly runs: SeedSweepResults }
   /** Reports how far the sandbox has got in its search for a run with a given finding, such as a stale read. */
-  | { readonly type: 'search-progress'; readonly soFar: FindingSearchProgress }
+  | { readonly type: 'finding-search-progress'; readonly soFar: FindingSearchProgress }
   | { readonly type: 'gallery-run-opened'; readonly entry: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
   /**
    * An exercise is ready to be shown. `hasExplicitPath` is true if the learner named the solution file on the command
@@ -114,5 +114,5 @@ export type AppMessage =
 
 export type AppMessageOf<Type extends AppMessage['type']> = Extract<AppMessage, { readonly type: Type }>
 
-/** The next model, and the effects to perform. */
+/** What `update` returns: the next model, and the effects to perform. A single screen returns a `ScreenTransition`. */
 export type UpdateResult = readonly [AppModel, readonly AppEffect[]]

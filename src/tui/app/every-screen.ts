@@ -49,8 +49,10 @@ export const onEventsRecorded = (model: AppModel, { events, progress, notice }: 
   }
 }
 
-export const onQuizQuestionLoaded = (model: AppModel, { source, item }: AppMessageOf<'question-loaded'>): AppModel =>
-  updateScreen(model, 'quiz', state => withLoadedQuestion(state, source, item, model.progress))
+export const onQuizQuestionLoaded = (
+  model: AppModel,
+  { source: ref, item: question }: AppMessageOf<'question-loaded'>,
+): AppModel => updateScreen(model, 'quiz', state => withLoadedQuestion(state, ref, question, model.progress))
 
 /** Shows the latest results of the sandbox's seed sweep, unless the learner has closed the sweep. */
 export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-progress'>): AppModel =>
@@ -64,7 +66,7 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
  * Handles a progress report from the sandbox's search for a run with a chosen finding. If the search succeeds, its
  * result replaces the run on the stage. If it fails, the notice says why.
  */
-export const onSearchProgress = (model: AppModel, { soFar }: AppMessageOf<'search-progress'>): AppModel => {
+export const onSearchProgress = (model: AppModel, { soFar }: AppMessageOf<'finding-search-progress'>): AppModel => {
   const notice =
     soFar.kind === 'found'
       ? 'Found. Press space to watch it, or u to go back to your run.'
@@ -72,10 +74,10 @@ export const onSearchProgress = (model: AppModel, { soFar }: AppMessageOf<'searc
         ? soFar.reason
         : model.notice
   return updateScreen({ ...model, notice }, 'sandbox', state => {
-    if (state.mode.kind !== 'search') return state
+    if (state.mode.kind !== 'searching') return state
     if (soFar.kind === 'found') return showFoundRun(state, soFar.run)
     return editState(state, draft => {
-      if (soFar.kind === 'searching' && draft.mode.kind === 'search') draft.mode.status = soFar.status
+      if (soFar.kind === 'searching' && draft.mode.kind === 'searching') draft.mode.status = soFar.status
       else draft.mode = RUN_MODE
     })
   })
@@ -101,7 +103,7 @@ export const onCourseChanged = (
   }
 }
 
-/** Handles the messages that open an exercise or update its screen. A verdict may also be saved as progress. */
+/** Opens an exercise, or shows a result from its judge. A verdict may also be saved as progress. */
 export const onExerciseMessage = (
   model: AppModel,
   message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'judging-progress' | 'exercise-replayed'>,
@@ -114,7 +116,7 @@ export const onExerciseMessage = (
     const inheritsPreviousFile =
       continues !== undefined && !message.hasExplicitPath && !model.progress.exercises.has(id)
     const screen = { kind: 'exercise', state: startExercise(message.judgingSetup, inheritsPreviousFile) } as const
-    // The next part of a multi-part exercise replaces the screen of the previous part.
+    // The next exercise of a project replaces the screen of the previous one.
     const show = currentScreen(model).kind === 'exercise' ? replaceCurrentScreen : pushScreen
     return [show({ ...model, notice }, screen), []]
   }

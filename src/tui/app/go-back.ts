@@ -8,7 +8,7 @@ import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrent
 export const handlesEscape = (screen: AppScreen): boolean => {
   switch (screen.kind) {
     case 'exercise':
-      // With the starter code, an exercise opens on its instructions, so there is no earlier view to return to.
+      // With the starter code, an exercise opens on its instructions, so there is no earlier mode to return to.
       return isTextMode(screen.state) && !(screen.state.mode === 'task' && screen.state.attempt.isStarter)
     case 'incident':
       return screen.state.step.kind !== 'evidence' && screen.state.step.kind !== 'debrief-cause'

@@ -29,8 +29,8 @@ export const isKeyBound = (model: AppModel, id: string): boolean => {
       : currentPageOf(screen.state).offeredKeys.includes(id)
   }
   if (screen.kind !== 'sandbox') return false
-  const { running, mode } = screen.state
-  const { keys, knobs } = running.session.lab
-  if (mode.kind === 'letters') return selectionsByLetter(running).has(id)
+  const { running: run, mode } = screen.state
+  const { keys, knobs } = run.session.lab
+  if (mode.kind === 'letters') return selectionsByLetter(run).has(id)
   return keys.some(({ letter }) => letter === id) || knobs.some(({ key }) => key === id)
 }

@@ -5,7 +5,7 @@ import type { AppModel } from './model.ts'
 import { openRoutePageEffect } from './route-transitions.ts'
 
 /**
- * At start-up, loads the page that "Continue" leads to. The home screen previews that page, except that a first-time
+ * Requests the page that "Continue" leads to, at start-up. The home screen previews that page, except that a first-time
  * user is taken straight to it.
  */
 export const loadContinuePage = (model: AppModel): UpdateResult => {

@@ -45,8 +45,8 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
     case 'route-end':
       return onRouteEndChoice(model, screen.route, value)
     case 'gallery': {
-      const entry = model.course.gallery.find(({ id }) => id === value)
-      return [model, entry === undefined ? [] : [{ type: 'open-gallery-run', entry }]]
+      const demo = model.course.gallery.find(({ id }) => id === value)
+      return [model, demo === undefined ? [] : [{ type: 'open-gallery-run', entry: demo }]]
     }
     case 'systems':
       return [openAtlasSystem(model, value), []]

@@ -167,7 +167,7 @@ export const currentStageRun = (screen: AppScreen): StageRun | undefined =>
  * - `sweep` repeats a run with many seeds.
  * - `search` looks for a run that shows a given finding, such as a stale read.
  *
- * The work restarts whenever an update replaces the `task` object (compared with `===`).
+ * The work restarts whenever an update replaces the `job` object (compared with `===`).
  */
 export type BackgroundWork =
   | { readonly kind: 'judge'; readonly job: JudgingSetup }
@@ -179,7 +179,7 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
   if (screen.kind !== 'sandbox') return []
   const { mode } = screen.state
   if (mode.kind === 'sweep') return [{ kind: 'sweep', job: mode.sweep }]
-  return mode.kind === 'search' ? [{ kind: 'search', job: mode.task }] : []
+  return mode.kind === 'searching' ? [{ kind: 'search', job: mode.task }] : []
 }
 
 /**

@@ -5,7 +5,7 @@ import { layoutOf } from '../screen/layout.ts'
 import { type AppModel, type AppScreen, replaceCurrentScreen } from './model.ts'
 
 /**
- * Handles `tab`, which switches to the next view of the run or, in a small terminal, between the prose and the stage.
+ * Handles `tab`, which switches the stage to its next mode or, in a small terminal, between the prose and the stage.
  * Returns null to pass the key on to the current screen's own handler.
  */
 export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null => {

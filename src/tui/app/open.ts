@@ -44,14 +44,14 @@ const showQuiz = (model: AppModel, state: TopicQuiz): UpdateResult => {
 }
 
 /**
- * Opens a quiz on the topic. If `sources` is given, a new quiz of those questions starts. Otherwise the topic supplies
- * the questions, and an unfinished quiz is resumed.
+ * Opens a quiz on the topic. If `questionRefs` is given, a new quiz of those questions starts. Otherwise the topic
+ * supplies the questions, and an unfinished quiz is resumed.
  */
-export const openQuiz = (model: AppModel, topic: QuizTopic, sources?: readonly QuestionRef[]): UpdateResult =>
+export const openQuiz = (model: AppModel, topic: QuizTopic, questionRefs?: readonly QuestionRef[]): UpdateResult =>
   showQuiz(
     model,
-    sources
-      ? startTopicQuiz(topic, model.progress, sources)
+    questionRefs
+      ? startTopicQuiz(topic, model.progress, questionRefs)
       : startOrResumeTopicQuiz(topic, model.course, model.progress),
   )
 

@@ -10,6 +10,7 @@ import type { UpdateResult } from './app-message.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
 import { openQuiz } from './open.ts'
 
+/** The effect that loads a page's lesson, and opens it at that page as part of the route. */
 export const openRoutePageEffect = (
   { id }: Route,
   { lesson, page }: RoutePage,

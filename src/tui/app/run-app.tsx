@@ -34,12 +34,12 @@ export interface AppPorts {
    */
   exportRun(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
   /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
-  sweep(task: SeedSweep, signal: AbortSignal): AsyncIterable<SeedSweepResults>
+  sweep(job: SeedSweep, signal: AbortSignal): AsyncIterable<SeedSweepResults>
   /**
-   * Searches for a run that shows `task.finding`, and repeatedly yields its progress. It first varies the seed of the
+   * Searches for a run that shows `job.finding`, and repeatedly yields its progress. It first varies the seed of the
    * sandbox's current run, and then tries combinations of faults.
    */
-  searchForFinding(task: FindingSearchJob, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
+  searchForFinding(job: FindingSearchJob, signal: AbortSignal): AsyncIterable<FindingSearchProgress>
   /** Watches the learner's solution file until `signal` aborts, and judges it after every save. */
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
   /** Performs an effect that has no method above, such as loading a lesson, and returns the resulting message. */
@@ -93,7 +93,7 @@ export const runApp = (
   let model = initialModel
   let tickTimer: NodeJS.Timeout | undefined
   let lastTickMs = 0
-  let work: { task?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
+  let work: { job?: BackgroundWork['job'] | undefined; stop: AbortController } = { stop: new AbortController() }
   let queue = Promise.resolve()
   const typeAheadGuard = new TypeAheadGuard()
   const crash = (error: unknown): void => terminal.crash(error)
@@ -153,9 +153,9 @@ export const runApp = (
       .catch(crash)
   const syncBackgroundWork = async (): Promise<void> => {
     const wanted = backgroundWork(model)
-    if (wanted?.job === work.task) return
+    if (wanted?.job === work.job) return
     work.stop.abort()
-    work = { task: wanted?.job, stop: new AbortController() }
+    work = { job: wanted?.job, stop: new AbortController() }
     if (wanted === undefined) return
     const { kind, job } = wanted
     const { signal } = work.stop
@@ -163,7 +163,7 @@ export const runApp = (
       return ports.judge(job, signal, attempt => dispatch({ type: 'judging-progress', judgingSetup: job, attempt }))
     if (kind === 'search') {
       for await (const soFar of ports.searchForFinding(job, signal))
-        if (!signal.aborted) dispatch({ type: 'search-progress', soFar })
+        if (!signal.aborted) dispatch({ type: 'finding-search-progress', soFar })
     } else
       for await (const runs of ports.sweep(job, signal)) if (!signal.aborted) dispatch({ type: 'sweep-progress', runs })
   }

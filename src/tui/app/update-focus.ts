@@ -24,8 +24,9 @@ const proseIdOf = (model: AppModel): string => {
   // A projector should stay on the stage when a goal is reached, so its id leaves out the number of reached goals.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
-  const step = task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.itemIndex : ''
-  return `${model.screens.length} ${kind} ${page} ${step}`
+  const positionInTask =
+    task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.itemIndex : ''
+  return `${model.screens.length} ${kind} ${page} ${positionInTask}`
 }
 
 const sessionOf = (model: AppModel): unknown => currentStageRun(currentScreen(model))?.session

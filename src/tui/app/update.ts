@@ -117,7 +117,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): UpdateResult => 
       return [{ ...model, glossary: message.entries }, []]
     case 'question-loaded':
       return [onQuizQuestionLoaded(model, message), []]
-    case 'search-progress':
+    case 'finding-search-progress':
       return [onSearchProgress(model, message), []]
     case 'sweep-progress':
       return [onSweepProgress(model, message), []]
@@ -152,12 +152,12 @@ const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: Key)
   if (action === 'quit' && !closesBanner) return [model, [{ type: 'quit' }]]
   if (isTooSmall(model.size)) return [model, []]
   if (model.sharedRunCode !== null) {
-    const views = screen.kind === 'lesson' ? currentPageOf(screen.state).showList : []
+    const showList = screen.kind === 'lesson' ? currentPageOf(screen.state).showList : []
     const {
       state: sharedRunCode,
       notice = null,
       effects = [],
-    } = onShareKey(model.sharedRunCode, key.id, currentStageRun(screen)?.session.lab, views)
+    } = onShareKey(model.sharedRunCode, key.id, currentStageRun(screen)?.session.lab, showList)
     return [{ ...model, sharedRunCode, notice }, effects]
   }
   if (key.id === '@' && model.workshop.role !== 'alone') return [openGoToScreen(model), []]

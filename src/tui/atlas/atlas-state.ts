@@ -45,7 +45,7 @@ export type ComparisonState = {
   readonly row: number
 }
 
-/** The menu that chooses a system to compare with `first.system`. */
+/** The state of the menu that chooses a system to compare with `first.system`. */
 export type CompareWithMenu = {
   readonly kind: 'compare-with'
   readonly first: PresetExperiments

@@ -4,8 +4,8 @@ import { drawMap } from '../stage/map.ts'
 import { buildMapViewOfRun } from '../stage/map-of-run.ts'
 import type { Theme } from '../theme.ts'
 
-const PHASE_COLUMNS = 7
-/** The width of `experimentRequestCell`. */
+const PHASE_WIDTH = 7
+/** The width of `experimentRequestCell`, including its phase. */
 export const REQUEST_CELL_COLUMNS = 25
 
 /**
@@ -17,13 +17,14 @@ export const experimentRequestCell = (
   previous: ExperimentRow | undefined,
   { screenReader }: Theme,
 ): Line => [
-  { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_COLUMNS), style: 'dim' },
-  { text: request.padEnd(REQUEST_CELL_COLUMNS - PHASE_COLUMNS) },
+  { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_WIDTH), style: 'dim' },
+  { text: request.padEnd(REQUEST_CELL_COLUMNS - PHASE_WIDTH) },
 ]
 
-export const experimentResultCell = (result: ExperimentRow): TextSpan => ({
-  text: formatExperimentResponse(result),
-  style: result.style,
+/** The table cell that shows the system's response to the row's request. */
+export const experimentResultCell = (row: ExperimentRow): TextSpan => ({
+  text: formatExperimentResponse(row),
+  style: row.style,
 })
 
 /** Draws an atlas experiment's map, without messages, at the time of the result at `resultIndex`. */

@@ -74,10 +74,10 @@ const experimentPanels = (
   const setUp = isPartitioned
     ? 'The price is $200. Alice and n1 are cut off.'
     : 'The price is $200. The reads follow the OK.'
-  const table = results.map((result, index) => [
-    ...experimentRequestCell(result, results[index - 1], theme),
+  const table = results.map((row, index) => [
+    ...experimentRequestCell(row, results[index - 1], theme),
     { text: ' ' },
-    experimentResultCell(result),
+    experimentResultCell(row),
   ])
   const mapRow = results.findLastIndex(({ phase }) => phase !== 'healed')
   const map: Panel = {

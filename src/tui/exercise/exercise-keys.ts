@@ -16,6 +16,7 @@ import {
 import { isAtReplayEnd, jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
 import { textModeLines } from './text-modes.ts'
 
+/** The exercise screen's `ScreenTransition`, which can also move on in a workshop's plan. */
 export interface ExerciseTransition extends ScreenTransition<ExerciseState> {
   /**
    * Whether to open the next lesson or exercise in a workshop's plan. It has no effect unless the learner is following
@@ -24,7 +25,7 @@ export interface ExerciseTransition extends ScreenTransition<ExerciseState> {
   readonly advancesInPlan?: boolean
 }
 
-const showView = (state: ExerciseState, mode: ExerciseState['mode']): ExerciseTransition => ({
+const switchMode = (state: ExerciseState, mode: ExerciseState['mode']): ExerciseTransition => ({
   state: { ...state, mode, panelGroupIndex: 0, scrolledRows: 0 },
   focus: 'prose',
 })
@@ -40,10 +41,10 @@ const resetNotice = ({ judgingSetup }: ExerciseState): string =>
     ? 'Press ! again to go back to the starter. A copy of your file is kept.'
     : 'Press ! again to take our solution to the previous stage. Your file is kept.'
 
-const onTextViewKey = (state: ExerciseState, { action }: PressedKey, context: ScreenContext): ExerciseTransition => {
+const onTextModeKey = (state: ExerciseState, { action }: PressedKey, context: ScreenContext): ExerciseTransition => {
   const { rows } = layoutOf(context.size)
   const maxScroll = Math.max(0, textModeLines(state, context).length - rows)
-  const leave: ExerciseTransition = { ...showView(state, 'run'), focus: state.mode === 'step' ? 'stage' : 'prose' }
+  const leave: ExerciseTransition = { ...switchMode(state, 'run'), focus: state.mode === 'step' ? 'stage' : 'prose' }
   const scrollBy = (by: number): ExerciseTransition => ({
     state: { ...state, scrolledRows: Math.max(0, Math.min(maxScroll, state.scrolledRows + by)) },
   })
@@ -70,12 +71,13 @@ const onReplayKey = (
     focus: 'stage',
   })
   if (action === 'toggle-playback' && isAtReplayEnd(playback))
-    return watch(playReplayFrom(playback.replay, 0, playback))
-  if (action === 'next') return watch(jumpToReplayEnd(playback.replay, playback))
+    return watch(playReplayFrom(playback.replay, 0, playback.isFolded))
+  if (action === 'next') return watch(jumpToReplayEnd(playback.replay, playback.isFolded))
   const moved = applyPlaybackAction(replayDriver, playback, action)
   if (moved !== null) return watch(moved)
   if (action === 'toggle-verbose') return watch({ ...playback, isFolded: !playback.isFolded })
-  if (action === 'inspect-step') return showView({ ...state, playback: pausePlayback(replayDriver, playback) }, 'step')
+  if (action === 'inspect-step')
+    return switchMode({ ...state, playback: pausePlayback(replayDriver, playback) }, 'step')
   if (action === 'next-failing-run')
     return { state: startReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
   if (action === 'undo')
@@ -98,13 +100,13 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'edit':
       return { state, effects: [{ type: 'edit-exercise', judgingSetup }] }
     case 'show-task':
-      return showView(state, mode === 'task' ? 'run' : 'task')
+      return switchMode(state, mode === 'task' ? 'run' : 'task')
     case 'tip': {
       const next = tipIndex === null ? 0 : tipIndex + 1
-      return showView({ ...state, tipIndex: next < currentExerciseTips(state).length ? next : null }, 'run')
+      return switchMode({ ...state, tipIndex: next < currentExerciseTips(state).length ? next : null }, 'run')
     }
     case 'show-solution':
-      if (hasPassedExercise(state, context.progress)) return showView(state, mode === 'solution' ? 'run' : 'solution')
+      if (hasPassedExercise(state, context.progress)) return switchMode(state, mode === 'solution' ? 'run' : 'solution')
       return { state, notice: 'Our solution opens once yours passes. Press t for a tip.' }
     case 'restart':
       if (before.awaitsResetConfirmation) return { state, effects: [{ type: 'reset-exercise', judgingSetup }] }
@@ -112,7 +114,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'next-part':
       return openNextExerciseOfProject(state, context) ?? { state, advancesInPlan: true }
   }
-  if (isTextMode(state)) return onTextViewKey(state, key, context)
-  if (key.action === 'next' && attempt.verdict.status === 'passed') return showView(state, 'solution')
+  if (isTextMode(state)) return onTextModeKey(state, key, context)
+  if (key.action === 'next' && attempt.verdict.status === 'passed') return switchMode(state, 'solution')
   return playback === null ? { state } : onReplayKey(state, playback, key)
 }

@@ -47,7 +47,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   }
   const continuesProject = nextExerciseInProject(exercises, id) !== undefined
   const nextLabel = continuesProject ? 'next stage' : nextInPlanLabel(context, id)
-  // The next exercise of a series is offered only once this one is passed. The next item in a workshop's plan is
+  // The next exercise of a project is offered only once this one is passed. The next activity in a workshop's plan is
   // offered even without a pass, because the class moves on together.
   const canAdvance = continuesProject ? hasPassedExercise(state, context.progress) : nextLabel !== null
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)

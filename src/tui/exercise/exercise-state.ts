@@ -6,6 +6,7 @@ import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup
 import { type Playback, tickPlayback } from '../stage/playback.ts'
 import { jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
 
+/** The state of the exercise screen: the latest version of the learner's file, its verdict, and what is on show. */
 export interface ExerciseState {
   readonly judgingSetup: JudgingSetup
   readonly attempt: ExerciseAttempt
@@ -18,9 +19,9 @@ export interface ExerciseState {
    * - `step`: the details of the replay's current step.
    */
   readonly mode: 'task' | 'run' | 'timeline' | 'step' | 'solution'
-  /** Which group of `statePanelGroupsOf` the `run` view shows. */
+  /** Which group of `statePanelGroupsOf` the `run` mode shows. */
   readonly panelGroupIndex: number
-  /** The first visible row, in the views that show a full-width text (see `isTextMode`). */
+  /** The first visible row, in the modes that show a full-width text (see `isTextMode`). */
   readonly scrolledRows: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
   readonly playback: Playback<ReplayCursor> | null
@@ -41,7 +42,7 @@ export interface ExerciseState {
   readonly inheritsPreviousFile: boolean
 }
 
-/** The state of an exercise that has just opened. It shows the instructions, and has no verdict yet. */
+/** The screen's state when an exercise opens. It shows the instructions, and has no verdict yet. */
 export const startExercise = (judgingSetup: JudgingSetup, inheritsPreviousFile: boolean): ExerciseState => ({
   judgingSetup,
   attempt: { version: 0, text: '', isStarter: true, verdict: PENDING_VERDICT },
@@ -103,13 +104,16 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
   const next = { ...state, replayIndex, undoStack: [], playback: null }
   const replay = state.attempt.verdict.replays[replayIndex]
   if (replay === undefined) return next
-  const story = { isFolded: true }
-  return { ...next, playback: replay.codeError ? jumpToReplayEnd(replay, story) : playReplayFrom(replay, 0, story) }
+  const showsSummary = true
+  return {
+    ...next,
+    playback: replay.codeError ? jumpToReplayEnd(replay, showsSummary) : playReplayFrom(replay, 0, showsSummary),
+  }
 }
 
 /**
  * Stores a saved version of the learner's file (`attempt`), with the judge's verdict so far. A new version switches to
- * the `run` view, unless the file is still unedited. The `step` view closes even then, because its step belongs to the
+ * the `run` mode, unless the file is still unedited. The `step` mode closes even then, because its step belongs to the
  * old replay.
  */
 export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
@@ -132,7 +136,7 @@ export const playReplayWithAddedFault = (state: ExerciseState, sourceCode: strin
   if (sourceCode !== state.attempt.text || state.playback === null) return state
   const faultUs = (replay.scenario.faults.at(-1)?.atMs ?? 0) * 1000
   const stepBeforeFault = replay.steps.findLastIndex(({ atUs }) => atUs < faultUs)
-  const playback = playReplayFrom(replay, stepBeforeFault, state.playback)
+  const playback = playReplayFrom(replay, stepBeforeFault, state.playback.isFolded)
   return { ...state, playback, undoStack: [...state.undoStack, state.playback] }
 }
 

@@ -4,8 +4,8 @@ import { memoizeLast } from '../memoize-last.ts'
 import { type Playback, type PlaybackDriver, pausePlayback, startPlayback } from '../stage/playback.ts'
 
 /**
- * A position in a recorded run, with the flags that affect how the story up to that position is told. A recording is a
- * list of steps, each of which is an event with one sentence in the story.
+ * A position in a `Replay`, with the flags that affect how the story up to that position is told. A replay is a list of
+ * steps, each of which is an event with one sentence in the story.
  */
 export interface ReplayCursor {
   readonly replay: Replay
@@ -15,7 +15,7 @@ export interface ReplayCursor {
    */
   readonly step: number
   readonly nowUs: number
-  /** Whether the story is folded to a summary: minor steps are hidden, and one sentence may sum up many steps. */
+  /** Whether the story is shortened to its summary: minor steps are hidden, and one sentence may sum up many steps. */
   readonly isFolded: boolean
   /**
    * Whether the last move was backwards. A screen reader reads only new lines, and a step back adds none, so the story
@@ -30,23 +30,25 @@ export interface ReplayCursor {
  */
 const IDLE_EDGE_US = 1e6
 
-/** The indexes of the steps that the story shows. The cursor stops only at these. */
-export const visibleStepsOf = memoizeLast(({ steps }: Replay, isFolded: boolean): readonly number[] =>
-  steps.flatMap(({ summaryText }, index) => (isFolded && summaryText === null ? [] : index)),
+/**
+ * A step is visible unless the summary hides it. The story shows only visible steps, and the cursor stops only there.
+ */
+export const visibleStepsOf = memoizeLast(({ steps }: Replay, showsSummary: boolean): readonly number[] =>
+  steps.flatMap(({ summaryText }, index) => (showsSummary && summaryText === null ? [] : index)),
 )
 
 /** The cursor's index into `visibleStepsOf`, or -1 before the first visible step. */
-export const positionAmongVisibleSteps = ({ replay, isFolded, step }: ReplayCursor): number =>
-  visibleStepsOf(replay, isFolded).findLastIndex(stepIndex => stepIndex <= step)
+export const positionAmongVisibleSteps = ({ replay, isFolded: showsSummary, step }: ReplayCursor): number =>
+  visibleStepsOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
 
 /** Finds the latest visible step, at or before the cursor, that passes `test`. */
 export const latestVisibleStep = (
   cursor: ReplayCursor,
   test: (step: ReplayStep) => boolean = () => true,
 ): ReplayStep | undefined => {
-  const { replay, isFolded } = cursor
+  const { replay, isFolded: showsSummary } = cursor
   return replay.steps[
-    visibleStepsOf(replay, isFolded).findLast(
+    visibleStepsOf(replay, showsSummary).findLast(
       stepIndex => stepIndex <= cursor.step && test(replay.steps[stepIndex]!),
     ) ?? -1
   ]
@@ -55,13 +57,17 @@ export const latestVisibleStep = (
 export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >= replay.steps.length - 1
 
 /**
- * The messages that are in flight at the cursor's time, except lost ones. While the story is shortened to a summary
- * (`isFolded`), background traffic is left out too.
+ * The messages that are in flight at the cursor's time, except lost ones. The summary also leaves out background
+ * traffic.
  */
-export const recordedMessagesInFlight = ({ replay, nowUs, isFolded }: ReplayCursor): readonly RecordedMessage[] =>
+export const recordedMessagesInFlight = ({
+  replay,
+  nowUs,
+  isFolded: showsSummary,
+}: ReplayCursor): readonly RecordedMessage[] =>
   replay.messages.filter(
     ({ sentUs, arrivesUs, isHiddenInSummary }) =>
-      sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(isFolded && isHiddenInSummary),
+      sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(showsSummary && isHiddenInSummary),
   )
 
 /**
@@ -71,21 +77,22 @@ export const recordedMessagesInFlight = ({ replay, nowUs, isFolded }: ReplayCurs
 export const clusterStateAt = (replay: Replay, step: number, nowUs = replay.steps[step]?.atUs ?? 0): ClusterState =>
   replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= step + 1)!
 
-const cursorAt = (replay: Replay, isFolded: boolean, position: number, hasSteppedBack = false): ReplayCursor => {
-  const visibleSteps = visibleStepsOf(replay, isFolded)
-  const step = visibleSteps[Math.max(0, Math.min(position, visibleSteps.length - 1))] ?? 0
-  return { replay, step, nowUs: replay.steps[step]?.atUs ?? 0, isFolded, hasSteppedBack }
+const cursorAt = (replay: Replay, showsSummary: boolean, position: number, hasSteppedBack = false): ReplayCursor => {
+  const stepIndexes = visibleStepsOf(replay, showsSummary)
+  const step = stepIndexes[Math.max(0, Math.min(position, stepIndexes.length - 1))] ?? 0
+  return { replay, step, nowUs: replay.steps[step]?.atUs ?? 0, isFolded: showsSummary, hasSteppedBack }
 }
 
 const toStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
   cursorAt(cursor.replay, cursor.isFolded, positionAmongVisibleSteps(cursor) + direction, direction < 0)
 
+/** Lets the stage's playback controls move through an exercise's replay. */
 export const replayDriver: PlaybackDriver<ReplayCursor> = {
-  withoutPlaybackState: ({ replay, step, nowUs, isFolded, hasSteppedBack }) => ({
+  withoutPlaybackState: ({ replay, step, nowUs, isFolded: showsSummary, hasSteppedBack }) => ({
     replay,
     step,
     nowUs,
-    isFolded,
+    isFolded: showsSummary,
     hasSteppedBack,
   }),
   storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
@@ -94,9 +101,9 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
   latenciesUs: cursor =>
     recordedMessagesInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
   advance: (cursor, { us, speedup }) => {
-    const { replay, nowUs, isFolded } = cursor
+    const { replay, nowUs, isFolded: showsSummary } = cursor
     const position = positionAmongVisibleSteps(cursor)
-    const at = (offset: number): ReplayCursor => cursorAt(replay, isFolded, position + offset)
+    const at = (offset: number): ReplayCursor => cursorAt(replay, showsSummary, position + offset)
     const isIdle = nowUs - at(0).nowUs >= IDLE_EDGE_US
     const targetUs = Math.max(nowUs + us, isIdle ? at(1).nowUs - IDLE_EDGE_US : 0)
     // Limit how many story lines one tick adds, so that the code panel has time to show the source line behind each of
@@ -113,14 +120,13 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
   stepStoryLine: toStep,
 }
 
-type StoryFolding = Pick<ReplayCursor, 'isFolded'>
-
 /** Starts playback at the last visible step at or before `step`. At the end of the replay, it stays paused. */
-export const playReplayFrom = (replay: Replay, step: number, { isFolded }: StoryFolding): Playback<ReplayCursor> => {
-  const position = visibleStepsOf(replay, isFolded).findLastIndex(stepIndex => stepIndex <= step)
-  const cursor = cursorAt(replay, isFolded, position)
+export const playReplayFrom = (replay: Replay, step: number, showsSummary: boolean): Playback<ReplayCursor> => {
+  const position = visibleStepsOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
+  const cursor = cursorAt(replay, showsSummary, position)
   return isAtReplayEnd(cursor) ? pausePlayback(replayDriver, cursor) : startPlayback(replayDriver, cursor)
 }
 
-export const jumpToReplayEnd = (replay: Replay, folding: StoryFolding): Playback<ReplayCursor> =>
-  playReplayFrom(replay, replay.steps.length - 1, folding)
+/** A playback that is paused at the last visible step. */
+export const jumpToReplayEnd = (replay: Replay, showsSummary: boolean): Playback<ReplayCursor> =>
+  playReplayFrom(replay, replay.steps.length - 1, showsSummary)

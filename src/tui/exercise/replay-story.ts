@@ -61,30 +61,30 @@ const STORY_KIND_BY_STEP_KIND = {
 } as const
 
 /**
- * Builds the lines of a replay's story. The full story has a line for every recorded step. If `isFolded`, the story is
- * shortened to a summary that hides minor steps.
+ * Builds the lines of a replay's story. The full story has a line for every recorded step. The summary hides minor
+ * steps.
  *
  * A line's `index` points into `replay.steps`. A line without a step, such as "5 s pass", takes the index of the next
  * step.
  */
 const storyLinesOf = memoizeLast(
-  (replay: Replay, isFolded: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
-    const narrated: readonly SummaryRow[] = isFolded
+  (replay: Replay, showsSummary: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
+    const narrated: readonly SummaryRow[] = showsSummary
       ? summaryRowsOf(replay)
       : replay.steps.map((entry, stepIndex) => ({ ...entry, stepIndex }))
     return narrated.map((entry, position) => {
       const step = replay.steps[entry.stepIndex ?? -1]
       const index = entry.stepIndex ?? narrated[position + 1]!.stepIndex!
-      // A state change refers to the message that caused it. Unless the story is folded, that message has a step of its
+      // A state change refers to the message that caused it. In the full story, that message has a step of its
       // own, so leave the arrow to that step rather than draw it twice.
-      const envelope = step?.kind === 'change' && !isFolded ? null : step?.envelope
+      const message = step?.kind === 'change' && !showsSummary ? null : step?.envelope
       return {
         atUs: entry.atUs,
         index,
         kind: STORY_KIND_BY_STEP_KIND[step?.kind ?? 'gap'],
         good: replay.rule === null,
         text: showsCodeLineNumbers ? formatReplayStep(entry) : entry.text,
-        arrows: envelope ? [arrowOf(envelope, index)] : [],
+        arrows: message ? [arrowOf(message, index)] : [],
         ...faultsOf(clusterStateAt(replay, entry.stepIndex ?? Math.max(0, index - 1))),
       }
     })
@@ -151,16 +151,16 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
 }
 
 /**
- * The panel with a replay's story. If `lanes` is given, the story is drawn as a sequence diagram. The panel's minimum
- * height is the number of rows that the story needs, clamped to `rowLimits`.
+ * The panel with a replay's story. If `diagram` is given, that sequence diagram is drawn beside it, as in the
+ * `timeline` mode. The panel's minimum height is the number of rows that the story needs, clamped to `rowLimits`.
  */
 export const replayStoryPanel = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,
-  lanes: SequenceDiagramView | null,
+  diagram: SequenceDiagramView | null,
   rowLimits: { readonly min: number; readonly max: number },
 ): Panel => {
-  const { replay, step, nowUs, isFolded, hasSteppedBack, playing } = playback
+  const { replay, step, nowUs, isFolded: showsSummary, hasSteppedBack, playing } = playback
   const rule = state.judgingSetup.exercise.rules[replay.rule ?? '']
   const shortFailureText = rule === undefined ? 'The code fails' : `Rule broken: "${rule}"`
   const viewOf = (lines: readonly StoryLine[]): StoryView => ({
@@ -172,9 +172,9 @@ export const replayStoryPanel = (
   })
   const linesAt = (width: number, height: number): readonly StoryLine[] => {
     const maxLength =
-      lanes === null ? (width - RESERVED_COLUMNS) * Math.max(1, Math.min(MAX_SENTENCE_ROWS, height - 3)) : 300
+      diagram === null ? (width - RESERVED_COLUMNS) * Math.max(1, Math.min(MAX_SENTENCE_ROWS, height - 3)) : 300
     return shortenLines(
-      storyLinesOf(replay, isFolded, width >= MIN_WIDTH_FOR_CODE_LINE_NUMBERS),
+      storyLinesOf(replay, showsSummary, width >= MIN_WIDTH_FOR_CODE_LINE_NUMBERS),
       maxLength,
       shortFailureText,
     )
@@ -191,14 +191,14 @@ export const replayStoryPanel = (
       // no steps need to be hidden to keep the faults in view.
       const hasOutline = state.judgingSetup.exercise.outline !== undefined
       const keepsFaultsInView =
-        !hasOutline && lanes === null && isFolded && isAtReplayEnd(playback) && replay.rule !== null
+        !hasOutline && diagram === null && showsSummary && isAtReplayEnd(playback) && replay.rule !== null
       const view = viewOf(keepsFaultsInView ? withFaultsInView(lines, width, height - 1) : lines)
-      return storyPanel(view, lanes).draw(width, height, theme)
+      return storyPanel(view, diagram).draw(width, height, theme)
     },
     // A screen reader reads out only new lines. Stepping back adds none, so in that case a final "back at …" line
     // repeats the current step.
     describe: theme => {
-      const { lines, current, ...rest } = viewOf(storyLinesOf(replay, isFolded, true))
+      const { lines, current, ...rest } = viewOf(storyLinesOf(replay, showsSummary, true))
       const first = Math.max(0, Math.floor(current / SCREEN_READER_BLOCK_LINES) - 1) * SCREEN_READER_BLOCK_LINES
       const spoken = describeStory({ ...rest, lines: lines.slice(first, current + 1), current: current - first }, theme)
       return hasSteppedBack ? [...spoken, [...line('back at '), ...spoken.at(-1)!]] : spoken

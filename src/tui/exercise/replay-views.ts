@@ -15,7 +15,7 @@ const NOT_SELECTABLE = { selected: false, letter: null }
 /** The machines that take part in a run: every server, and each client that sends or receives a message. */
 const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: Replay) => {
   const active = new Set(
-    [...messages, ...steps.flatMap(({ envelope }) => envelope ?? [])].flatMap(({ from, to }) => [from, to]),
+    [...messages, ...steps.flatMap(({ envelope: message }) => message ?? [])].flatMap(({ from, to }) => [from, to]),
   )
   return Object.entries(exercise.machines)
     .filter(([id, { client }]) => !client || active.has(id))
@@ -40,13 +40,13 @@ const usedLinksOf = memoizeLast(
         const [min, max] =
           links.find(({ between }) => between.includes(from) && between.includes(to))?.latencyMs ?? latencyMs
         const delay = machines[from]?.client ? undefined : formatLinkDelay([{ uniform: { min, max } }])
-        return messages.some(envelope => connects(envelope, from, to)) ? { from, to, delay } : []
+        return messages.some(message => connects(message, from, to)) ? { from, to, delay } : []
       }),
     )
   },
 )
 
-/** The lanes of a replay's sequence diagram: one for each machine that takes part, from left to right as on the map. */
+/** A replay's sequence diagram, with a lane for each machine that takes part, from left to right as on the map. */
 export const sequenceDiagramOfReplay = memoizeLast((exercise: Exercise, replay: Replay): SequenceDiagramView => {
   const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
   const servers = lanes.filter(({ client }) => !client).map(({ id }) => id)

@@ -19,7 +19,7 @@ import {
 } from './replay-cursor.ts'
 import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCellLabels } from './state-rows.ts'
 
-type States = ClusterState['machineStates']
+type MachineStates = ClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
 /**
@@ -38,6 +38,7 @@ const VALUE_ROW_LIMITS = [6, 4, 3, 2, 1]
 const LAYOUT_SAMPLES = 12
 const MAX_SCREEN_READER_VALUE_LENGTH = 200
 
+/** The ids of the machines whose program the learner writes. The judge supplies the other machines' programs. */
 export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly string[] =>
   Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_PROGRAM)
 
@@ -46,10 +47,10 @@ export const machineDisplayName = ({ machines }: Exercise, id: string): string =
   machines[id]?.client ? toDisplayName(id) : id
 
 /** The machines' states at the cursor, and at the previous visible step. At the first step the two are the same. */
-export const currentAndPreviousStates = (cursor: ReplayCursor): readonly [States, States] => {
-  const { replay, step, nowUs, isFolded } = cursor
+export const currentAndPreviousStates = (cursor: ReplayCursor): readonly [MachineStates, MachineStates] => {
+  const { replay, step, nowUs, isFolded: showsSummary } = cursor
   const { machineStates } = clusterStateAt(replay, step, nowUs)
-  const previous = visibleStepsOf(replay, isFolded)[positionAmongVisibleSteps(cursor) - 1]
+  const previous = visibleStepsOf(replay, showsSummary)[positionAmongVisibleSteps(cursor) - 1]
   return [machineStates, previous === undefined ? machineStates : clusterStateAt(replay, previous).machineStates]
 }
 
@@ -123,8 +124,11 @@ const pictureOf = (
   })
 }
 
-const rowsFor = ({ machines }: PanelContent, states: States, before: States): readonly MachineStateRow[] =>
-  machineStateRows(machines, states, before, machines.length > 1)
+const rowsFor = (
+  { machines }: PanelContent,
+  states: MachineStates,
+  before: MachineStates,
+): readonly MachineStateRow[] => machineStateRows(machines, states, before, machines.length > 1)
 
 /**
  * Whether the values are legible in cells of this width. `CELL_WIDTH.ample` always suffices, because long values are
@@ -167,8 +171,8 @@ const fittedPicture = memoizeLast(
     replay: Replay,
     activeMachine: string,
     [width, maxRows]: readonly [number, number],
-    now: States,
-    before: States,
+    now: MachineStates,
+    before: MachineStates,
   ) => {
     const { isSideBySide, height } = layoutOf(exercise, replay, width, maxRows)
     const machines = isSideBySide ? machinesRunningLearnerCode(exercise) : [activeMachine]

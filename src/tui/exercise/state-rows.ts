@@ -81,7 +81,7 @@ const diskCells = ({ disk, omittedKeyCount }: MachineState, before: MachineState
   return new Map(omittedKeyCount > 0 ? [...cells, ['disk', more]] : cells)
 }
 
-type States = Readonly<Record<string, MachineState>>
+type MachineStates = Readonly<Record<string, MachineState>>
 
 /**
  * Builds the table rows for some machines: first their variables, then their disk keys. Values that differ from
@@ -90,8 +90,8 @@ type States = Readonly<Record<string, MachineState>>
  */
 export const machineStateRows = (
   machines: readonly string[],
-  states: States,
-  before: States,
+  states: MachineStates,
+  before: MachineStates,
   isNarrow: boolean,
 ): readonly MachineStateRow[] => {
   const pairs = machines.map(id => [states[id] ?? EMPTY_MACHINE_STATE, before[id] ?? EMPTY_MACHINE_STATE] as const)

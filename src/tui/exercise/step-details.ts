@@ -18,14 +18,14 @@ const NO_INSPECT_LIMITS = { depth: null, maxArrayLength: null, maxStringLength: 
 const bodyLines = ({ title, json, fullLength }: MessageBody, columns: number): Line[] => {
   const isComplete = json.length === fullLength
   const text = isComplete ? inspect(JSON.parse(json), { ...NO_INSPECT_LIMITS, breakLength: columns - 2 }) : json
-  const note = `The recording only has room for these ${json.length} of its ${formatWithCommas(fullLength)} characters.`
+  const truncationNotice = `The recording only has room for these ${json.length} of its ${formatWithCommas(fullLength)} characters.`
   return [
     line(title, 'title'),
     ...text.split('\n').flatMap(row => {
       const indent = ' '.repeat(2 + Math.min(20, row.length - row.trimStart().length))
       return wrapAfterMarker(indent, line(replaceUnprintable(row.trim()), 'accent'), columns)
     }),
-    ...(isComplete ? [] : wrapText(line(note, 'dim'), columns)),
+    ...(isComplete ? [] : wrapText(line(truncationNotice, 'dim'), columns)),
   ]
 }
 

@@ -51,7 +51,7 @@ const codeLines = (code: string, columns: number): Line[] =>
  * The advice for a learner who is stuck in a project (a series of exercises on one file). It explains how to adopt a
  * reference solution and carry on, and calls each exercise a "stage". Empty for a stand-alone exercise.
  */
-const stuckHint = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>
+const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly ExerciseSummary[]): string =>
   [
     continues && ' To start from our solution to the previous stage, press ! twice; a copy of your file is kept.',
     nextExerciseInProject(exercises, id) &&
@@ -69,6 +69,9 @@ export const textModeLines = (
   const columns = size.columns - 2
   if (mode === 'step' && playback !== null) return stepDetailLines(exercise, playback, columns)
   if (mode === 'task')
-    return proseLines(`${exercise.task}\n\nYour code is in ${file}.${stuckHint(exercise, course.exercises)}`, columns)
+    return proseLines(
+      `${exercise.task}\n\nYour code is in ${file}.${adviceIfStuck(exercise, course.exercises)}`,
+      columns,
+    )
   return [...proseLines(exercise.reasons, columns), blankLine, ...codeLines(exercise.files.solution.text, columns)]
 }

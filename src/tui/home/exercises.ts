@@ -8,6 +8,7 @@ import type { DescribedMenuEntries } from '../screen/menu.tsx'
 
 const STATUS_GLYPHS = { passed: 'event', started: 'half', new: 'open' } as const
 
+/** The entries of the "Exercises" menu: one for each exercise, marked as new, started or passed. */
 export const exerciseMenuEntries = ({ course, progress, theme }: ScreenContext): DescribedMenuEntries =>
   course.exercises.map(({ id, title, about, after, minutes }) => {
     const lesson = allLessons(course).find(candidate => candidate.id === after)

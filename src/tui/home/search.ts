@@ -13,17 +13,17 @@ export type SearchHit = { readonly title: string; readonly description: string }
   | { readonly kind: 'key' }
 )
 
-/** The words that identify a hit among those of its kind. */
-const identityOf = (hit: SearchHit): string => {
-  if (hit.kind === 'page') return `${hit.lessonId} ${hit.position}`
-  return hit.kind === 'key' ? hit.title : hit.id
+/** The words that identify an item among those of its kind. */
+const identityOf = (item: SearchHit): string => {
+  if (item.kind === 'page') return `${item.lessonId} ${item.position}`
+  return item.kind === 'key' ? item.title : item.id
 }
 
-/** The value of a hit's menu entry, such as `page cap/cp-or-ap 9`. `onMenuChosen` takes it apart again. */
-export const searchMenuValueOf = (hit: SearchHit): string => `${hit.kind} ${identityOf(hit)}`
+/** The value of an item's menu entry, such as `page cap/cp-or-ap 9`. `onMenuChosen` takes it apart again. */
+export const searchMenuValueOf = (item: SearchHit): string => `${item.kind} ${identityOf(item)}`
 
-/** One search result for each key in the keymap, listing what the key does on the different screens. */
-const keyBindingHits = (): readonly SearchHit[] => {
+/** One item for each key in the keymap, listing what the key does on the different screens. */
+const keyBindingItems = (): readonly SearchHit[] => {
   const meanings = new Map<string, Set<string>>()
   for (const { keys, description } of keymap) {
     const title = keys.map(formatKey).join(' ')
@@ -58,12 +58,12 @@ export const createSearchIndex = (
       }),
     ),
   ),
-  ...keyBindingHits(),
+  ...keyBindingItems(),
 ]
 
-const rankOf = (hit: SearchHit, words: readonly string[]): number => {
-  const title = hit.title.toLowerCase()
-  const text = `${title} ${hit.kind === 'key' ? '' : identityOf(hit)} ${hit.description.toLowerCase()}`
+const rankOf = (item: SearchHit, words: readonly string[]): number => {
+  const title = item.title.toLowerCase()
+  const text = `${title} ${item.kind === 'key' ? '' : identityOf(item)} ${item.description.toLowerCase()}`
   if (!words.every(word => text.includes(word))) return Number.POSITIVE_INFINITY
   if (words.every(word => title.startsWith(word))) return 0
   return words.every(word => title.includes(word)) ? 1 : 2
@@ -84,11 +84,11 @@ export const findSearchHits = (
     .filter(word => word !== '')
   if (words.length === 0)
     return [
-      ...preferredIds.flatMap(id => searchIndex.filter(hit => 'id' in hit && hit.id === id)),
-      ...searchIndex.filter(hit => hit.kind === 'lesson'),
+      ...preferredIds.flatMap(id => searchIndex.filter(item => 'id' in item && item.id === id)),
+      ...searchIndex.filter(item => item.kind === 'lesson'),
     ]
   return searchIndex
-    .map((hit, index) => ({ hit, index, rank: rankOf(hit, words) }))
+    .map((item, index) => ({ hit: item, index, rank: rankOf(item, words) }))
     .filter(entry => Number.isFinite(entry.rank))
     .sort((a, b) => a.rank - b.rank || a.index - b.index)
     .map(entry => entry.hit)

@@ -56,8 +56,8 @@ const showEffectOfAction = (
 const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyName, db = ''): IncidentTransition =>
   showEffectOfAction(state, applyOrUndoRemedy(state.simulation, remedy, db), [guess])
 
-const toStep = (state: IncidentState, step: IncidentPhase): IncidentTransition => ({
-  state: { ...state, step },
+const toPhase = (state: IncidentState, phase: IncidentPhase): IncidentTransition => ({
+  state: { ...state, step: phase },
   focus: 'prose',
 })
 
@@ -74,21 +74,23 @@ const showEvidence = (state: IncidentState, evidence: EvidenceKind | 'dashboard'
   }
 }
 
-/** Chooses the option with this index from the list that the current step shows. */
+/** Chooses the option with this index from the list that the current phase shows. */
 const choose = (state: IncidentState, index: number): IncidentTransition => {
-  const { step } = state
+  const { step: phase } = state
   const { candidateCauses, dbs } = state.simulation.incident
   const [guess, remedy, db] = [candidateCauses[index], REMEDY_NAMES[index], dbs[index]]
   const mitigation = availableMitigations(state.simulation)[index]
-  if (step.kind === 'mitigation' && mitigation !== undefined)
+  if (phase.kind === 'mitigation' && mitigation !== undefined)
     return showEffectOfAction(state, applyMitigation(state.simulation, mitigation), [])
   const option = EVIDENCE_PHASE_OPTIONS[index]
-  if (step.kind === 'evidence' && option !== undefined)
-    return option === 'mitigation' ? toStep(state, { kind: 'mitigation' }) : showEvidence(state, option)
-  if (step.kind === 'cause' && guess !== undefined) return toStep(state, { kind: 'remedy', guess })
-  if (step.kind === 'db' && db !== undefined) return tryRemedy(state, step.guess, step.remedy, db)
-  if (step.kind !== 'remedy' || remedy === undefined) return { state }
-  return remedyNeedsDb(remedy) ? toStep(state, { ...step, kind: 'db', remedy }) : tryRemedy(state, step.guess, remedy)
+  if (phase.kind === 'evidence' && option !== undefined)
+    return option === 'mitigation' ? toPhase(state, { kind: 'mitigation' }) : showEvidence(state, option)
+  if (phase.kind === 'cause' && guess !== undefined) return toPhase(state, { kind: 'remedy', guess })
+  if (phase.kind === 'db' && db !== undefined) return tryRemedy(state, phase.guess, phase.remedy, db)
+  if (phase.kind !== 'remedy' || remedy === undefined) return { state }
+  return remedyNeedsDb(remedy)
+    ? toPhase(state, { ...phase, kind: 'db', remedy })
+    : tryRemedy(state, phase.guess, remedy)
 }
 
 /** How many times faster than real time the dashboard plays back the simulation. */
@@ -115,10 +117,10 @@ const copyResult = (state: IncidentState, progress: Progress): IncidentTransitio
 const onDebriefKey = (state: IncidentState, { action }: PressedKey): IncidentTransition => {
   const { kind } = state.step
   if (action === 'leave' || action === 'previous')
-    return toStep(state, { kind: kind === 'debrief-follow-up' ? 'debrief-guesses' : 'debrief-cause' })
+    return toPhase(state, { kind: kind === 'debrief-follow-up' ? 'debrief-guesses' : 'debrief-cause' })
   if (action !== 'next') return { state }
   if (kind === 'debrief-follow-up') return { state, leaves: 'back' }
-  return toStep(state, { kind: kind === 'debrief-guesses' ? 'debrief-follow-up' : 'debrief-guesses' })
+  return toPhase(state, { kind: kind === 'debrief-guesses' ? 'debrief-follow-up' : 'debrief-guesses' })
 }
 
 /**
@@ -130,20 +132,20 @@ export const onIncidentKey = (
   key: PressedKey,
   { progress }: ScreenContext,
 ): IncidentTransition => {
-  const { simulation, step } = state
+  const { simulation, step: phase } = state
   const { id, action } = key
   if (state.shownMs < simulation.nowMs) return action === 'next' ? tickIncident(state, simulation.nowMs) : { state }
   if (action === 'share') return copyResult(state, progress)
   if (isIncidentSolved(state)) return onDebriefKey(state, key)
   if (/^[1-9]$/.test(id)) return choose(state, Number(id) - 1)
-  if (action === 'next' && step.kind === 'evidence') return toStep(state, { kind: 'cause' })
-  if (action === 'leave' || action === 'previous') return toStep(state, { kind: 'evidence' })
+  if (action === 'next' && phase.kind === 'evidence') return toPhase(state, { kind: 'cause' })
+  if (action === 'leave' || action === 'previous') return toPhase(state, { kind: 'evidence' })
   if (action !== 'tip') return { state }
-  const hints = incidentTips(simulation.incident)
-  const tipsShown = Math.min(state.tipsShown + 1, hints.length)
+  const tips = incidentTips(simulation.incident)
+  const tipsShown = Math.min(state.tipsShown + 1, tips.length)
   const wrongRemedies =
-    tipsShown < hints.length ? [] : simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
+    tipsShown < tips.length ? [] : simulation.activeRemedies.filter(name => name !== simulation.incident.cause.remedy)
   const wrongRemedyText = wrongRemedies.map(name => ` ${actionForRemedy(simulation, name).description}.`).join('')
-  const notice = `Tip ${tipsShown} of ${hints.length}: ${hints[tipsShown - 1]}${wrongRemedyText}`
+  const notice = `Tip ${tipsShown} of ${tips.length}: ${tips[tipsShown - 1]}${wrongRemedyText}`
   return { state: { ...state, tipsShown }, notice }
 }

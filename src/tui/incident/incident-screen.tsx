@@ -44,20 +44,23 @@ interface IncidentProse {
 const TIP_KEY = { key: 't', label: 'tip' }
 const OPTION_LABELS = { dashboard: 'Dashboard', mitigation: 'Give first aid' }
 
-const debriefProse = ({ course }: ScreenContext, { simulation, guessedCauses, step }: IncidentState): IncidentProse => {
+const debriefProse = (
+  { course }: ScreenContext,
+  { simulation, guessedCauses, step: phase }: IncidentState,
+): IncidentProse => {
   const { cause, affectedDb, falseLeads } = simulation.incident
   const keys = [
-    { key: 'enter', label: step.kind === 'debrief-follow-up' ? 'done' : 'next' },
+    { key: 'enter', label: phase.kind === 'debrief-follow-up' ? 'done' : 'next' },
     { key: 'y', label: 'copy the result' },
   ]
-  if (step.kind === 'debrief-guesses') {
+  if (phase.kind === 'debrief-guesses') {
     const wrong = [...new Set(guessedCauses)].filter(guess => guess !== cause).slice(-2)
     const guesses =
       wrong.length === 0 ? ['✓ You named no wrong cause.'] : wrong.map(guess => `✗ ${explainWrongCause(guess)}`)
     const leads = `These were coincidences: ${falseLeads.map(({ description }) => `${description}.`).join(' ')}`
     return { heading: 'Guesses and false leads', paragraphs: [...guesses, leads], keys }
   }
-  if (step.kind === 'debrief-follow-up') {
+  if (phase.kind === 'debrief-follow-up') {
     const lead = cause.lesson.startsWith('fallacies/') ? 'the lesson on the fallacy' : 'the lesson'
     const lessons = allLessons(course).filter(({ id }) => id === cause.lesson)
     const paragraphs = [
@@ -92,16 +95,16 @@ const describeSituation = (simulation: IncidentSimulation): Pick<IncidentProse, 
     }
   const charged = inMetricsWindow(requests, nowMs).filter(failedButCharged).length
   const news = charged > 0 ? `The bank still charged ${charged} of the failed ones.` : 'There is new evidence.'
-  const changeNote =
+  const changeText =
     activeRemedies.length > 0 ? 'Retries stay off until you undo that.' : 'Your change stays. It may be half the cure.'
   return {
     heading: '✗ The shop is still in trouble',
-    paragraphs: [`${describeAlert(simulation)} ${news} ${changeNote}`],
+    paragraphs: [`${describeAlert(simulation)} ${news} ${changeText}`],
   }
 }
 
 const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse => {
-  const { simulation, step } = state
+  const { simulation, step: phase } = state
   const { candidateCauses, dbs } = simulation.incident
   if (state.shownMs < simulation.nowMs)
     return {
@@ -111,7 +114,7 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
     }
   if (isIncidentSolved(state)) return debriefProse(context, state)
   const keys = [{ key: 'esc', label: 'back to the evidence' }, TIP_KEY]
-  switch (step.kind) {
+  switch (phase.kind) {
     case 'mitigation':
       return {
         heading: 'First aid',
@@ -123,13 +126,13 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
       return { heading: 'What is the cause?', paragraphs: [], options: candidateCauses.map(({ label }) => label), keys }
     case 'remedy': {
       const options = REMEDY_NAMES.map(name => substituteDb(actionForRemedy(simulation, name).description, 'a db'))
-      return { heading: 'What do you do?', paragraphs: [`You say: ${step.guess.label}.`], options, keys }
+      return { heading: 'What do you do?', paragraphs: [`You say: ${phase.guess.label}.`], options, keys }
     }
     case 'db':
       return {
         heading: 'Which db?',
         paragraphs: [],
-        options: dbs.map(db => substituteDb(REMEDIES[step.remedy].description, db)),
+        options: dbs.map(db => substituteDb(REMEDIES[phase.remedy].description, db)),
         keys,
       }
     default:
@@ -162,6 +165,7 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
   return [...extras, rowsPanel(drawEvidence(evidence, layout))]
 }
 
+/** The options of an incident's current phase, beside the shop's dashboard or the evidence that was opened. */
 export const IncidentScreen = ({ context, state }: ScreenComponentProps<IncidentState>): ReactNode => {
   const { heading, paragraphs, options = [], keys } = proseOf(context, state)
   const { id } = state.simulation.incident

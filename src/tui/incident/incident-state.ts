@@ -21,11 +21,13 @@ export type IncidentPhase =
   | { readonly kind: 'remedy'; readonly guess: IncidentCause }
   | { readonly kind: 'db'; readonly guess: IncidentCause; readonly remedy: RemedyName }
 
+/** A kind of evidence that the learner can open, such as the traces. Its `build` yields the `IncidentEvidence`. */
 export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
 
-/** The options of the `evidence` step, in the order of their digits. */
+/** The options of the `evidence` phase, in the order of their digits. */
 export const EVIDENCE_PHASE_OPTIONS = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
 
+/** The state of the screen on which the learner diagnoses an outage of the simulated shop. */
 export interface IncidentState {
   /** The simulation, including the effects of all the learner's actions so far. */
   readonly simulation: IncidentSimulation
@@ -85,7 +87,7 @@ export const initialIncidentState = (id: string): IncidentState => {
 
 /**
  * Formats a three-line result to share. It says how much evidence and how many tips and guesses the learner used,
- * without revealing what they were. The text is stored, and `class report` parses it (problem-reports.ts), so a new
+ * without revealing what they were. The text is stored, and `class report` parses it (task-reports.ts), so a new
  * wording needs new patterns there.
  */
 export const formatIncidentResult = ({

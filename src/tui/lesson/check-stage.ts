@@ -16,8 +16,7 @@ const theme = createTheme({ colour: false, unicode: true })
 /** How far to run a page with no goal, prediction or puzzle before its stage is checked. A lab may run for hours. */
 const MAX_PLAYED_US = 30_000_000
 
-const advanceLabTo = (running: StageRun, untilUs: number): StageRun =>
-  withSession(running, running.session.advanceTo(untilUs))
+const advanceRunTo = (run: StageRun, untilUs: number): StageRun => withSession(run, run.session.advanceTo(untilUs))
 
 /**
  * The runs with which a page can end:
@@ -26,26 +25,25 @@ const advanceLabTo = (running: StageRun, untilUs: number): StageRun =>
  * - On a page that reveals a prediction's answer, none, because its run is already over when the page opens.
  * - On any other page, a single run.
  */
-const finalRuns = ({ task, lab, running }: LessonState): readonly StageRun[] => {
-  const fresh = { ...running, story: [] }
+const finalRuns = ({ task, lab, running: run }: LessonState): readonly StageRun[] => {
+  const fresh = { ...run, story: [] }
   if (task.kind === 'goal') return task.goals.map(goal => withSession(fresh, undoableSolutionSession(lab, goal)))
   if (task.kind === 'predict')
-    return [advanceLabTo(createPredictionRun(lab, task.prediction, false), task.prediction.run.untilUs)]
+    return [advanceRunTo(createPredictionRun(lab, task.prediction, false), task.prediction.run.untilUs)]
   if (task.kind === 'answer') return []
-  if (task.kind !== 'puzzle')
-    return [advanceLabTo(running, Math.min(lab.untilUs, running.session.nowUs + MAX_PLAYED_US))]
+  if (task.kind !== 'puzzle') return [advanceRunTo(run, Math.min(lab.untilUs, run.session.nowUs + MAX_PLAYED_US))]
   if (task.puzzle.kind === 'break') return [withSession(fresh, undoableSolutionSession(task.lab, task.puzzle))]
   const { settings } = task.puzzle.solution
   const tried = simulateAllScenarios(task, settings)
-  return tried.scenarioResults.map(({ run }, scenarioIndex) =>
-    advanceLabTo(createPuzzleRun({ ...tried, scenarioIndex }, settings, false), run.nowUs),
+  return tried.scenarioResults.map(({ run: finishedRun }, scenarioIndex) =>
+    advanceRunTo(createPuzzleRun({ ...tried, scenarioIndex }, settings, false), finishedRun.nowUs),
   )
 }
 
-const fitError = (running: StageRun, { showList }: Page): string | undefined => {
+const fitError = (run: StageRun, { showList }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
-  const slots = layOutStage(running, layout, { showList })
-  const all = layOutStage(running, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { showList })
+  const slots = layOutStage(run, layout, { showList })
+  const all = layOutStage(run, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { showList })
   const names = shownNames(showList, 'panel').map(name => `panel=${name}`)
   const needs = all.map(({ panel }) => ({
     label: panel.section === 'panel' ? names.shift() : panel.section,
@@ -70,8 +68,8 @@ const fitError = (running: StageRun, { showList }: Page): string | undefined => 
  * Whether a `[words](stage:NAME)` link has something to highlight. It has if `name` is defined by the lab, appears as
  * text on the stage, or names something in a panel.
  */
-const isStageLinkTarget = (name: string, running: StageRun, { showList }: Page): boolean => {
-  const { session, setupEndUs } = running
+const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boolean => {
+  const { session, setupEndUs } = run
   const { names, definition } = session.lab
   const known = new Set<string>([
     ...names.servers,
@@ -84,7 +82,7 @@ const isStageLinkTarget = (name: string, running: StageRun, { showList }: Page):
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
   return (
     known.has(name) ||
-    drawStage(running, layout, theme, { showList }).some(row => normalise(plainText(row)).includes(normalise(name)))
+    drawStage(run, layout, theme, { showList }).some(row => normalise(plainText(row)).includes(normalise(name)))
   )
 }
 
@@ -101,8 +99,8 @@ export const pageStageErrors = (state: LessonState): readonly { readonly problem
   const stageLinks = proseLinkTargetsOf([...page.blocks, ...page.more], 'highlight')
   if (state.task.kind === 'questions' || (!hasPanel && stageLinks.length === 0)) return []
   const runs = [state.running, ...finalRuns(state)]
-  const fitErrors = (hasPanel ? runs : []).flatMap((running, index) => {
-    const error = fitError(running, page)
+  const fitErrors = (hasPanel ? runs : []).flatMap((run, index) => {
+    const error = fitError(run, page)
     return error === undefined
       ? []
       : `${index === 0 ? 'when this page opens' : 'after the run of this page'} at 80x24, ${error}`
@@ -110,7 +108,7 @@ export const pageStageErrors = (state: LessonState): readonly { readonly problem
   return [
     ...fitErrors.slice(0, 1).map(problem => ({ problem, line: page.lineOfShowSetting ?? page.line })),
     ...stageLinks
-      .filter(name => !runs.some(running => isStageLinkTarget(name, running, page)))
+      .filter(name => !runs.some(run => isStageLinkTarget(name, run, page)))
       .map(name => ({
         problem: `this page marks "${name}", which is neither in the lab nor in its pictures; write [your words](stage:NAME) with the name of a node or of something in a panel`,
         line: page.line,

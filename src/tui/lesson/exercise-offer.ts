@@ -26,14 +26,14 @@ export const exerciseKeyHints = (
   const keyFor = (letter: string): string =>
     currentPageOf(state).offeredKeys.some(key => key.toLowerCase() === letter) ? `ctrl+${letter}` : letter
   const exercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => !project))
-  const projectStage = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => project))
+  const projectExercise = firstUnsolvedOrFirst(ofLesson.filter(({ project }) => project))
   const where = ` (writes to ${hasExplicitExerciseFolder ? 'your --dir' : `${EXERCISE_FOLDER}/`})`
   return [
     exercise && { id: exercise.id, key: keyFor('e'), label: `coding exercise${where}` },
-    projectStage && {
-      id: projectStage.id,
+    projectExercise && {
+      id: projectExercise.id,
       key: keyFor('b'),
-      label: sanitizeLine(`${projectStage.project}${exercise ? '' : where}`),
+      label: sanitizeLine(`${projectExercise.project}${exercise ? '' : where}`),
     },
   ].flatMap(hint => hint ?? [])
 }

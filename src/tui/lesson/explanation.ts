@@ -15,13 +15,13 @@ export const describeRightAnswer = ({ task }: LessonState): string | null => {
 }
 
 /**
- * The lesson author's explanation of the outcome: why the goal was reached, or why the learner's prediction was wrong.
+ * The lesson author's feedback on the page's task: why the goal was reached, or why the learner's prediction was wrong.
  * Null if there is none, or if the page's text already explains the wrong prediction in much the same words.
  */
 export const explainOutcome = (state: LessonState): string | null => {
-  const { task, running } = state
+  const { task, running: run } = state
   if (task.kind === 'goal')
-    return task.goals.findLast(goal => isGoalReached(goal, running.session))?.successExplanation ?? null
+    return task.goals.findLast(goal => isGoalReached(goal, run.session))?.successExplanation ?? null
   const why = task.kind === 'answer' && task.chosenIndex !== task.correctIndex ? chosenOptionOf(task)?.why : undefined
   return why === undefined || repeatsPage(why, currentPageOf(state)) ? null : `About your answer: ${why}`
 }

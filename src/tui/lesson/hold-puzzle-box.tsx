@@ -18,36 +18,36 @@ export const OutcomeMark = ({ holds }: { readonly holds: boolean | undefined }):
 
 interface Props {
   readonly task: PuzzleTask
-  readonly running: StageRun
+  readonly run: StageRun
 }
 
 /**
- * Shows one of a puzzle's conditions (`step`), with its progress in the test scenario that is on the stage. The
+ * Shows one of a puzzle's conditions, with its progress in the test scenario that is on the stage. The
  * learner's knob settings must meet the condition in every scenario that includes it. If all those scenarios have
  * passed, the condition is marked as passed at once. Otherwise it is marked only once the run on the stage is over.
  */
-const RequiredCondition = ({ task, running, step }: Props & { readonly step: GoalPart }): ReactNode => {
+const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPart }): ReactNode => {
   const { puzzle, scenarioResults, scenarioIndex } = task
-  const { session } = running
+  const { session } = run
   const { glyph } = useTheme()
-  const scenarioNumbers = puzzle.scenarios.flatMap(({ goal }, index) => (goal.parts.includes(step) ? index + 1 : []))
+  const scenarioNumbers = puzzle.scenarios.flatMap(({ goal }, index) => (goal.parts.includes(part) ? index + 1 : []))
   const [conditionState] =
     scenarioResults.length > 0 && scenarioNumbers.includes(scenarioIndex + 1)
-      ? goalPartStates({ ...puzzle, parts: [step] }, session)
+      ? goalPartStates({ ...puzzle, parts: [part] }, session)
       : []
-  const isJudged = isScenarioOver(task, running) && (session.ended || canNeverHoldAgain(step.when, session))
+  const isJudged = isScenarioOver(task, run) && (session.ended || canNeverHoldAgain(part.when, session))
   const holdsInAllItsScenarios = scenarioNumbers.every(number => scenarioResults[number - 1]?.isReached)
   // A scenario's run stops as soon as one condition fails, which leaves the other conditions unjudged. Such a condition
   // gets a half-filled circle if it was true (`done`) when the run stopped.
-  const heldSoFar = !holdsInAllItsScenarios && !isJudged && isScenarioOver(task, running) && conditionState?.done
+  const heldSoFar = !holdsInAllItsScenarios && !isJudged && isScenarioOver(task, run) && conditionState?.done
   const mark = <OutcomeMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.done : undefined)} />
   return (
     <HangingIndent marker={heldSoFar ? <StyledText style="ok">{`${glyph.half} `}</StyledText> : mark}>
       <StyledText>
         {withNoBreakSpaces(
           scenarioNumbers.length < puzzle.scenarios.length
-            ? `${step.description} (day ${scenarioNumbers.join(', ')})`
-            : step.description,
+            ? `${part.description} (day ${scenarioNumbers.join(', ')})`
+            : part.description,
         )}
       </StyledText>
       {conditionState?.progressText ? <StyledText style="dim">{`: ${conditionState.progressText}`}</StyledText> : null}
@@ -56,17 +56,17 @@ const RequiredCondition = ({ task, running, step }: Props & { readonly step: Goa
 }
 
 /**
- * The task box of a puzzle in which the learner sets knobs to make a guarantee hold. It lists the goal's conditions,
- * and the test scenarios with their results. The text on the screen calls a scenario a "day".
+ * The task box of a `hold` puzzle, in which the learner sets knobs to make a guarantee hold. It lists the goal's
+ * conditions, and the test scenarios with their results. The text on the screen calls a scenario a "day".
  */
-export const MakeItHoldPuzzleBox = ({ task, running }: Props): ReactNode => (
+export const MakeItHoldPuzzleBox = ({ task, run }: Props): ReactNode => (
   <Box flexDirection="column">
     <HangingIndent marker={<OutcomeMark holds={task.best === null ? undefined : true} />}>
       <StyledText style="strong">{task.puzzle.description}</StyledText>
     </HangingIndent>
     <Box flexDirection="column" paddingLeft={2}>
-      {task.puzzle.parts.map(step => (
-        <RequiredCondition key={step.description} task={task} running={running} step={step} />
+      {task.puzzle.parts.map(part => (
+        <RequiredCondition key={part.description} task={task} run={run} part={part} />
       ))}
     </Box>
     <StyledText style="dim">tested on these days:</StyledText>

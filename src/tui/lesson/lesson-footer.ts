@@ -35,7 +35,7 @@ export const labKeyHints = (
 
 /** The footer hints for this page's own keys, which answer a question, open an incident or act on the lab. */
 export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[] => {
-  const { task, running } = state
+  const { task, running: run } = state
   if (task.kind === 'questions') {
     if (task.quiz !== null) return questionKeyHints(task.quiz)
     return wronglyAnsweredQuestions(task.results).length === 0 ? [] : [{ key: '!', label: 'try the wrong ones again' }]
@@ -45,11 +45,11 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
     const digits = task.prediction.options.map((_, index) => index + 1).join(' ')
     return task.chosenIndex === null && !task.hasRunStarted ? [{ key: digits, label: 'answer, and watch the run' }] : []
   }
-  return labKeyHints(running.session.lab, page.offeredKeys, running.session.settings)
+  return labKeyHints(run.session.lab, page.offeredKeys, run.session.settings)
 }
 
 /**
- * Where the next press of the `tab` key leads in a lesson. This is either another view of the run, such as the
+ * Where the next press of the `tab` key leads in a lesson. This is either another mode of the stage, such as the
  * sequence diagram, or the other pane. Null if the key leads nowhere.
  */
 export const nextLessonTabDestination = (state: LessonState, context: ScreenContext): TabDestination | null =>
@@ -126,7 +126,7 @@ export const lessonCommonKeyHints = (
   context: ScreenContext,
   afterLesson: NextActivity | null,
 ): readonly KeyHint[] => {
-  const { task, running, stageMode } = state
+  const { task, running: run, stageMode } = state
   const page = currentPageOf(state)
   const enter = enterLabelsOf(state, context, afterLesson)
   // A page with a goal always offers to play the run. Any other page that shows the run does so in three cases:
@@ -139,7 +139,7 @@ export const lessonCommonKeyHints = (
     (page.jumpToCondition === null && (page.startScript !== null || state.page === 0)) ||
     mentionsSpace(page)
   const plays = task.kind === 'goal' || (invitesPlaying && showsRun(page.showList, state.lab))
-  const canRestart = plays && running.session.commands.length > 0
+  const canRestart = plays && run.session.commands.length > 0
   // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key
   // (`t`).
   const hasRoomForLongLabel = task.kind !== 'goal' && !canRestart
@@ -157,7 +157,7 @@ export const lessonCommonKeyHints = (
       more,
     ]
   if (task.kind === 'predict' && !task.hasRunStarted) return [...tab, ...withPreviousPage, more]
-  if (task.kind === 'puzzle') return [...puzzleKeyHints(task, running.playing), ...tab, ...withPreviousPage, more]
+  if (task.kind === 'puzzle') return [...puzzleKeyHints(task, run.playing), ...tab, ...withPreviousPage, more]
   if (takesWholeWidth(page)) return [{ key: 'enter', priority: 5, label: enter.label }, ...withPreviousPage, more]
   return [
     {
@@ -165,10 +165,8 @@ export const lessonCommonKeyHints = (
       priority: 5,
       ...(task.kind === 'predict' ? { label: 'to the end' } : enter),
     },
-    ...(plays && !running.session.ended
-      ? [{ key: 'space', priority: 3, label: running.playing ? 'stop' : 'run' }]
-      : []),
-    ...(running.playing
+    ...(plays && !run.session.ended ? [{ key: 'space', priority: 3, label: run.playing ? 'stop' : 'run' }] : []),
+    ...(run.playing
       ? [{ key: '+', label: 'faster' }]
       : showsRun(page.showList, state.lab) && task.kind !== 'questions'
         ? [{ key: '← →', label: 'step' }]

@@ -21,7 +21,7 @@ import { onPuzzleControlKey, onPuzzleMoveKey, tickPuzzle } from './puzzle-keys.t
 import { goalTipText, unreachedGoalNotice } from './tips.ts'
 import { type PageTransition, turnPage } from './turn-page.ts'
 
-/** What a lesson returns for a key press or a timer tick: its next state, and what it wants the app to do. */
+/** The lesson screen's `ScreenTransition`: the result of any key press or timer tick, not only of a page turn. */
 export interface LessonTransition extends PageTransition {
   readonly workshop?: Partial<WorkshopState>
   /** The id of an incident for the app to open. */
@@ -34,17 +34,11 @@ export const firstOpenGoal = ({ task }: LessonState): Goal | undefined =>
 
 /** Updates the text of the current tip, so that it does not ask for something that has already been done. */
 const refreshTip = (state: LessonState): LessonState => {
-  const { task, running } = state
+  const { task, running: run } = state
   const goal = firstOpenGoal(state)
   if (task.kind !== 'goal' || task.tipsShown === 0 || goal === undefined) return state
   return withTask(state, task, {
-    tipText: goalTipText(
-      goal,
-      task.tipsShown,
-      running.session,
-      currentPageOf(state).offeredKeys,
-      state.openingSettings,
-    ),
+    tipText: goalTipText(goal, task.tipsShown, run.session, currentPageOf(state).offeredKeys, state.openingSettings),
   })
 }
 
@@ -61,12 +55,12 @@ const areGoalsUnreachable = ({ task }: LessonState, run: RunView): boolean => {
  * Handles a change in the run. If the run has just reached a goal, the goal is recorded and playback pauses so that the
  * learner can see why. Playback also pauses at the moment when all remaining goals become unreachable.
  */
-const onRunChanged = (state: LessonState, running: StageRun, notice?: string): LessonTransition => {
-  const next: LessonState = { ...state, running, hasWarnedAboutSkipping: false }
+const onRunChanged = (state: LessonState, run: StageRun, notice?: string): LessonTransition => {
+  const next: LessonState = { ...state, running: run, hasWarnedAboutSkipping: false }
   const noticeField = notice === undefined ? {} : { notice }
   const { task } = state
   if (task.kind !== 'goal') return { state: next, ...noticeField }
-  const { session } = running
+  const { session } = run
   const newlyReached = task.goals.filter(goal => !task.reached.includes(goal.id) && isGoalReached(goal, session))
   const goal = firstOpenGoal(state)
   // Pause only on the change that leaves no goal reachable. Pausing on later ticks too would stop the learner from
@@ -78,19 +72,19 @@ const onRunChanged = (state: LessonState, running: StageRun, notice?: string): L
     !areGoalsUnreachable(state, state.running.session)
   )
     return {
-      state: refreshTip({ ...next, running: pauseLabIfPlaying(running) }),
+      state: refreshTip({ ...next, running: pauseLabIfPlaying(run) }),
       notice: unreachedGoalNotice(goal, session, currentPageOf(state).offeredKeys),
     }
   if (newlyReached.length === 0)
-    return { state: isSameRun(running, state.running) ? next : refreshTip(next), ...noticeField }
+    return { state: isSameRun(run, state.running) ? next : refreshTip(next), ...noticeField }
   const reached = [...task.reached, ...newlyReached.map(({ id }) => id)]
   return {
-    // A goal's explanation (`reason`) is shown in the same row as notices. Drop any notice, because it would hide the
+    // A goal's `successExplanation` is shown in the same row as notices. Drop any notice, because it would hide the
     // explanation.
     notice: newlyReached.some(({ successExplanation }) => successExplanation !== null)
       ? null
       : (noticeField.notice ?? null),
-    state: withTask({ ...next, running: pauseLabIfPlaying(running) }, task, { reached, tipsShown: 0, tipText: null }),
+    state: withTask({ ...next, running: pauseLabIfPlaying(run) }, task, { reached, tipsShown: 0, tipText: null }),
     events: newlyReached.map(({ id }) => ({
       kind: 'goal-reached',
       lesson: state.lesson.id,
@@ -107,20 +101,20 @@ const onRunChanged = (state: LessonState, running: StageRun, notice?: string): L
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
   const wereUnreachable = areGoalsUnreachable(state, state.running.session)
-  const running = tickLab(state.running, elapsedMs, run => !wereUnreachable && areGoalsUnreachable(state, run))
-  const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !running.playing
-  if (isOver) return turnPage({ ...state, running }, 1, progress)
+  const run = tickLab(state.running, elapsedMs, view => !wereUnreachable && areGoalsUnreachable(state, view))
+  const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
+  if (isOver) return turnPage({ ...state, running: run }, 1, progress)
   // `onRunChanged` resets `hasWarnedAboutSkipping`, so restore it. Skipping a task takes two presses of enter. While
   // the run is playing, a tick always comes between those presses, and would otherwise make skipping impossible.
-  const transition = editState(onRunChanged(state, running), draft => {
+  const transition = editState(onRunChanged(state, run), draft => {
     draft.state.hasWarnedAboutSkipping = state.hasWarnedAboutSkipping
   })
-  const goal = running !== state.running && isAutoPaused(running) ? firstOpenGoal(transition.state) : undefined
+  const goal = run !== state.running && isAutoPaused(run) ? firstOpenGoal(transition.state) : undefined
   if (goal === undefined) return transition
   return {
     ...transition,
     state: refreshTip(transition.state),
-    notice: unreachedGoalNotice(goal, running.session, currentPageOf(state).offeredKeys),
+    notice: unreachedGoalNotice(goal, run.session, currentPageOf(state).offeredKeys),
   }
 }
 
@@ -243,16 +237,16 @@ const showNextTip = (state: LessonState): LessonTransition => {
   if (level <= goal.tips.length)
     return { state: refreshTip(withTask(state, task, { tipsShown: level })), events: [tipUsed] }
   const { settings, seed, commands } = goal.solution
-  const running = createStageRun(lab, { settings, seed, commands }, state.running.showsBackgroundTraffic)
-  return { state: { ...state, running: playLab(running) }, events: [tipUsed] }
+  const run = createStageRun(lab, { settings, seed, commands }, state.running.showsBackgroundTraffic)
+  return { state: { ...state, running: playLab(run) }, events: [tipUsed] }
 }
 
 const applyLabTransition = (state: LessonState, transition: LabTransition): LessonTransition =>
   onRunChanged(state, transition.running, transition.notice)
 
 /**
- * Handles a key in a lesson, according to the page's task. `tab` (the `view` action) is ignored here, because the app
- * handles it before calling this function.
+ * Handles a key in a lesson, according to the page's task. `tab` (the `next-view` action) is ignored here, because the
+ * app handles it before calling this function.
  */
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonTransition => {
   const { action } = key
@@ -290,8 +284,8 @@ export const pressLessonLabKey = (state: LessonState, letter: string): LessonTra
 export const startPredictionRun = (state: LessonState): LessonState => {
   const { task } = state
   if (task.kind !== 'predict') return state
-  const running = createPredictionRun(state.lab, task.prediction, currentPageOf(state).showsBackgroundTraffic)
-  return withTask({ ...state, running: playLab(running) }, task, { hasRunStarted: true })
+  const run = createPredictionRun(state.lab, task.prediction, currentPageOf(state).showsBackgroundTraffic)
+  return withTask({ ...state, running: playLab(run) }, task, { hasRunStarted: true })
 }
 
 /**

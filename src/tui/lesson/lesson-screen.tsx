@@ -129,6 +129,9 @@ const titleOf = (page: Page, task: LessonState['task']): string =>
     ? `Question ${task.quiz.itemIndex + 1} of ${task.quiz.items.length}`
     : page.title
 
+/**
+ * A page's title, text and task box. A question replaces the last two, and a puzzle's explanation replaces all three.
+ */
 export const PageProse = ({
   state,
   isSideBySide,
@@ -159,7 +162,7 @@ export const PageProse = ({
 }
 
 /** Where the enter key leads from the last page. Null if it leads to the home screen. */
-const stepAfterLastPage = (
+const activityAfterLastPage = (
   context: ScreenContext,
   { id, route: routeId }: Lesson,
   { optional }: Page,
@@ -192,7 +195,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const { size, focus, notice, theme, course, workshop } = context
   const { role } = workshop
   const page = currentPageOf(state)
-  const { running, lesson, task } = state
+  const { running: run, lesson, task } = state
   const layout = layoutOf(size)
   const number = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
   // A tip is shown in the notice row, so that the prose and the goal stay visible with it.
@@ -217,14 +220,14 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
       (layout.isTall ? null : explanation),
     aside: task.kind === 'predict' ? task.knobSummary : layout.isTall ? null : rightAnswer,
     keys: workshopHints?.keys ?? pageKeyHints(state, page).concat(exerciseHints),
-    commonKeyHints: lessonCommonKeyHints(state, context, stepAfterLastPage(context, lesson, page)),
+    commonKeyHints: lessonCommonKeyHints(state, context, activityAfterLastPage(context, lesson, page)),
   }
   if (takesWholeWidth(page)) {
     const { lines, keys } = fullWidthPageWindow(state, context)
     return <Screen {...common} fullWidth={lines} keys={keys.concat(exerciseHints)} />
   }
   if (state.stageMode === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
-    const rows = drawTimeline(storyViewOf(running), sequenceDiagramOfRun(running), size.columns - 2, layout.rows, theme)
+    const rows = drawTimeline(storyViewOf(run), sequenceDiagramOfRun(run), size.columns - 2, layout.rows, theme)
     return <Screen {...common} fullWidth={rows} />
   }
   const prose = (

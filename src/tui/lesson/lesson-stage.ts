@@ -11,7 +11,7 @@ import type { Theme } from '../theme.ts'
 import { type LessonState, upcomingPredictionCommands } from './lesson-state.ts'
 
 /**
- * Draws a page's run in the views that the page asks for, or in the views that the learner has selected with `tab`.
+ * Draws a page's run as its `showList` asks, or in the stage mode that the learner has selected with `tab`.
  *
  * `title` is the story's heading. It is ignored before a prediction's run starts, because the story then lists the
  * upcoming requests under a heading of its own.
@@ -23,26 +23,25 @@ export const drawPageRun = (
   theme: Theme,
   title?: string,
 ): readonly Line[] => {
-  const { task, running, lab } = state
+  const { task, running: run, lab } = state
   if (page.showList.length === 0) return []
   const showList = showListInStageMode(state.stageMode, page.showList)
   const highlighted = proseLinkTargetsOf(page.blocks, 'highlight')
   if (task.kind !== 'predict' || task.hasRunStarted || page.showList.includes('logs')) {
-    const story = storyForShowList(showList, storyViewOf(running, title), running.session, theme)
-    return drawStage(running, layout, theme, { story, showList, highlightedNames: highlighted })
+    const story = storyForShowList(showList, storyViewOf(run, title), run.session, theme)
+    return drawStage(run, layout, theme, { story, showList, highlightedNames: highlighted })
   }
   // The prediction's run has not started yet. The story lists what the clients will do, without revealing the outcome.
   const lines = previewStoryLines(lab, upcomingPredictionCommands(lab, task.prediction))
-  const canUseRequestedViews =
-    lines.length === 0 || showList.includes('lanes') || shownNames(showList, 'panel').length > 0
+  const canUseShowList = lines.length === 0 || showList.includes('lanes') || shownNames(showList, 'panel').length > 0
   const story = {
-    ...storyViewOf(running, lines.length === 0 ? 'what happens next?' : 'what will happen'),
+    ...storyViewOf(run, lines.length === 0 ? 'what happens next?' : 'what will happen'),
     lines,
     current: -1,
   }
-  return drawStage(running, layout, theme, {
+  return drawStage(run, layout, theme, {
     story,
-    showList: canUseRequestedViews ? showList : showListInStageMode('map', showList),
+    showList: canUseShowList ? showList : showListInStageMode('map', showList),
     highlightedNames: highlighted,
   })
 }

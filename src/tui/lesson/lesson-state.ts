@@ -75,6 +75,7 @@ export type TaskState =
       readonly results: readonly AnswerResult[]
     }
 
+/** The state of the lesson screen, which shows one page at a time. */
 export interface LessonState {
   readonly lesson: Lesson
   readonly lab: Lab
@@ -114,6 +115,7 @@ export const endsMainPathOrLesson = ({ lesson, page }: Pick<LessonState, 'lesson
 export const isFirstPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(0, page).every(({ skipped }) => skipped)
 
+/** The page at this index, counting from 0. Throws if there is none. */
 export const pageAt = (lesson: Lesson, index: number): Page => {
   const found = lesson.pages[index]
   if (found === undefined) throw new Error(`${lesson.id} has no page ${index + 1}`)
@@ -183,10 +185,7 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
   }
 }
 
-/**
- * The commands of a prediction's run that the learner has yet to see. Commands in the run's unseen warm-up (before
- * `openingUs`) have already taken effect.
- */
+/** The commands of a prediction's run that the learner watches. Those before `setupEndUsOf` take effect unseen. */
 export const upcomingPredictionCommands = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUsOf(lab))
 
@@ -235,37 +234,39 @@ const initialDataWrittenAtUs = ({ session }: StageRun): number =>
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: StageRun | null): StageRun => {
   if (task.kind === 'puzzle') return createPuzzleRun(task, {}, page.showsBackgroundTraffic)
-  // Stop short of the events to predict: run only the warm-up (before `openingUs`), and any faults that directly follow
-  // it. A page that shows the machines' `logs` gets the finished run instead, because the learner answers from those
-  // logs.
+  // Stop short of the events to predict: run only the set-up (before `setupEndUsOf`), and any faults that directly
+  // follow it. A page that shows the machines' `logs` gets the finished run instead, because the learner answers from
+  // those logs.
   if (task.kind === 'predict' && !page.showList.includes('logs')) {
-    const { run } = task.prediction
+    const { run: declaredRun } = task.prediction
     const later = upcomingPredictionCommands(lab, task.prediction)
     const faults = initialFaults(lab, later)
-    const commands = run.commands.filter(command => !later.includes(command) || faults?.commands.includes(command))
+    const commands = declaredRun.commands.filter(
+      command => !later.includes(command) || faults?.commands.includes(command),
+    )
     return createStageRun(
       lab,
-      { settings: run.settings, seed: run.seed, commands },
+      { settings: declaredRun.settings, seed: declaredRun.seed, commands },
       page.showsBackgroundTraffic,
       faults?.atUs,
     )
   }
   if (task.kind === 'answer' || task.kind === 'predict') {
-    const { run } = task.prediction
-    const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, run.commands)
-    const running = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
-    const finished = withSession(running, running.session.advanceTo(run.untilUs))
+    const { run: declaredRun } = task.prediction
+    const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, declaredRun.commands)
+    const run = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
+    const finished = withSession(run, run.session.advanceTo(declaredRun.untilUs))
     return pauseLabIfPlaying(withSession(finished, seekToCondition(finished.session, page.jumpToCondition)))
   }
   if (page.startScript === null && before !== null)
     return { ...pauseLabIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
   const setup = parseKnobsAndScript(page.startScript ?? '', lab.names)
-  const running = createStageRun(lab, setup, page.showsBackgroundTraffic)
+  const run = createStageRun(lab, setup, page.showsBackgroundTraffic)
   if (page.jumpToCondition === null)
-    return isWritingInitialData(running)
-      ? createStageRun(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(running))
-      : running
-  const finished = withSession(running, running.session.advanceTo(lab.untilUs))
+    return isWritingInitialData(run)
+      ? createStageRun(lab, setup, page.showsBackgroundTraffic, initialDataWrittenAtUs(run))
+      : run
+  const finished = withSession(run, run.session.advanceTo(lab.untilUs))
   return withSession(finished, seekToCondition(finished.session, page.jumpToCondition))
 }
 
@@ -306,7 +307,7 @@ export const openPage = (
   const index = Math.max(0, Math.min(page, lesson.pages.length - 1))
   const target = pageAt(lesson, index)
   const task = initialTaskState(target, lesson, lab, progress)
-  const running = openingRunOf(
+  const run = openingRunOf(
     target,
     task,
     lab,
@@ -317,8 +318,8 @@ export const openPage = (
     lab,
     page: index,
     task,
-    running,
-    openingSettings: running.session.settings,
+    running: run,
+    openingSettings: run.session.settings,
     stageMode: 'page',
     hasWarnedAboutSkipping: false,
     savedQuestions: null,

@@ -19,8 +19,8 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
     wrapText(withNoBreakSpaces(text), columns - indent - 1).length
   const goalRows = ({ id, description, parts }: Goal): number => {
     const isReached = task.kind === 'goal' && task.reached.includes(id)
-    const texts = parts.flatMap(step =>
-      isReached || step.progressTemplate === null ? step.description : [step.description, step.progressTemplate],
+    const texts = parts.flatMap(part =>
+      isReached || part.progressTemplate === null ? part.description : [part.description, part.progressTemplate],
     )
     return texts.reduce(
       (rows, text) => rows + rowsOf(text, 4),

@@ -82,8 +82,11 @@ const paceErrors = (state: LessonState): readonly string[] =>
     : []
 
 /** The servers' cards on the map whose text does not fit. A page of questions shows no map, so it is not checked. */
-const overfullCards = ({ running, task }: LessonState, { showList }: Page): ReturnType<typeof cardsWithOverlongText> =>
-  task.kind === 'questions' ? [] : cardsWithOverlongText(running, layout, showList)
+const overfullCards = (
+  { running: run, task }: LessonState,
+  { showList }: Page,
+): ReturnType<typeof cardsWithOverlongText> =>
+  task.kind === 'questions' ? [] : cardsWithOverlongText(run, layout, showList)
 
 /**
  * The progress of a learner who has chosen the longest option in every prediction. The page after a prediction quotes
@@ -119,7 +122,10 @@ const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   const { task } = state
   if (task.kind === 'puzzle') return [state, afterSolving(state, task)]
   if (task.kind !== 'questions') return [state]
-  return (task.quiz?.items ?? []).map(item => ({ ...state, task: { ...task, quiz: startQuiz([item]) ?? null } }))
+  return (task.quiz?.items ?? []).map(question => ({
+    ...state,
+    task: { ...task, quiz: startQuiz([question]) ?? null },
+  }))
 }
 
 const countProseRows = (state: LessonState): number =>

@@ -12,7 +12,8 @@ const PREVIEWED_FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash
 
 /**
  * The faults with which `commands` begin, and the time (`atUs`) at which they are all scheduled. A page can pause its
- * run at that time, to show the faults without giving away their effect. Null if there are none.
+ * run at that time, to show the faults without giving away their effect. Only `PREVIEWED_FAULT_VERBS` count. Null if
+ * there are none.
  */
 export const initialFaults = (
   lab: Lab,

@@ -27,8 +27,8 @@ import {
 } from './puzzle-state.ts'
 import { explainMissingWait } from './tips.ts'
 
-type PuzzleState = LessonState & { readonly task: PuzzleTask }
-type PuzzleTransition = ScreenTransition<PuzzleState>
+type PuzzleLessonState = LessonState & { readonly task: PuzzleTask }
+type PuzzleTransition = ScreenTransition<PuzzleLessonState>
 
 const SOLUTION_WATCHED_NOTICE = 'That was the solution. Press ! to do it yourself.'
 
@@ -36,7 +36,7 @@ const SOLUTION_WATCHED_NOTICE = 'That was the solution. Press ! to do it yoursel
  * The settings of the knobs whose keys this page offers. The session's other settings may come from one of the puzzle's
  * test scenarios, and are left out.
  */
-const learnerSettingsOf = (state: PuzzleState): KnobSettings =>
+const learnerSettingsOf = (state: PuzzleLessonState): KnobSettings =>
   Object.fromEntries(
     state.task.lab.knobs
       .filter(({ key }) => currentPageOf(state).offeredKeys.includes(key ?? ''))
@@ -44,7 +44,7 @@ const learnerSettingsOf = (state: PuzzleState): KnobSettings =>
   )
 
 /** The learner's moves in this attempt: their knob settings and, if the aim is to break the system, their commands. */
-export const currentPuzzleMoves = (state: PuzzleState): PuzzleMoves => ({
+export const currentPuzzleMoves = (state: PuzzleLessonState): PuzzleMoves => ({
   settings: learnerSettingsOf(state),
   commands: state.task.puzzle.kind === 'break' ? state.running.session.commands : [],
 })
@@ -53,8 +53,8 @@ export const currentPuzzleMoves = (state: PuzzleState): PuzzleMoves => ({
  * Announces that the learner has solved the puzzle, and records the score if it beats their best so far. Merely
  * watching the author's solution does not count.
  */
-const recordSolution = (state: PuzzleState): PuzzleTransition => {
-  const { task, lesson, running } = state
+const recordSolution = (state: PuzzleLessonState): PuzzleTransition => {
+  const { task, lesson, running: run } = state
   if (task.isShowingSolution) return { state, notice: SOLUTION_WATCHED_NOTICE }
   const moves = countPuzzleMoves(task.lab, currentPuzzleMoves(state))
   const bestKnown = countPuzzleMoves(task.lab, task.puzzle.solution)
@@ -75,7 +75,7 @@ const recordSolution = (state: PuzzleState): PuzzleTransition => {
         kind: 'puzzle-solved',
         lesson: lesson.id,
         moves,
-        code: running.session.runCode(),
+        code: run.session.runCode(),
         ...(task.hasSeenSolution && { watched: true }),
       },
     ],
@@ -83,14 +83,14 @@ const recordSolution = (state: PuzzleState): PuzzleTransition => {
 }
 
 /** Shows the explanation of a solved "break it" puzzle, and seeks to the moment that illustrates it. */
-const showExplanation = (state: PuzzleState): PuzzleState => {
-  const { task, running } = state
+const showExplanation = (state: PuzzleLessonState): PuzzleLessonState => {
+  const { task, running: run } = state
   const { why } = task.puzzle
   if (why === null || task.isShowingExplanation) return state
-  const { session } = running
+  const { session } = run
   const moment =
     why.decisiveMoment && replayUntilCondition(session, why.decisiveMoment, session.nowUs + task.lab.untilUs)
-  return { ...state, task: { ...task, isShowingExplanation: true }, running: withSession(running, moment ?? session) }
+  return { ...state, task: { ...task, isShowingExplanation: true }, running: withSession(run, moment ?? session) }
 }
 
 const isAtDecisiveMoment = ({ stopCondition }: PuzzleTask, run: RunView): boolean =>
@@ -100,17 +100,17 @@ const isAttemptOver = ({ puzzle }: PuzzleTask, run: RunView): boolean =>
   run.ended || isGoalReached(puzzle, run) || whyGoalIsUnreachable(puzzle, run) !== null
 
 /** Checks an attempt to break the system, and stops the run once the puzzle's goal is reached or unreachable. */
-const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
-  const { task, running } = state
-  const { session } = running
+const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
+  const { task, running: run } = state
+  const { session } = run
   const mistake =
     explainMissingWait(task.puzzle, session) ?? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
   if (!isAttemptOver(task, session)) {
-    if (!isAutoPaused(running) || task.isShowingExplanation) return { state }
+    if (!isAutoPaused(run) || task.isShowingExplanation) return { state }
     const next = mistake === null ? 'Make a move, or press t for a tip.' : 'Go on, or press ! to start again.'
     return { state, notice: `${mistake ?? 'Nothing more happens by itself.'} ${next}` }
   }
-  const stoppedState = { ...state, running: pauseLab(running) }
+  const stoppedState = { ...state, running: pauseLab(run) }
   if (isGoalReached(task.puzzle, session)) {
     const transition = recordSolution(stoppedState)
     return { ...transition, state: showExplanation(transition.state) }
@@ -125,10 +125,10 @@ const checkBreakAttempt = (state: PuzzleState): PuzzleTransition => {
  * Stops playback and reports the result once the test scenario has ended. Playback stops earlier at the moment that
  * illustrates the puzzle's explanation.
  */
-const checkScenarioPlayback = (state: PuzzleState): PuzzleTransition => {
-  const { task, running } = state
-  if (!isScenarioOver(task, running) && !isAtDecisiveMoment(task, running.session)) return { state }
-  const stoppedState = { ...state, task: { ...task, stopCondition: null }, running: pauseLab(running) }
+const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
+  const { task, running: run } = state
+  if (!isScenarioOver(task, run) && !isAtDecisiveMoment(task, run.session)) return { state }
+  const stoppedState = { ...state, task: { ...task, stopCondition: null }, running: pauseLab(run) }
   const failedIndex = task.scenarioResults.findIndex(({ isReached }) => !isReached)
   if (failedIndex < 0) return recordSolution(stoppedState)
   if (task.scenarioResults[task.scenarioIndex]?.isReached)
@@ -136,16 +136,16 @@ const checkScenarioPlayback = (state: PuzzleState): PuzzleTransition => {
   const mistake =
     task.scenarioIndex === failedIndex ? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state)) : null
   const why =
-    mistake ?? whyGoalIsUnreachable(task.puzzle.scenarios[task.scenarioIndex]?.goal ?? task.puzzle, running.session)
+    mistake ?? whyGoalIsUnreachable(task.puzzle.scenarios[task.scenarioIndex]?.goal ?? task.puzzle, run.session)
   return {
     state: stoppedState,
     notice: `Day ${task.scenarioIndex + 1} fails. ${why ?? 'Change a switch, and try again.'}`,
   }
 }
 
-const checkPuzzleRun = (state: PuzzleState, { running, notice }: LabTransition): PuzzleTransition => ({
+const checkPuzzleRun = (state: PuzzleLessonState, { running: run, notice }: LabTransition): PuzzleTransition => ({
   ...(notice !== undefined && { notice }),
-  ...(state.task.puzzle.kind === 'hold' ? checkScenarioPlayback : checkBreakAttempt)({ ...state, running }),
+  ...(state.task.puzzle.kind === 'hold' ? checkScenarioPlayback : checkBreakAttempt)({ ...state, running: run }),
 })
 
 /**
@@ -155,7 +155,11 @@ const checkPuzzleRun = (state: PuzzleState, { running, notice }: LabTransition):
  * Settings that pass bring up the puzzle's explanation, whose own scenario is played instead. The exception is a
  * learner who picks a scenario to watch after the settings have been tested.
  */
-const testSettingsAndPlay = (state: PuzzleState, settings: KnobSettings, requestedIndex?: number): PuzzleTransition => {
+const testSettingsAndPlay = (
+  state: PuzzleLessonState,
+  settings: KnobSettings,
+  requestedIndex?: number,
+): PuzzleTransition => {
   const wasAlreadyTested = state.task.scenarioResults.length > 0
   const taskWithResults = wasAlreadyTested ? state.task : simulateAllScenarios(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
@@ -176,7 +180,7 @@ const testSettingsAndPlay = (state: PuzzleState, settings: KnobSettings, request
 }
 
 /** Starts a new attempt. It keeps the knob settings, unless they come from the solution that was shown. */
-const restartAttempt = (state: PuzzleState): PuzzleState => {
+const restartAttempt = (state: PuzzleLessonState): PuzzleLessonState => {
   const task = { ...state.task, ...FRESH_PUZZLE_ATTEMPT }
   return {
     ...state,
@@ -189,15 +193,19 @@ const restartAttempt = (state: PuzzleState): PuzzleState => {
   }
 }
 
-const showSolution = (state: PuzzleState): PuzzleState => {
+const showSolution = (state: PuzzleLessonState): PuzzleLessonState => {
   const task = { ...state.task, ...FRESH_PUZZLE_ATTEMPT, isShowingSolution: true, hasSeenSolution: true }
   const { settings, commands } = task.puzzle.solution
   if (task.puzzle.kind === 'hold') return testSettingsAndPlay({ ...state, task }, settings).state
-  const run = { settings, commands: toStaggeredCommands(keyPressesIn(commands)), untilUs: puzzleTimeLimitUs(task.lab) }
-  return { ...state, task, running: playLab(createStageRun(task.lab, run, state.running.showsBackgroundTraffic)) }
+  const inputs = {
+    settings,
+    commands: toStaggeredCommands(keyPressesIn(commands)),
+    untilUs: puzzleTimeLimitUs(task.lab),
+  }
+  return { ...state, task, running: playLab(createStageRun(task.lab, inputs, state.running.showsBackgroundTraffic)) }
 }
 
-const showNextTip = (state: PuzzleState): PuzzleTransition => {
+const showNextTip = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, lesson } = state
   const level = task.tipsShown + 1
   return {
@@ -206,16 +214,16 @@ const showNextTip = (state: PuzzleState): PuzzleTransition => {
   }
 }
 
-/** Handles one of the keymap's fixed keys, such as run, undo or tip, on a puzzle's page. */
-export const onPuzzleControlKey = (state: PuzzleState, action: KeyAction): PuzzleTransition => {
-  const { task, running } = state
-  const { session } = running
+/** Handles one of the keymap's actions, such as run, undo or tip, on a puzzle's page. */
+export const onPuzzleControlKey = (state: PuzzleLessonState, action: KeyAction): PuzzleTransition => {
+  const { task, running: run } = state
+  const { session } = run
   if (action === 'tip') return showNextTip(state)
   if (action === 'restart') return { state: restartAttempt(state) }
   const movesForward = action === 'toggle-playback' || action === 'right'
   if (task.puzzle.kind === 'hold') {
     const starts =
-      task.scenarioResults.length === 0 ? movesForward : action === 'toggle-playback' && isScenarioOver(task, running)
+      task.scenarioResults.length === 0 ? movesForward : action === 'toggle-playback' && isScenarioOver(task, run)
     if (starts) return testSettingsAndPlay(state, learnerSettingsOf(state))
   } else if (movesForward && isAttemptOver(task, session)) return checkBreakAttempt(state)
   if (action === 'undo' && session.canUndo) {
@@ -225,19 +233,19 @@ export const onPuzzleControlKey = (state: PuzzleState, action: KeyAction): Puzzl
       state: {
         ...state,
         task: { ...task, isShowingExplanation: false },
-        running: pauseLab(withSession(running, session.undo().seek({ us }))),
+        running: pauseLab(withSession(run, session.undo().seek({ us }))),
       },
     }
   }
-  return checkPuzzleRun(state, onRunControlKey(running, action))
+  return checkPuzzleRun(state, onRunControlKey(run, action))
 }
 
 /**
- * Handles a key that is not in the keymap. A key that the page lists acts on the run or changes a knob. Otherwise a
- * digit plays the test scenario with that number, if there is one.
+ * Handles the keys that the puzzle's page adds to the keymap. One of its `offeredKeys` acts on the run or changes a
+ * knob. Otherwise a digit plays the test scenario with that number, if there is one.
  */
-export const onPuzzleMoveKey = (state: PuzzleState, keyId: string): PuzzleTransition => {
-  const { task, running } = state
+export const onPuzzleMoveKey = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
+  const { task, running: run } = state
   const scenarioIndex = Number(keyId) - 1
   if (!currentPageOf(state).offeredKeys.includes(keyId))
     return scenarioIndex in task.puzzle.scenarios
@@ -245,38 +253,33 @@ export const onPuzzleMoveKey = (state: PuzzleState, keyId: string): PuzzleTransi
       : { state }
   if (task.isShowingSolution || task.isShowingExplanation) return onPuzzleMoveKey(restartAttempt(state), keyId)
   if (task.lab.knobs.some(({ key }) => key === keyId))
-    return { state: restartAttempt({ ...state, running: onLabKey(running, keyId).running }) }
-  return isAttemptOver(task, running.session)
-    ? checkBreakAttempt(state)
-    : checkPuzzleRun(state, onLabKey(running, keyId))
+    return { state: restartAttempt({ ...state, running: onLabKey(run, keyId).running }) }
+  return isAttemptOver(task, run.session) ? checkBreakAttempt(state) : checkPuzzleRun(state, onLabKey(run, keyId))
 }
 
 /**
  * Advances playback by `elapsedMs` of real time, and checks the result. Playback stops early once the outcome is known,
  * or at the moment that the author picked to illustrate the puzzle's explanation.
  */
-export const tickPuzzle = (state: PuzzleState, elapsedMs: number): PuzzleTransition => {
+export const tickPuzzle = (state: PuzzleLessonState, elapsedMs: number): PuzzleTransition => {
   const { task } = state
   if (!state.running.playing) return { state }
   const finishedScenarioRun = task.scenarioResults[task.scenarioIndex]?.run
-  const isOver = (run: RunView): boolean =>
+  const isOver = (view: RunView): boolean =>
     finishedScenarioRun === undefined
-      ? isAttemptOver(task, run)
-      : isAtDecisiveMoment(task, run) ||
-        (!finishedScenarioRun.ended && run.eventCount >= finishedScenarioRun.eventCount)
-  const running = tickLab(state.running, elapsedMs, isOver)
+      ? isAttemptOver(task, view)
+      : isAtDecisiveMoment(task, view) ||
+        (!finishedScenarioRun.ended && view.eventCount >= finishedScenarioRun.eventCount)
+  const run = tickLab(state.running, elapsedMs, isOver)
   if (
     finishedScenarioRun === undefined ||
-    !isAutoPaused(running) ||
-    isScenarioOver(task, running) ||
-    isAtDecisiveMoment(task, running.session)
+    !isAutoPaused(run) ||
+    isScenarioOver(task, run) ||
+    isAtDecisiveMoment(task, run.session)
   )
-    return checkPuzzleRun(state, { running })
+    return checkPuzzleRun(state, { running: run })
   // Playback found nothing more to show and stopped before the scenario's end, so jump ahead to the result.
   return checkPuzzleRun(state, {
-    running: withSession(
-      running,
-      running.session.advanceTo(finishedScenarioRun.nowUs, { isAt: (_, run) => isOver(run) }),
-    ),
+    running: withSession(run, run.session.advanceTo(finishedScenarioRun.nowUs, { isAt: (_, view) => isOver(view) })),
   })
 }

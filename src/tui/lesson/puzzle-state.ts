@@ -6,7 +6,7 @@ import { attemptGoal, type GoalAttemptResult } from '../../lab/tasks/unreachable
 import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 
 /**
- * The state of a puzzle page. There are two kinds of puzzle:
+ * The `TaskState` of a puzzle's page. There are two kinds of puzzle:
  *
  * - In "break it" (`break`), the learner presses keys to make the system fail in few moves.
  * - In "make it hold" (`hold`), the learner looks for knob settings with which the system passes several test
@@ -45,7 +45,7 @@ export const FRESH_PUZZLE_ATTEMPT = {
   scenarioIndex: 0,
 } as const
 
-/** The state of the lab's puzzle when its page opens, with the learner's best score from earlier visits. */
+/** The task's state when the puzzle's page opens, with the learner's best score from earlier visits. */
 export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTask => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
   // The journal's format stores a request for the solution as a request for the tip after the last. If the author later

@@ -28,18 +28,18 @@ const GoalBox = ({
   readonly state: LessonState
 }): ReactNode => {
   const { glyph } = useTheme()
-  const steps = goalPartStates(goal, state.running.session)
-  const isStepUnreachable = goal.parts.map(({ when }) => !isReached && canNeverHoldAgain(when, state.running.session))
-  const symbol = isReached ? glyph.ok : steps.some(({ done }) => done) ? glyph.half : glyph.open
+  const partStates = goalPartStates(goal, state.running.session)
+  const isPartUnreachable = goal.parts.map(({ when }) => !isReached && canNeverHoldAgain(when, state.running.session))
+  const symbol = isReached ? glyph.ok : partStates.some(({ done }) => done) ? glyph.half : glyph.open
   return (
     <Box flexDirection="column">
       <HangingIndent marker={<StyledText style={isReached ? 'ok' : 'plain'}>{`${symbol} `}</StyledText>}>
         <StyledText style="strong">{goal.description}</StyledText>
-        {isReached && steps.some(({ done }) => !done) ? <StyledText style="dim"> (done before)</StyledText> : null}
+        {isReached && partStates.some(({ done }) => !done) ? <StyledText style="dim"> (done before)</StyledText> : null}
       </HangingIndent>
-      {steps.map(({ description, done, progressText }, index) => (
+      {partStates.map(({ description, done, progressText }, index) => (
         <Box key={description} paddingLeft={2} flexDirection="column">
-          <HangingIndent marker={<OutcomeMark holds={done || (isStepUnreachable[index] ? false : undefined)} />}>
+          <HangingIndent marker={<OutcomeMark holds={done || (isPartUnreachable[index] ? false : undefined)} />}>
             <StyledText>{withNoBreakSpaces(description)}</StyledText>
           </HangingIndent>
           {progressText === null || done || isReached ? null : (
@@ -61,7 +61,7 @@ const Goals = ({ task, state }: { readonly task: Task<'goal'>; readonly state: L
   </Box>
 )
 
-/** The goal and the move count of a puzzle in which the learner has to make the system fail. */
+/** The goal and the move count of a `break` puzzle, in which the learner has to make the system fail. */
 const BreakPuzzleBox = ({ task, state }: { readonly task: Task<'puzzle'>; readonly state: LessonState }): ReactNode => {
   const { lab, puzzle, best, isShowingSolution } = task
   const moves = `Moves: ${countPuzzleMoves(lab, currentPuzzleMoves({ ...state, task }))}`
@@ -106,7 +106,7 @@ export const TaskBox = ({
   if (task.kind === 'questions' && task.results.length > 0) return <QuizScore results={task.results} />
   if (task.kind === 'puzzle')
     return task.puzzle.kind === 'hold' ? (
-      <MakeItHoldPuzzleBox task={task} running={state.running} />
+      <MakeItHoldPuzzleBox task={task} run={state.running} />
     ) : (
       <BreakPuzzleBox task={task} state={state} />
     )

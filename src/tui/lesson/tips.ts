@@ -37,28 +37,27 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
-/**
- * How advice says to play the run. A learner reads "Let it run", and an instructor "Press space to run"
- * (`INSTRUCTOR_RUN_PHRASES`).
- */
+/** How advice asks for the run to be played. The wording differs between a learner and an instructor. */
 export interface RunPhrases {
+  /** Such as "Let it run". */
   readonly run: string
+  /** Such as "Let it run until". The line of the story to wait for is appended. */
   readonly runUntil: string
 }
 
-const LEARNER_RUN_PHRASES: RunPhrases = { run: 'Let it run', runUntil: 'Let it run until' }
+const LEARNER_PLAY_PROMPTS: RunPhrases = { run: 'Let it run', runUntil: 'Let it run until' }
 
-const formatAdvice = (advice: GoalAdvice, { run, runUntil }: RunPhrases): string => {
+const formatAdvice = (advice: GoalAdvice, { run: play, runUntil: playUntil }: RunPhrases): string => {
   switch (advice.do) {
     case 'set-knob':
       return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
     case 'press': {
       const { key, when } = advice
       if (when === 'now') return `Press ${key}.`
-      return `${when === 'later' ? `${run} for a moment` : `${runUntil} you read "${when.afterLine}"`}. Then press ${key}.`
+      return `${when === 'later' ? `${play} for a moment` : `${playUntil} you read "${when.afterLine}"`}. Then press ${key}.`
     }
     case 'wait':
-      return `${run}, and watch.`
+      return `${play}, and watch.`
     case 'restart':
       return 'It is easier from the beginning. Press ! to start again.'
   }
@@ -96,7 +95,7 @@ const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
 const SAME_MOMENT_US = 100
 
 /**
- * The hint for a learner whose only mistake is not to have waited. They have the right knob settings and have just
+ * The advice for a learner whose only mistake is not to have waited. They have the right knob settings and have just
  * pressed the solution's keys in order, but pressed two keys at once where the solution lets time pass. Null in any
  * other case.
  */
@@ -165,8 +164,8 @@ export const describeGoalAdvice = (
   goal: Goal,
   session: Session,
   offeredKeys: readonly string[],
-  phrases: RunPhrases = LEARNER_RUN_PHRASES,
+  prompts: RunPhrases = LEARNER_PLAY_PROMPTS,
 ): string | null => {
   const advice = adviceForGoal(goal, session, offeredKeys)
-  return advice === null ? null : formatAdvice(advice, phrases)
+  return advice === null ? null : formatAdvice(advice, prompts)
 }

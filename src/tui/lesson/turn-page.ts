@@ -21,7 +21,7 @@ export interface PageTransition extends ScreenTransition<LessonState> {
  * true (`truth`). Empty if that id is saved already, or if the learner has never made the prediction. With the id
  * saved, the spaced-repetition review can spot a wrong prediction without simulating its run.
  */
-const predictionOutcomeEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
+const predictionTruthEvents = ({ lesson, task }: LessonState, progress: Progress): readonly NewProgressEvent[] => {
   if (task.kind !== 'answer') return []
   const { id, options } = task.prediction
   const saved = lessonProgress(progress, lesson.id).predictions.get(id)
@@ -96,7 +96,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   const events = [
     ...(direction === 1 ? [read] : []),
     currentPositionEvent(next),
-    ...predictionOutcomeEvents(next, progress),
+    ...predictionTruthEvents(next, progress),
     ...(isOver ? finish : []),
   ]
   return { state: next, events }

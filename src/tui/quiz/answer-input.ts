@@ -19,7 +19,7 @@ export interface AnswerInput {
   readonly phase: 'answer' | 'submitted'
 }
 
-/** The question's state after a key. `answered` is null unless that key submitted the answer. */
+/** The result of a key press in a question. `answered` is null unless that key submitted the answer. */
 export interface AnswerInputUpdate {
   readonly question: AnswerInput
   readonly answered: { readonly answer: Answer; readonly certainty: Certainty } | null
@@ -45,12 +45,12 @@ const answerOf = ({ form, displayOrder, picked, typed }: AnswerInput): Answer | 
   return picked.length === 0 ? null : { kind: 'choices', choices: picked.toSorted((a, b) => a - b) }
 }
 
-const withoutAnswer = (question: AnswerInput): AnswerInputUpdate => ({ question, answered: null })
+const withoutAnswer = (input: AnswerInput): AnswerInputUpdate => ({ question: input, answered: null })
 
-const submit = (question: AnswerInput): AnswerInputUpdate => {
-  const answer = answerOf(question)
-  if (answer === null) return withoutAnswer(question)
-  return { question: { ...question, phase: 'submitted' }, answered: { answer, certainty: question.certainty } }
+const submit = (input: AnswerInput): AnswerInputUpdate => {
+  const answer = answerOf(input)
+  if (answer === null) return withoutAnswer(input)
+  return { question: { ...input, phase: 'submitted' }, answered: { answer, certainty: input.certainty } }
 }
 
 /** The keys that mark how certain an answer is. A second press removes the mark. */
@@ -59,16 +59,16 @@ export const CERTAINTY_KEYS = [
   { key: 'g', label: 'a guess', certainty: CERTAINTY_GUESS },
 ] as const
 
-const pickOption = (question: AnswerInput, digit: number): AnswerInputUpdate => {
-  const { form, displayOrder, picked } = question
+const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
+  const { form, displayOrder, picked } = input
   const option = displayOrder[digit - 1]
-  if (option === undefined) return withoutAnswer(question)
-  if (form === 'single') return submit({ ...question, picked: [option] })
+  if (option === undefined) return withoutAnswer(input)
+  if (form === 'single') return submit({ ...input, picked: [option] })
   if (form === 'multiple') {
     const others = picked.filter(candidate => candidate !== option)
-    return withoutAnswer({ ...question, picked: others.length < picked.length ? others : [...picked, option] })
+    return withoutAnswer({ ...input, picked: others.length < picked.length ? others : [...picked, option] })
   }
-  const next = picked.includes(option) ? question : { ...question, picked: [...picked, option] }
+  const next = picked.includes(option) ? input : { ...input, picked: [...picked, option] }
   return next.picked.length === displayOrder.length ? submit(next) : withoutAnswer(next)
 }
 
@@ -76,18 +76,18 @@ const pickOption = (question: AnswerInput, digit: number): AnswerInputUpdate => 
  * Handles a key press in a question. A single choice is submitted at once, and an ordering question as soon as every
  * option has been picked. The other forms wait for enter.
  */
-export const onAnswerInputKey = (question: AnswerInput, key: string): AnswerInputUpdate => {
-  const { phase, form } = question
-  if (phase === 'submitted') return withoutAnswer(question)
+export const onAnswerInputKey = (input: AnswerInput, key: string): AnswerInputUpdate => {
+  const { phase, form } = input
+  if (phase === 'submitted') return withoutAnswer(input)
   const mark = CERTAINTY_KEYS.find(entry => entry.key === key)?.certainty
   if (mark !== undefined)
-    return withoutAnswer({ ...question, certainty: mark === question.certainty ? CERTAINTY_FAIRLY_SURE : mark })
-  if (key === 'enter') return submit(question)
+    return withoutAnswer({ ...input, certainty: mark === input.certainty ? CERTAINTY_FAIRLY_SURE : mark })
+  if (key === 'enter') return submit(input)
   if (key === 'backspace')
-    return withoutAnswer({ ...question, typed: question.typed.slice(0, -1), picked: question.picked.slice(0, -1) })
+    return withoutAnswer({ ...input, typed: input.typed.slice(0, -1), picked: input.picked.slice(0, -1) })
   if (form === 'number')
     return withoutAnswer(
-      /^[0-9.-]$/.test(key) && question.typed.length < 12 ? { ...question, typed: question.typed + key } : question,
+      /^[0-9.-]$/.test(key) && input.typed.length < 12 ? { ...input, typed: input.typed + key } : input,
     )
-  return /^[1-9]$/.test(key) ? pickOption(question, Number(key)) : withoutAnswer(question)
+  return /^[1-9]$/.test(key) ? pickOption(input, Number(key)) : withoutAnswer(input)
 }

@@ -11,8 +11,12 @@ import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
  * The mark before an option of an answered question: a tick if it is right, and a cross if it was wrongly chosen. In a
  * multiple-answer question, a right option that was left out gets a circle.
  */
-export const optionMarkOf = ({ right, chosen }: OptionFeedback, { question }: QuizState, { glyph }: Theme): TextSpan =>
-  right && !chosen && question.form === 'multiple'
+export const optionMarkOf = (
+  { right, chosen }: OptionFeedback,
+  { question: input }: QuizState,
+  { glyph }: Theme,
+): TextSpan =>
+  right && !chosen && input.form === 'multiple'
     ? { text: `${glyph.open} `, style: 'unknown' }
     : right
       ? { text: `${glyph.ok} `, style: 'ok' }
@@ -45,10 +49,10 @@ const displayedSteps = (steps: readonly OptionFeedback[], picked: readonly numbe
   })
 }
 
-const displayedOptions = ({ question, feedback }: QuizState): readonly DisplayedOption[] => {
+const displayedOptions = ({ question: input, feedback }: QuizState): readonly DisplayedOption[] => {
   const options = feedback?.grade.options ?? []
-  if (question.form === 'order') return displayedSteps(options, question.picked)
-  const ordered = question.form === 'number' ? options : question.displayOrder.flatMap(index => options[index] ?? [])
+  if (input.form === 'order') return displayedSteps(options, input.picked)
+  const ordered = input.form === 'number' ? options : input.displayOrder.flatMap(index => options[index] ?? [])
   return ordered.map(option => ({ ...option, showsExplanation: option.chosen || option.right }))
 }
 
@@ -62,8 +66,8 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
  * An option's explanation. If the learner got the option wrong, it starts with a phrase such as "Not quite.", because a
  * ✗ directly before the explanation would seem to mark the explanation as false.
  */
-const explanationOf = ({ right, chosen, why }: GradedOption, { question }: QuizState): Line => {
-  const lead = !right ? 'Not quite. ' : question.form === 'multiple' && !chosen ? 'You left this out. ' : ''
+const explanationOf = ({ right, chosen, why }: GradedOption, { question: input }: QuizState): Line => {
+  const lead = !right ? 'Not quite. ' : input.form === 'multiple' && !chosen ? 'You left this out. ' : ''
   return [{ text: lead, style: 'strong' }, { text: sanitizeLine(why) }]
 }
 
@@ -71,7 +75,7 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { question }: QuizS
  * Tells a learner who was sure but wrong that the question comes back early in the spaced-repetition review. Generated
  * questions never come back.
  */
-const drawReviewNote = (quiz: QuizState, columns: number): LineBlock =>
+const drawReviewNotice = (quiz: QuizState, columns: number): LineBlock =>
   quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizQuestion(quiz).isGenerated
     ? wrapHanging([], line('You were sure, so this comes back early in your review.', 'unknown'), columns)
     : []
@@ -91,7 +95,7 @@ const explanationBlocks = (quiz: QuizState, columns: number, theme: Theme): read
  * there is room.
  */
 export const drawOptionExplanations = (quiz: QuizState, { columns, rows }: Size, theme: Theme): LineBlock => {
-  const blocks = [...explanationBlocks(quiz, columns, theme), drawReviewNote(quiz, columns)]
+  const blocks = [...explanationBlocks(quiz, columns, theme), drawReviewNotice(quiz, columns)]
   return joinWithBlankRows(blocks).length <= rows ? joinWithBlankRows(blocks) : blocks.flat()
 }
 
@@ -118,13 +122,13 @@ export const drawAnsweredQuestion = (
   const all = parts === 'explanations' ? explanationBlocks(quiz, columns, theme) : graded.map(blockOf)
   const explained =
     parts === 'explanations' ? all : graded.filter(({ showsExplanation }) => showsExplanation).map(blockOf)
-  const reviewNote = parts === 'options' ? [] : drawReviewNote(quiz, columns)
+  const reviewNotice = parts === 'options' ? [] : drawReviewNotice(quiz, columns)
   const layouts = [
-    joinWithBlankRows([stem, ...all, reviewNote]),
-    joinWithBlankRows([stem, all.flat(), reviewNote]),
-    [stem, ...all, reviewNote].flat(),
-    [stem, ...explained, reviewNote].flat(),
-    [...explained, reviewNote].flat(),
+    joinWithBlankRows([stem, ...all, reviewNotice]),
+    joinWithBlankRows([stem, all.flat(), reviewNotice]),
+    [stem, ...all, reviewNotice].flat(),
+    [stem, ...explained, reviewNotice].flat(),
+    [...explained, reviewNotice].flat(),
   ]
   return layouts.find(lines => theme.screenReader || lines.length <= rows) ?? explained.flat()
 }

@@ -7,7 +7,7 @@ import type { TopicQuiz } from './topic-quiz.ts'
 export const playQuizRun = (state: TopicQuiz): TopicQuiz => {
   const { predictionPage } = state
   if (predictionPage?.task.kind !== 'predict') return state
-  const running = playLab(
+  const run = playLab(
     createPredictionRun(
       predictionPage.lab,
       predictionPage.task.prediction,
@@ -16,7 +16,7 @@ export const playQuizRun = (state: TopicQuiz): TopicQuiz => {
   )
   return {
     ...state,
-    predictionPage: withTask({ ...predictionPage, running }, predictionPage.task, { hasRunStarted: true }),
+    predictionPage: withTask({ ...predictionPage, running: run }, predictionPage.task, { hasRunStarted: true }),
   }
 }
 
@@ -28,10 +28,10 @@ export const tickQuizRun = (state: TopicQuiz, elapsedMs: number): TopicQuiz => {
   const { predictionPage } = state
   if (predictionPage?.task.kind !== 'predict' || !predictionPage.running.playing) return state
   const next = tickLab(predictionPage.running, elapsedMs)
-  const running = next.playing
+  const run = next.playing
     ? next
     : withSession(next, next.session.advanceTo(predictionPage.task.prediction.run.untilUs))
   return editState(state, draft => {
-    if (draft.predictionPage) draft.predictionPage.running = running
+    if (draft.predictionPage) draft.predictionPage.running = run
   })
 }

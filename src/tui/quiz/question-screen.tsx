@@ -29,14 +29,14 @@ const INSTRUCTIONS = {
 
 /** The hints for the keys that answer the question and mark how sure the learner is. Empty once it is answered. */
 export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
-  const { question, feedback } = quiz
+  const { question: input, feedback } = quiz
   if (feedback !== null) return []
-  const item = currentQuizQuestion(quiz)
-  const digits = `1-${question.displayOrder.length}`
-  const answerHint: KeyHint = { key: item.kind === 'estimate' ? '0-9' : digits, label: INSTRUCTIONS[item.kind] }
+  const question = currentQuizQuestion(quiz)
+  const digits = `1-${input.displayOrder.length}`
+  const answerHint: KeyHint = { key: question.kind === 'estimate' ? '0-9' : digits, label: INSTRUCTIONS[question.kind] }
   const marks = CERTAINTY_KEYS.map(({ key, label, certainty }) => ({
     key,
-    label: `[${certainty === question.certainty ? 'x' : ' '}] ${label}`,
+    label: `[${certainty === input.certainty ? 'x' : ' '}] ${label}`,
   }))
   return [answerHint, ...marks]
 }
@@ -51,18 +51,18 @@ export const submitKeyHints = ({ question: { form } }: QuizState): readonly KeyH
 /** The number being typed, in a question that asks for an estimate instead of offering options. */
 const TypedNumber = ({
   quiz,
-  item,
+  question,
 }: {
   readonly quiz: QuizState
-  readonly item: Extract<ResolvedQuestion, { kind: 'estimate' }>
+  readonly question: Extract<ResolvedQuestion, { kind: 'estimate' }>
 }): ReactNode => (
-  <StyledText style="accent">{`${quiz.question.typed}${quiz.question.phase === 'answer' ? '_' : ''} ${item.unit}`}</StyledText>
+  <StyledText style="accent">{`${quiz.question.typed}${quiz.question.phase === 'answer' ? '_' : ''} ${question.unit}`}</StyledText>
 )
 
-const codeOf = (item: ResolvedQuestion): readonly string[] =>
-  'code' in item && item.code ? item.code.trimEnd().split('\n') : []
+const codeOf = (question: ResolvedQuestion): readonly string[] =>
+  'code' in question && question.code ? question.code.trimEnd().split('\n') : []
 
-const needsStage = (item: ResolvedQuestion): boolean => item.figure !== undefined || codeOf(item).length > 0
+const needsStage = (question: ResolvedQuestion): boolean => question.figure !== undefined || codeOf(question).length > 0
 
 /** The greatest width of a question's prose, because longer lines are hard to read. */
 const MAX_COLUMNS = 100
@@ -77,24 +77,24 @@ export const questionColumns = (quiz: QuizState, layout: Layout): number =>
     : layout.proseColumns
 
 const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
-  const item = currentQuizQuestion(quiz)
-  const { question } = quiz
-  const texts = optionTexts(item).map(sanitizeLine)
+  const question = currentQuizQuestion(quiz)
+  const { question: input } = quiz
+  const texts = optionTexts(question).map(sanitizeLine)
   const textsOf = (options: readonly number[]): readonly string[] => options.map(index => texts[index] ?? '')
-  if (item.kind === 'line') return null
-  if (item.kind === 'estimate') return <TypedNumber quiz={quiz} item={item} />
-  if (question.phase !== 'answer') return <ChosenOptions options={textsOf(question.picked)} />
-  const chosen = question.picked.map(option => question.displayOrder.indexOf(option))
-  const isOrder = question.form === 'order'
+  if (question.kind === 'line') return null
+  if (question.kind === 'estimate') return <TypedNumber quiz={quiz} question={question} />
+  if (input.phase !== 'answer') return <ChosenOptions options={textsOf(input.picked)} />
+  const chosen = input.picked.map(option => input.displayOrder.indexOf(option))
+  const isOrder = input.form === 'order'
   return (
     <>
-      {isOrder && chosen.length > 0 ? <ChosenOptions options={textsOf(question.picked)} /> : null}
+      {isOrder && chosen.length > 0 ? <ChosenOptions options={textsOf(input.picked)} /> : null}
       <Choices
-        options={textsOf(question.displayOrder)}
+        options={textsOf(input.displayOrder)}
         chosen={isOrder ? [] : chosen}
         omitted={isOrder ? chosen : []}
-        compact={item.isCompact === true}
-        multiSelect={question.form === 'multiple'}
+        compact={question.isCompact === true}
+        multiSelect={input.form === 'multiple'}
       />
     </>
   )
@@ -124,18 +124,22 @@ export const QuestionProse = ({
 }: QuestionProseProps): ReactNode => {
   const theme = useTheme()
   const columns = useContext(ProseColumnsContext)
-  const item = currentQuizQuestion(quiz)
+  const question = currentQuizQuestion(quiz)
   if (quiz.feedback === null)
     return (
       <Box flexDirection="column" rowGap={1}>
         <WrappedText>
-          <StyledText style="strong">{sanitizeLine(item.stem)}</StyledText>
+          <StyledText style="strong">{sanitizeLine(question.stem)}</StyledText>
         </WrappedText>
         <Answers quiz={quiz} />
       </Box>
     )
   const parts =
-    item.kind === 'line' ? 'explanations' : isRunOnStage || (isSideBySide && needsStage(item)) ? 'options' : 'both'
+    question.kind === 'line'
+      ? 'explanations'
+      : isRunOnStage || (isSideBySide && needsStage(question))
+        ? 'options'
+        : 'both'
   const lines = drawAnsweredQuestion(quiz, parts, { columns, rows }, theme)
   return <Rows rows={paintLines(lines, theme)} width={columns} height={lines.length} />
 }
@@ -143,11 +147,11 @@ export const QuestionProse = ({
 /** Draws the code of a "choose a line" question, with a number on each line that can be chosen. */
 const drawCodeChoices = (
   quiz: QuizState,
-  item: Extract<ResolvedQuestion, { kind: 'line' }>,
+  question: Extract<ResolvedQuestion, { kind: 'line' }>,
   theme: Theme,
 ): readonly Line[] => {
-  const choosable = new Map(item.options.map((option, index) => [option.line, index]))
-  const code = item.code.replace(/\n$/, '').split('\n')
+  const choosable = new Map(question.options.map((option, index) => [option.line, index]))
+  const code = question.code.replace(/\n$/, '').split('\n')
   return code.map((text, index): Line => {
     const option = choosable.get(index + 1)
     const isPicked = option !== undefined && quiz.question.picked.includes(option)
@@ -165,12 +169,12 @@ const panelOf = (rows: readonly Line[]): readonly Panel[] => (rows.length === 0 
 
 /** The question's figure and code, followed by the explanations. If both do not fit, the explanations take priority. */
 const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly Panel[] => {
-  const item = currentQuizQuestion(quiz)
-  if (item.kind === 'line') return panelOf(drawCodeChoices(quiz, item, theme))
-  const figure = item.figure === undefined ? [] : [figurePanel(item.figure, layout.stageColumns)]
-  const subject = [...figure, ...panelOf(codeOf(item).map(text => line(sanitizeLine(text))))]
+  const question = currentQuizQuestion(quiz)
+  if (question.kind === 'line') return panelOf(drawCodeChoices(quiz, question, theme))
+  const figure = question.figure === undefined ? [] : [figurePanel(question.figure, layout.stageColumns)]
+  const subject = [...figure, ...panelOf(codeOf(question).map(text => line(sanitizeLine(text))))]
   const room = { columns: layout.stageColumns, rows: layout.rows }
-  const explanations = layout.isSideBySide && needsStage(item) ? drawOptionExplanations(quiz, room, theme) : []
+  const explanations = layout.isSideBySide && needsStage(question) ? drawOptionExplanations(quiz, room, theme) : []
   return [...subject.map(panel => ({ ...panel, allocationOrder: 1 })), ...panelOf(explanations)]
 }
 

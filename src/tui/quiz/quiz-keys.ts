@@ -28,8 +28,8 @@ import {
 import { paginateWeakLessons } from './topic-result.ts'
 
 /**
- * Handles a key press in the current question. If the key submits the answer, `events` has the progress event that
- * saves it under the lesson id `lesson`. Keys are ignored while an answer is being saved.
+ * Passes a key press to the current question's input. If the key submits the answer, `events` has the progress event
+ * that saves it under the lesson id `lesson`. Keys are ignored while an answer is being saved.
  */
 export const onQuizKey = (
   quiz: QuizState,
@@ -38,16 +38,16 @@ export const onQuizKey = (
   progress: Progress,
 ): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
-  const { question, answered } = onAnswerInputKey(quiz.question, key)
-  const next = { ...quiz, question, answerBeingSaved: answered }
+  const { question: input, answered } = onAnswerInputKey(quiz.question, key)
+  const next = { ...quiz, question: input, answerBeingSaved: answered }
   if (answered === null) return { quiz: next, events: [] }
-  const item = currentQuizQuestion(quiz)
-  const { right } = gradeAnswer(item, answered.answer)
-  const attempt = countQuestionAttempts(progress, lesson, item) + 1
+  const question = currentQuizQuestion(quiz)
+  const { right } = gradeAnswer(question, answered.answer)
+  const attempt = countQuestionAttempts(progress, lesson, question) + 1
   return {
     quiz: next,
     events: [
-      { kind: 'answered', lesson, item: item.id, ...answered, right, attempt, ...(quiz.id && { quiz: quiz.id }) },
+      { kind: 'answered', lesson, item: question.id, ...answered, right, attempt, ...(quiz.id && { quiz: quiz.id }) },
     ],
   }
 }

@@ -8,13 +8,16 @@ import { areShallowEqual } from '../memoize-last.ts'
 import { type AnswerInput, createAnswerInput } from './answer-input.ts'
 import type { ResolvedQuestion } from './resolved-questions.ts'
 
-/** A quiz in progress. It asks its questions (`items`) one at a time, with immediate feedback. */
+/**
+ * A list of questions that are asked one at a time, with immediate feedback. A lesson's page puts all its questions
+ * into one. A `TopicQuizState` makes a new one for each question.
+ */
 export interface QuizState {
   readonly items: readonly ResolvedQuestion[]
   readonly itemIndex: number
   /**
-   * How many times each question was asked before, by its index in `items`. The count seeds the shuffle of the options,
-   * so that a repeated question looks different.
+   * How many times each question was asked before, by its index in `questions`. The count seeds the shuffle of the
+   * options, so that a repeated question looks different.
    */
   readonly timesAsked: readonly number[]
   /** Whether `resumeLessonQuiz` has applied the learner's saved answers. */
@@ -35,16 +38,17 @@ export interface QuizState {
   readonly results: readonly AnswerResult[]
 }
 
+/** How the learner did on one question. Unlike a `ScoredAnswer`, it holds the question rather than a reference. */
 export interface AnswerResult {
   readonly item: ResolvedQuestion
   readonly right: boolean
   readonly certainty: Certainty
 }
 
-const formOf = (item: ResolvedQuestion): AnswerInput['form'] => {
-  if (item.kind === 'order') return 'order'
-  if (item.kind === 'estimate') return 'number'
-  return item.kind === 'multiple' ? 'multiple' : 'single'
+const formOf = (question: ResolvedQuestion): AnswerInput['form'] => {
+  if (question.kind === 'order') return 'order'
+  if (question.kind === 'estimate') return 'number'
+  return question.kind === 'multiple' ? 'multiple' : 'single'
 }
 
 /**
@@ -54,53 +58,55 @@ const formOf = (item: ResolvedQuestion): AnswerInput['form'] => {
  * possible, each order differs from the previous one in that sequence, and the steps of an ordering question do not
  * start out nearly sorted.
  */
-export const optionOrderOf = (item: ResolvedQuestion, timesAsked = 0): readonly number[] => {
-  const count = optionTexts(item).length
-  if (item.kind === 'line')
-    return item.options.toSorted((a, b) => a.line - b.line).map(option => item.options.indexOf(option))
+export const optionOrderOf = (question: ResolvedQuestion, timesAsked = 0): readonly number[] => {
+  const count = optionTexts(question).length
+  if (question.kind === 'line')
+    return question.options.toSorted((a, b) => a.line - b.line).map(option => question.options.indexOf(option))
   const orderOnLessonPage =
-    item.sourcePrediction && item.id === predictionQuestionId(item.sourcePrediction.id)
-      ? shuffledOrder(count, item.sourcePrediction.id)
+    question.sourcePrediction && question.id === predictionQuestionId(question.sourcePrediction.id)
+      ? shuffledOrder(count, question.sourcePrediction.id)
       : []
-  const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(item, timesAsked - 1)
+  const previousOrder = timesAsked === 0 ? orderOnLessonPage : optionOrderOf(question, timesAsked - 1)
   // Whether an ordering question would start out nearly sorted: more than half of the steps that have a successor are
   // directly followed by it.
   const isNearlySolved = (order: readonly number[]): boolean =>
-    item.kind === 'order' && 2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
-  const shuffled = shuffledOrder(count, timesAsked === 0 ? item.id : `${timesAsked} ${item.id}`)
+    question.kind === 'order' &&
+    2 * order.filter((step, position) => order[position + 1] === step + 1).length > count - 1
+  const shuffled = shuffledOrder(count, timesAsked === 0 ? question.id : `${timesAsked} ${question.id}`)
   const rotated = [...shuffled.slice(1), ...shuffled.slice(0, 1)]
   const candidates = [shuffled, shuffled.toReversed(), rotated, rotated.toReversed()]
   return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? shuffled
 }
 
-/** Asks the question at `itemIndex`. Undefined if there is none. */
+/** Asks the question at `questionIndex`. Undefined if there is none. */
 export const goToQuestion = (
   quiz: Pick<QuizState, 'items' | 'id' | 'timesAsked' | 'isResumed' | 'results'>,
-  itemIndex: number,
+  questionIndex: number,
 ): QuizState | undefined => {
-  const item = quiz.items[itemIndex]
-  if (item === undefined) return undefined
-  const question = createAnswerInput(formOf(item), optionOrderOf(item, quiz.timesAsked[itemIndex]))
-  return { ...quiz, itemIndex, question, answerBeingSaved: null, feedback: null }
+  const question = quiz.items[questionIndex]
+  if (question === undefined) return undefined
+  const input = createAnswerInput(formOf(question), optionOrderOf(question, quiz.timesAsked[questionIndex]))
+  return { ...quiz, itemIndex: questionIndex, question: input, answerBeingSaved: null, feedback: null }
 }
 
 /** Starts a quiz at its first question. Undefined if it has none. */
 export const startQuiz = (
-  items: readonly ResolvedQuestion[],
+  questions: readonly ResolvedQuestion[],
   options: Partial<Pick<QuizState, 'id' | 'timesAsked'>> = {},
 ): QuizState | undefined =>
-  goToQuestion({ items, timesAsked: items.map(() => 0), isResumed: false, results: [], ...options }, 0)
+  goToQuestion({ items: questions, timesAsked: questions.map(() => 0), isResumed: false, results: [], ...options }, 0)
 
 /** How many times the learner has answered this question of the lesson with the id `lesson`. */
 export const countQuestionAttempts = (progress: Progress, lesson: string, { id }: ResolvedQuestion): number =>
   lessonProgress(progress, lesson).answers.get(id)?.attemptCount ?? 0
 
 export const currentQuizQuestion = (quiz: QuizState): ResolvedQuestion => {
-  const item = quiz.items[quiz.itemIndex]
-  if (!item) throw new Error(`a quiz of ${quiz.items.length} items stands at ${quiz.itemIndex}`)
-  return item
+  const question = quiz.items[quiz.itemIndex]
+  if (!question) throw new Error(`a quiz of ${quiz.items.length} questions stands at ${quiz.itemIndex}`)
+  return question
 }
 
+/** Whether these events, which have just been saved, include the answer for which the quiz is waiting. */
 export const includesAnswerBeingSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean =>
   quiz.answerBeingSaved !== null &&
   events.some(event => event.kind === 'answered' && event.item === currentQuizQuestion(quiz).id)
@@ -108,13 +114,13 @@ export const includesAnswerBeingSaved = (events: readonly NewProgressEvent[], qu
 /** Grades the submitted answer, and adds it to `feedback` and `results`. Call it once the answer has been saved. */
 export const withGradedAnswer = (quiz: QuizState): QuizState => {
   if (!quiz.answerBeingSaved) return quiz
-  const itemGrade = gradeAnswer(currentQuizQuestion(quiz), quiz.answerBeingSaved.answer)
+  const grade = gradeAnswer(currentQuizQuestion(quiz), quiz.answerBeingSaved.answer)
   const { certainty } = quiz.answerBeingSaved
   return {
     ...quiz,
     answerBeingSaved: null,
-    feedback: { grade: itemGrade, certainty },
-    results: [...quiz.results, { item: currentQuizQuestion(quiz), right: itemGrade.right, certainty }],
+    feedback: { grade, certainty },
+    results: [...quiz.results, { item: currentQuizQuestion(quiz), right: grade.right, certainty }],
   }
 }
 

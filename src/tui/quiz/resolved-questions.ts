@@ -1,6 +1,6 @@
 import type { QuestionFigure } from '../../course/generated/generated-question.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
-import type { QuizQuestion } from '../../course/quiz/quiz-question.ts'
+import type { QuizQuestion, SelfContainedQuestion } from '../../course/quiz/quiz-question.ts'
 import type { Lab, Prediction } from '../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 
@@ -8,7 +8,7 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
  * A quiz question whose right answer is known, so that it can be graded. A question of the kind `run` ("what happens in
  * this run?") has become a single-choice question, whose right option was found by simulation.
  */
-export type ResolvedQuestion = Exclude<QuizQuestion, { kind: 'run' }> & {
+export type ResolvedQuestion = SelfContainedQuestion & {
   readonly figure?: QuestionFigure
   readonly isGenerated?: boolean
   /** The prediction that this question was made from. Both have their options in the same order. */
@@ -21,13 +21,13 @@ export type ResolvedQuestion = Exclude<QuizQuestion, { kind: 'run' }> & {
  * Turns a question about a run into a single-choice question, whose right option is found by simulating the run. Other
  * questions already state their answers, and are returned unchanged.
  */
-export const resolveQuizQuestion = (lesson: Lesson, lab: Lab, item: QuizQuestion): ResolvedQuestion => {
-  if (item.kind !== 'run') return item
-  const prediction = lab.predictions.find(candidate => candidate.id === item.prediction)
-  if (!prediction) throw new Error(`${lesson.id} quizzes on ${item.prediction}, which the lab does not have`)
+export const resolveQuizQuestion = (lesson: Lesson, lab: Lab, question: QuizQuestion): ResolvedQuestion => {
+  if (question.kind !== 'run') return question
+  const prediction = lab.predictions.find(candidate => candidate.id === question.prediction)
+  if (!prediction) throw new Error(`${lesson.id} quizzes on ${question.prediction}, which the lab does not have`)
   const truth = trueOptionIndex(lab, prediction)
   return {
-    ...item,
+    ...question,
     kind: 'single',
     sourcePrediction: prediction,
     stem: prediction.question,
@@ -40,6 +40,8 @@ export const resolveQuizQuestion = (lesson: Lesson, lab: Lab, item: QuizQuestion
   }
 }
 
-/** Makes `items` (default: the lesson's whole quiz) ready for grading, by simulating every run that they ask about. */
-export const resolveQuizQuestions = (lesson: Lesson, lab: Lab, items = lesson.quiz): readonly ResolvedQuestion[] =>
-  items.map(item => resolveQuizQuestion(lesson, lab, item))
+/**
+ * Makes `questions` (default: the lesson's whole quiz) ready for grading, by simulating every run that they ask about.
+ */
+export const resolveQuizQuestions = (lesson: Lesson, lab: Lab, questions = lesson.quiz): readonly ResolvedQuestion[] =>
+  questions.map(question => resolveQuizQuestion(lesson, lab, question))

@@ -13,11 +13,13 @@ import type { AnswerResult } from './quiz-state.ts'
 import type { ResolvedQuestion } from './resolved-questions.ts'
 
 export const wronglyAnsweredQuestions = (results: readonly AnswerResult[]): readonly ResolvedQuestion[] =>
-  results.flatMap(({ item, right }) => (right ? [] : [item]))
+  results.flatMap(({ item: question, right }) => (right ? [] : [question]))
 
+/** How many answers were right, as in "3 of 4". */
 export const formatScore = (results: readonly Pick<AnswerResult, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
+/** Shows how many answers were right, in all and among those marked as sure. */
 export const QuizScore = ({ results }: { readonly results: readonly AnswerResult[] }): ReactNode => {
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
   return (
@@ -32,34 +34,34 @@ export const QuizScore = ({ results }: { readonly results: readonly AnswerResult
   )
 }
 
-const rightAnswerOf = (item: ResolvedQuestion): string => {
-  if (item.kind === 'estimate') return `${item.answer} ${item.unit}`
-  if (item.kind === 'order') return item.steps.map(({ say }, index) => `${index + 1}. ${say}`).join(' ')
-  if (item.kind === 'line') return item.options.find(({ right }) => right)?.why ?? ''
-  return item.options.flatMap(({ say, right }) => (right ? say.replace(/\.$/, '') : [])).join('; ')
+const rightAnswerOf = (question: ResolvedQuestion): string => {
+  if (question.kind === 'estimate') return `${question.answer} ${question.unit}`
+  if (question.kind === 'order') return question.steps.map(({ say }, index) => `${index + 1}. ${say}`).join(' ')
+  if (question.kind === 'line') return question.options.find(({ right }) => right)?.why ?? ''
+  return question.options.flatMap(({ say, right }) => (right ? say.replace(/\.$/, '') : [])).join('; ')
 }
 
 /**
- * Draws `items`, the questions that were answered correctly, under a heading. If there are too few rows, the answers
+ * Lists the questions with their answers, under a heading. If there are too few rows, the answers
  * are left out first, and then questions from the end of the list.
  */
 export const drawCorrectAnswers = (
-  items: readonly ResolvedQuestion[],
+  questions: readonly ResolvedQuestion[],
   { columns, rows }: Size,
   theme: Theme,
 ): readonly Line[] => {
   const stemOf = ({ stem }: ResolvedQuestion) =>
     wrapHanging(line(`${theme.glyph.ok} `, 'ok'), line(sanitizeLine(stem)), columns)
-  const answerOf = (item: ResolvedQuestion) =>
-    wrapHanging(line('  '), line(sanitizeLine(rightAnswerOf(item)), 'strong'), columns)
+  const answerOf = (question: ResolvedQuestion) =>
+    wrapHanging(line('  '), line(sanitizeLine(rightAnswerOf(question)), 'strong'), columns)
   const heading = [line('What you got right', 'dim')]
-  const answered = [heading, ...items.map(item => [...stemOf(item), ...answerOf(item)])]
-  const brief = [heading, ...items.map(stemOf)]
+  const answered = [heading, ...questions.map(question => [...stemOf(question), ...answerOf(question)])]
+  const brief = [heading, ...questions.map(stemOf)]
   const fullList = [joinWithBlankRows(answered), answered.flat(), joinWithBlankRows(brief), brief.flat()].find(
     lines => lines.length <= rows,
   )
-  if (items.length === 0) return []
-  return fullList ?? headingWithBlocksThatFit(line('Some of what you got right', 'dim'), items.map(stemOf), rows)
+  if (questions.length === 0) return []
+  return fullList ?? headingWithBlocksThatFit(line('Some of what you got right', 'dim'), questions.map(stemOf), rows)
 }
 
 /**
@@ -76,7 +78,7 @@ export const drawLessonQuizResult = (
   )
   if (wrong.length === 0)
     return drawCorrectAnswers(
-      results.map(({ item }) => item),
+      results.map(({ item: question }) => question),
       { columns, rows },
       theme,
     )

@@ -18,17 +18,20 @@ import { countQuestionAttempts, goToQuestion } from './quiz-state.ts'
 export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { role } }: ScreenContext): LessonState => {
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null || task.quiz.isResumed) return state
-  const { items, id } = task.quiz
-  const timesAsked = items.map(item => (role === 'alone' ? countQuestionAttempts(progress, lesson.id, item) : 0))
-  const set = { id: lesson.id, questionIds: items.map(item => item.id) }
+  const { items: questions, id } = task.quiz
+  const timesAsked = questions.map(question =>
+    role === 'alone' ? countQuestionAttempts(progress, lesson.id, question) : 0,
+  )
+  const set = { id: lesson.id, questionIds: questions.map(question => question.id) }
   const latestAnswers = answersOfLatestSitting([set], undefined, progress)
-  const isRedone = latestAnswers.length === items.length && lessonProgress(progress, lesson.id).status === 'finished'
+  const isRedone =
+    latestAnswers.length === questions.length && lessonProgress(progress, lesson.id).status === 'finished'
   const earlierAnswers = isRedone || id === RETRY_QUIZ_ID || role === 'instructor' ? [] : latestAnswers
   const results: AnswerResult[] = []
-  for (const item of items) {
-    const answer = earlierAnswers.find(candidate => candidate.item === item.id)
+  for (const question of questions) {
+    const answer = earlierAnswers.find(candidate => candidate.item === question.id)
     if (answer === undefined) break
-    results.push({ item, right: answer.right, certainty: answer.certainty })
+    results.push({ item: question, right: answer.right, certainty: answer.certainty })
   }
   const quiz = goToQuestion({ ...task.quiz, isResumed: true, timesAsked, results }, results.length) ?? null
   return withTask(state, task, { quiz, results })

@@ -17,8 +17,9 @@ import { countQuestionAttempts, currentQuizQuestion, type QuizState, startQuiz }
 import type { ResolvedQuestion } from './resolved-questions.ts'
 
 /**
- * A quiz question with what is needed to show it. For a prediction, `predictionPage` is the lesson opened at the page
- * that asks it, or at a made-up page if none does, so that the run can be played beside the question.
+ * What the `load-question` effect yields: a question with what is needed to show it. For a prediction, `predictionPage`
+ * is the lesson opened at the page that asks it, or at a made-up page if none does, so that the run can be played
+ * beside the question.
  */
 export type LoadedQuestion = ResolvedQuestion & { readonly predictionPage?: LessonState }
 
@@ -32,7 +33,10 @@ export interface TopicQuiz {
   readonly questionIndex: number
   /** Identifies the current question. Null once the quiz is over and shows its result screen. */
   readonly currentRef: QuestionRef | null
-  /** A quiz of just the current question. Null while that question is loading, and on the result screen. */
+  /**
+   * The current question, as a quiz of one, so that the code for a lesson's questions can ask and grade it. Null while
+   * that question is loading, and on the result screen.
+   */
   readonly currentQuestion: QuizState | null
   /** For a prediction, the lesson page whose stage is shown beside the question. */
   readonly predictionPage?: LessonState | undefined
@@ -40,39 +44,40 @@ export interface TopicQuiz {
    * The results of the questions that the learner has moved past. The list is emptied when a retry of the mistakes
    * starts.
    */
-  readonly results: readonly QuestionResult[]
+  readonly results: readonly TopicAnswerResult[]
   /** The results from before the learner retried their mistakes. Absent until they start a retry. */
-  readonly resultsBeforeRetry?: readonly QuestionResult[]
+  readonly resultsBeforeRetry?: readonly TopicAnswerResult[]
   /** Which page of the result screen's "Weak topics" list is shown, counting from 0. */
   readonly weakLessonsPage: number
 }
 
 /**
- * The result of one question. If it was rebuilt from saved progress to resume a quiz, it has no `item` or
+ * The result of one question. If it was rebuilt from saved progress to resume a quiz, it has no `question` or
  * `misconceptions`.
  */
-interface QuestionResult extends ScoredAnswer {
+interface TopicAnswerResult extends ScoredAnswer {
   readonly item?: ResolvedQuestion
   /** The misconceptions that a wrong answer suggests, by their names in `misconceptions.yaml`. */
   readonly misconceptions?: readonly string[]
 }
 
 const misconceptionsOf = (quiz: QuizState): readonly string[] => {
-  const item = currentQuizQuestion(quiz)
-  if (!('options' in item)) return item.misconceptions
-  return quiz.question.picked.flatMap(index => item.options[index]?.misconception ?? [])
+  const question = currentQuizQuestion(quiz)
+  if (!('options' in question)) return question.misconceptions
+  return quiz.question.picked.flatMap(index => question.options[index]?.misconception ?? [])
 }
 
-const sourceAt = (
+const questionRefAt = (
   topic: QuizTopic,
-  sources: readonly QuestionRef[],
+  questionRefs: readonly QuestionRef[],
   index: number,
   progress: Progress,
-): QuestionRef | null => (sources.length > 0 ? sources[index] : generatedQuestionAt(topic, index, progress)) ?? null
+): QuestionRef | null =>
+  (questionRefs.length > 0 ? questionRefs[index] : generatedQuestionAt(topic, index, progress)) ?? null
 
 /**
- * Starts a quiz of the questions that `sources` identifies or, if there are none, an endless quiz of the topic's
- * generated questions. The first question still has to be loaded, with `loadQuestionEffects`.
+ * The initial state of a quiz of the questions that `questionRefs` identifies or, if there are none, of an endless quiz
+ * of the topic's generated questions. The first question still has to be loaded, with `loadQuestionEffects`.
  */
 export const startTopicQuiz = (
   topic: QuizTopic,
@@ -84,7 +89,7 @@ export const startTopicQuiz = (
   questionRefs,
   questionIndex: 0,
   weakLessonsPage: 0,
-  currentRef: sourceAt(topic, questionRefs, 0, progress),
+  currentRef: questionRefAt(topic, questionRefs, 0, progress),
   currentQuestion: null,
   results: [],
 })
@@ -96,7 +101,7 @@ const resumeWithAnswers = (
   remaining: readonly QuestionRef[],
 ): TopicQuiz => {
   const results = done.map(toScoredAnswer)
-  const questionRefs = [...results.map(({ source }) => source), ...remaining]
+  const questionRefs = [...results.map(({ source: ref }) => ref), ...remaining]
   return { ...startTopicQuiz(topic, progress, remaining), questionRefs, questionIndex: done.length, results }
 }
 
@@ -139,33 +144,33 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
  */
 export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion }: TopicQuiz): boolean =>
   topic.hasRounds === true &&
-  // A round is offered on the result screen, where there is no current question (`source`). It is also offered during
-  // the full quiz, which has the topic's id, until the learner begins to answer the current question.
+  // A round is offered on the result screen, where there is no current question (`currentRef`). It is also offered
+  // during the full quiz, which has the topic's id, until the learner begins to answer the current question.
   (currentRef === null || (id === topic.id && currentQuestion !== null && isAnswerInputEmpty(currentQuestion.question)))
 
-/** Empty once the quiz is over. */
+/** The effect that loads the quiz's current question. Empty once the quiz is over. */
 export const loadQuestionEffects = ({ currentRef }: TopicQuiz): readonly AppEffect[] =>
   currentRef === null ? [] : [{ type: 'load-question', source: currentRef }]
 
-const isLoadingQuestion = (state: TopicQuiz, source: QuestionRef): boolean =>
+const isLoadingQuestion = (state: TopicQuiz, ref: QuestionRef): boolean =>
   state.currentQuestion === null &&
   state.currentRef !== null &&
-  JSON.stringify(state.currentRef) === JSON.stringify(source)
+  JSON.stringify(state.currentRef) === JSON.stringify(ref)
 
 /** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
 export const withLoadedQuestion = (
   state: TopicQuiz,
-  source: QuestionRef,
-  item: LoadedQuestion,
+  ref: QuestionRef,
+  question: LoadedQuestion,
   progress: Progress,
 ): TopicQuiz => {
-  if (!isLoadingQuestion(state, source)) return state
-  const timesAsked = [countQuestionAttempts(progress, lessonIdForAnswer(source), item)]
+  if (!isLoadingQuestion(state, ref)) return state
+  const timesAsked = [countQuestionAttempts(progress, lessonIdForAnswer(ref), question)]
   return {
     ...state,
     currentQuestion:
-      startQuiz([{ ...item, isGenerated: source.kind === 'generated' }], { id: state.id, timesAsked }) ?? null,
-    predictionPage: item.predictionPage,
+      startQuiz([{ ...question, isGenerated: ref.kind === 'generated' }], { id: state.id, timesAsked }) ?? null,
+    predictionPage: question.predictionPage,
   }
 }
 
@@ -183,7 +188,7 @@ export const advanceTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQui
     ...state,
     questionIndex,
     results: [...state.results, ...results],
-    currentRef: sourceAt(topic, questionRefs, questionIndex, progress),
+    currentRef: questionRefAt(topic, questionRefs, questionIndex, progress),
     currentQuestion: null,
   }
 }
@@ -196,18 +201,18 @@ export const stopTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz =
   currentQuestion: null,
 })
 
-/** The lesson id under which an answer is saved. A generated question has no lesson, and gets a made-up id. */
-export const lessonIdForAnswer = (source: QuestionRef): string =>
-  source.kind === 'hand-written' ? source.lesson : pseudoLessonIdFor(source.generatedKind)
+/** The id of the question's lesson or, for a generated question, which has no lesson, a made-up id. */
+export const lessonIdForAnswer = (ref: QuestionRef): string =>
+  ref.kind === 'hand-written' ? ref.lesson : pseudoLessonIdFor(ref.generatedKind)
 
 /** The results from before any retry of the mistakes. The score is based on them. */
-export const firstTryResults = ({ resultsBeforeRetry, results }: TopicQuiz): readonly QuestionResult[] =>
+export const firstTryResults = ({ resultsBeforeRetry, results }: TopicQuiz): readonly TopicAnswerResult[] =>
   resultsBeforeRetry ?? results
 
 /** The questions that were answered wrongly and have not been corrected in a retry. */
 export const mistakesOf = ({ resultsBeforeRetry, questionRefs, results }: TopicQuiz): readonly QuestionRef[] =>
   resultsBeforeRetry === undefined
-    ? results.flatMap(({ source, right }) => (right ? [] : source))
+    ? results.flatMap(({ source: ref, right }) => (right ? [] : ref))
     : questionRefs.filter((_, index) => results[index]?.right !== true)
 
 /** Starts a retry of the mistakes, which returns to the result screen when it ends. */

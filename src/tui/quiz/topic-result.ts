@@ -157,12 +157,12 @@ export const drawTopicQuizResult = (state: TopicQuiz, context: ScreenContext): r
   const scores = lessonScores(course, answers)
   const unstartedLessonScores = unstartedLessonsWithPerfectScore(course, progress, scores)
   const table = createScoreTable(scores, context)
-  const correctItems = answers.flatMap(({ item, right }) => (right ? (item ?? []) : []))
+  const correctlyAnswered = answers.flatMap(({ item: question, right }) => (right ? (question ?? []) : []))
   const sections: readonly ((room: Size) => LineBlock)[] = [
     () => drawWeakLessons(state, context, table),
     room => drawFlawlessLessons(scores, unstartedLessonScores, table, room),
     room => drawMisconceptions(state, context, room),
-    room => drawCorrectAnswers(correctItems, room, theme),
+    room => drawCorrectAnswers(correctlyAnswered, room, theme),
   ]
   const rows = layoutOf(size).rows
   const finished = endsRoute(state, context) ? [line('You have finished this route. Well done!', 'ok')] : []

@@ -7,14 +7,20 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import type { ScreenTransition } from '../screen/transition.ts'
 
+/**
+ * The state of the screen that follows a track (a group of lessons on one subject). It goes over the questions that the
+ * learner got wrong at the first attempt.
+ */
 export interface TrackRecapState {
   readonly track: Track
   readonly mistakes: readonly FirstAttemptMistake[]
+  /** Which of the `mistakes` is shown. */
   readonly mistakeIndex: number
   /** The lesson that enter opens, if any. */
   readonly next: LessonSummary | null
 }
 
+/** What the screen and the menus call a track's recap. */
 export const TRACK_RECAP_TITLE = 'Looking back'
 
 const hasAnswers = ({ progress }: ScreenContext, { lessons }: Track): boolean =>

@@ -30,7 +30,7 @@ export const describeRoute = (route: Route, { progress }: ScreenContext): string
 
 /**
  * The label for the enter key after a route's last page. Enter leads to the route's quiz or, once the quiz is done, to
- * the menu of next steps.
+ * the menu of where to go next.
  */
 export const enterLabelAfterRoutePages = (route: Route, { progress }: ScreenContext): string =>
   statusOfRoute(route, progress) === 'finished' ? 'where to go' : 'a short quiz'

@@ -26,6 +26,7 @@ const MAX_COLUMNS = 78
  */
 export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ remedy }) => remedy !== undefined)
 
+/** A sentence with the route's number of pages and minutes. */
 export const describeRouteLength = (route: Route): string =>
   `A route of ${formatCount(pagesOfRoute(route).length, 'chosen page')} and a short quiz, in about ${formatCount(route.minutes, 'minute')}.`
 

@@ -5,14 +5,14 @@ import { StyledText } from '../prose/styled-text.tsx'
 import type { SandboxDemo } from './sandbox-state.ts'
 
 /** The text beside a demo: a ready-made run from `netsplit gallery` or the atlas. */
-export const DemoProse = ({ entry }: { readonly entry: SandboxDemo }): ReactNode => (
+export const DemoProse = ({ demo }: { readonly demo: SandboxDemo }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
-    <StyledText style="title">{entry.title}</StyledText>
+    <StyledText style="title">{demo.title}</StyledText>
     <WrappedText>
-      <StyledText>{entry.about}</StyledText>
+      <StyledText>{demo.about}</StyledText>
     </WrappedText>
     <WrappedText>
-      <StyledText style="dim">{entry.hint}</StyledText>
+      <StyledText style="dim">{demo.hint}</StyledText>
     </WrappedText>
   </Box>
 )

@@ -12,8 +12,8 @@ import { type StageRun, withSession } from '../stage/stage-run.ts'
 import { createSweepMode } from './sweep.ts'
 
 /**
- * A search for a run in which the learner's chosen finding, such as a stale read, occurs. It first repeats the run on
- * the screen with other seeds, and then searches exhaustively among the runs with at most two faults.
+ * The input of a search for a run with a given finding (an anomaly such as a stale read). The search first repeats the
+ * run on the screen with other seeds, and then tries all runs with at most two faults.
  */
 export interface FindingSearchJob {
   /** The search's first phase, which tries the current run with other seeds. */
@@ -33,6 +33,7 @@ export interface FindingSearchJob {
   readonly finding: FindingName
 }
 
+/** What the search reports while it runs, and when it ends. `status` and `reason` are shown to the learner. */
 export type FindingSearchProgress =
   | { readonly kind: 'searching'; readonly status: string }
   | { readonly kind: 'found'; readonly run: RunInputs }
@@ -42,8 +43,8 @@ export type FindingSearchProgress =
  * The sandbox's mode while the learner chooses from a paged menu which finding to look for, or while the search runs.
  */
 export type FindingSearchMode =
-  | { readonly kind: 'findings'; readonly page: number }
-  | { readonly kind: 'search'; readonly task: FindingSearchJob; readonly status: string }
+  | { readonly kind: 'finding-menu'; readonly page: number }
+  | { readonly kind: 'searching'; readonly task: FindingSearchJob; readonly status: string }
 
 const FINDING_NAMES = Object.keys(FINDING_PHRASES) as readonly FindingName[]
 /** How many seeds the search tries on the learner's run, before it searches exhaustively. */
@@ -69,8 +70,8 @@ const MAX_LOOKAHEAD_EVENTS = 3000
  * Rewinds or fast-forwards the run on the screen to just after the finding occurs. It looks ahead by at most
  * `MAX_LOOKAHEAD_EVENTS`, and not past the lab's end. Null if the finding does not occur.
  */
-export const seekToFinding = (running: StageRun, finding: FindingName): StageRun | null => {
-  const { session } = running
+export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | null => {
+  const { session } = run
   const isWanted = ({ name }: Finding): boolean => name === finding
   const later = (): Session =>
     session.advanceTo(Math.max(session.nowUs, session.lab.untilUs), { events: MAX_LOOKAHEAD_EVENTS })
@@ -78,7 +79,7 @@ export const seekToFinding = (running: StageRun, finding: FindingName): StageRun
   const found = extended.findings.find(isWanted)
   if (found === undefined) return null
   // Visit the later moment first, so that its story lines stay visible after the rewind.
-  const withFullStory = withSession(running, extended)
+  const withFullStory = withSession(run, extended)
   return withSession(withFullStory, extended.seek({ eventCount: found.atIndex + 1 }))
 }
 
@@ -118,14 +119,14 @@ const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' 
 
 /** Handles a digit in the menu of findings: 0 turns the page, and any other starts the search for that finding. */
 export const onFindingMenuDigit = (page: number, digit: number, session: Session): FindingSearchMode => {
-  if (digit === 0) return { kind: 'findings', page: page + 1 }
+  if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
   const finding = findingsOnPage(page)[digit - 1]
-  if (finding === undefined) return { kind: 'findings', page }
+  if (finding === undefined) return { kind: 'finding-menu', page }
   const requests = session.commands.flatMap(({ do: command }): readonly ScheduledCommand[] =>
     command.verb === 'request' ? [{ do: command, when: { type: 'soon' } }] : [],
   )
   return {
-    kind: 'search',
+    kind: 'searching',
     status: '',
     task: { ...prepareSeedSweep(session), settings: session.settings, requests, finding },
   }

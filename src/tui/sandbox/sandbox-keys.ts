@@ -38,14 +38,12 @@ const change = (
   notice,
 })
 
-const applyLabTransition = (state: SandboxState, { running, notice }: LabTransition): SandboxTransition =>
-  change(state, { running, selection: validSelection(state.selection, running) }, notice)
+const applyLabTransition = (state: SandboxState, { running: run, notice }: LabTransition): SandboxTransition =>
+  change(state, { running: run, selection: validSelection(state.selection, run) }, notice)
 
 /** Drops a selection that no longer exists, such as a message that has arrived. */
-const validSelection = (selection: MapSelection | null, running: StageRun): MapSelection | null =>
-  selection !== null && selectableItems(running).some(candidate => isSameSelection(candidate, selection))
-    ? selection
-    : null
+const validSelection = (selection: MapSelection | null, run: StageRun): MapSelection | null =>
+  selection !== null && selectableItems(run).some(candidate => isSameSelection(candidate, selection)) ? selection : null
 
 /** Presses one of the lab's keyboard keys. A key that schedules several commands in sequence also starts playback. */
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
@@ -73,10 +71,10 @@ const selectFirstOfAdjacentKind = (state: SandboxState, direction: 1 | -1): Sand
 
 const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
   if (digit === 0) return change(state, { menuPage: state.menuPage + 1 })
-  const { running } = state
+  const { running: run } = state
   const choice = currentCommandMenuPage(state).choices[digit - 1]
   if (choice === undefined) return { state }
-  return change(state, { selection: null, running: withSession(running, running.session.issueCommand(choice.command)) })
+  return change(state, { selection: null, running: withSession(run, run.session.issueCommand(choice.command)) })
 }
 
 /**
@@ -103,9 +101,9 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
     divergence === null
       ? 'It makes no difference so far.'
       : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
-  const running = pauseLabIfPlaying({ ...original, session: without, story: without.story })
+  const run = pauseLabIfPlaying({ ...original, session: without, story: without.story })
   const notice = `Without "${describeCommandInLab(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
-  return change(state, { selection: null, counterfactual: { index, original }, running }, notice)
+  return change(state, { selection: null, counterfactual: { index, original }, running: run }, notice)
 }
 
 const onLeftOutCommandKey = (state: SandboxState, { action }: PressedKey): SandboxTransition | null => {
@@ -130,16 +128,16 @@ const onFindingSearchKey = (
   { id, action }: PressedKey,
 ): SandboxTransition => {
   if (action === 'search-for-finding' || action === 'leave') return change(state, { mode: RUN_MODE })
-  if (search.kind === 'search' || !/^[0-9]$/.test(id)) return { state }
+  if (search.kind === 'searching' || !/^[0-9]$/.test(id)) return { state }
   const mode = onFindingMenuDigit(search.page, Number(id), state.running.session)
-  const running = mode.kind === 'search' ? seekToFinding(state.running, mode.task.finding) : null
-  if (running === null) return change(state, { mode })
-  const notice = `It happens in this run, at ${formatUsAsSeconds(running.session.nowUs)} s.`
-  return change(state, { mode: RUN_MODE, running }, notice)
+  const run = mode.kind === 'searching' ? seekToFinding(state.running, mode.task.finding) : null
+  if (run === null) return change(state, { mode })
+  const notice = `It happens in this run, at ${formatUsAsSeconds(run.session.nowUs)} s.`
+  return change(state, { mode: RUN_MODE, running: run }, notice)
 }
 
 const hasMenu = ({ mode, selection }: SandboxState): boolean =>
-  mode.kind === 'findings' || (mode.kind === 'run' && selection !== null)
+  mode.kind === 'finding-menu' || (mode.kind === 'normal' && selection !== null)
 
 /**
  * Handles a key press in the sandbox. Menus are drawn in the prose pane, so that pane gets the focus while a menu is
@@ -170,8 +168,8 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
     case 'sweep':
       if (key.action === 'sweep' || key.action === 'leave') return change(state, { mode: RUN_MODE })
       return onModeKey({ ...state, mode: RUN_MODE }, key)
-    case 'findings':
-    case 'search':
+    case 'finding-menu':
+    case 'searching':
       return onFindingSearchKey(state, state.mode, key)
     case 'letters':
       return change(state, {
@@ -179,7 +177,7 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
         selection: selectionsByLetter(state.running).get(key.id) ?? state.selection,
         menuPage: 0,
       })
-    case 'run':
+    case 'normal':
       return onLeftOutCommandKey(state, key) ?? onSelectionKey(state, key) ?? onRunKey(state, key)
   }
 }
@@ -189,14 +187,15 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   if (action === 'next') return moveSelection(paused, 1)
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'letters' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.running.session) })
-  if (action === 'search-for-finding') return change(paused, { selection: null, mode: { kind: 'findings', page: 0 } })
+  if (action === 'search-for-finding')
+    return change(paused, { selection: null, mode: { kind: 'finding-menu', page: 0 } })
   if (action === 'leave' && state.selection === null && state.stageMode === 'page')
     return { state: paused, leaves: 'back' }
   if (action === 'leave') return change(state, state.selection === null ? { stageMode: 'page' } : { selection: null })
-  const running = state.replacedRuns.at(-1)
-  if (action === 'undo' && running !== undefined && !state.running.session.canUndo) {
+  const run = state.replacedRuns.at(-1)
+  if (action === 'undo' && run !== undefined && !state.running.session.canUndo) {
     const replacedRuns = state.replacedRuns.slice(0, -1)
-    return change(state, { selection: null, running, replacedRuns }, 'This is your run from before the search.')
+    return change(state, { selection: null, running: run, replacedRuns }, 'This is your run from before the search.')
   }
   if (action === 'toggle-causes') return change(state, { isStoryCausallyFiltered: !state.isStoryCausallyFiltered })
   if (action === 'leave-out-latest-fault')

@@ -110,10 +110,10 @@ const filterByCausality = (story: StoryView, session: Session): StoryView => {
 }
 
 const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
-  const { running, selection, mode, counterfactual } = state
-  const { session } = running
-  if (mode.kind === 'findings') return [{ key: '0-9', label: 'choose' }]
-  if (mode.kind === 'search') return [{ key: '*', label: 'stop looking' }]
+  const { running: run, selection, mode, counterfactual } = state
+  const { session } = run
+  if (mode.kind === 'finding-menu') return [{ key: '0-9', label: 'choose' }]
+  if (mode.kind === 'searching') return [{ key: '*', label: 'stop looking' }]
   if (mode.kind === 'sweep') return [{ key: '%', label: 'back to this run' }]
   if (mode.kind === 'letters') return [{ key: 'a-z', label: 'pick by letter' }]
   if (counterfactual !== null)
@@ -131,9 +131,9 @@ const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
 }
 
 /** The hints for the sandbox's tools, such as the seed sweep and sharing. The footer drops those that do not fit. */
-const toolKeyHints = ({ running, isStoryCausallyFiltered }: SandboxState): readonly KeyHint[] => [
+const toolKeyHints = ({ running: run, isStoryCausallyFiltered }: SandboxState): readonly KeyHint[] => [
   ...(isStoryCausallyFiltered ? [{ key: 'l', label: 'all lines' }] : []),
-  ...(running.session.commands.length > 0 ? [{ key: 'v', label: 'without fault' }] : []),
+  ...(run.session.commands.length > 0 ? [{ key: 'v', label: 'without fault' }] : []),
   { key: 'f', label: 'letters' },
   { key: '%', label: 'many runs' },
   { key: '*', label: 'find a run' },
@@ -144,7 +144,7 @@ const toolKeyHints = ({ running, isStoryCausallyFiltered }: SandboxState): reado
 /** Shows either the menu of findings to search for, such as a stale read, or the progress of the search. */
 const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
-    {search.kind === 'findings' ? (
+    {search.kind === 'finding-menu' ? (
       <>
         <StyledText style="strong">The nearest run in which</StyledText>
         <Box flexDirection="column">
@@ -165,24 +165,24 @@ const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): 
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
 export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxState>): ReactNode => {
-  const { running, selection, mode, counterfactual, isStoryCausallyFiltered, stageMode } = state
-  const { session } = running
+  const { running: run, selection, mode, counterfactual, isStoryCausallyFiltered, stageMode } = state
+  const { session } = run
   const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
-  const visible = useDrawableRun(running)
-  const hasNoMenu = selection === null && (mode.kind === 'run' || mode.kind === 'sweep')
+  const visible = useDrawableRun(run)
+  const hasNoMenu = selection === null && (mode.kind === 'normal' || mode.kind === 'sweep')
   const commonKeyHints: readonly KeyHint[] = [
     ...(hasNoMenu
       ? [
           { key: 'enter', label: 'choose' },
-          { key: 'space', label: running.playing ? 'stop' : 'run' },
+          { key: 'space', label: run.playing ? 'stop' : 'run' },
           { key: '← →', label: 'step' },
           { key: 'u', label: 'undo' },
         ]
       : []),
     {
       key: 'esc',
-      label: hasNoMenu && mode.kind === 'run' && counterfactual === null && stageMode === 'page' ? 'leave' : 'close',
+      label: hasNoMenu && mode.kind === 'normal' && counterfactual === null && stageMode === 'page' ? 'leave' : 'close',
     },
     ...(hasNoMenu && counterfactual === null ? toolKeyHints(state) : []),
     ...tabHints(nextSandboxTabDestination(state, context), stageMode, layout.isSideBySide),
@@ -214,10 +214,10 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     <Screen
       {...common}
       prose={
-        mode.kind === 'findings' || mode.kind === 'search' ? (
+        mode.kind === 'finding-menu' || mode.kind === 'searching' ? (
           <FindingSearchPane search={mode} />
         ) : selection === null && state.demo !== undefined && !session.canUndo ? (
-          <DemoProse entry={state.demo} />
+          <DemoProse demo={state.demo} />
         ) : selection === null ? (
           <Rows rows={controls} width={layout.proseColumns} height={controls.length} />
         ) : (

@@ -16,11 +16,11 @@ import { type SandboxState, selectionsByLetter } from './sandbox-state.ts'
 const MIN_STORY_ROWS = 9
 
 /**
- * The views that the sandbox asks the stage for: the story, and the first of the lab's panels that changes with the
+ * What the sandbox asks the stage for: the story, and the first of the lab's panels that changes with the
  * run. A tall screen always gets the map too, and a shorter one only if rows are left over (`fillsSpareRows`). A lab
  * without such a panel gets the map and the story.
  */
-const viewsOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
+const showListOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
   const panel = [...lab.panels.keys()].find(name => !isStillPanel(lab, name))
   if (panel === undefined) return DEFAULT_SHOW_LIST
   return isTall ? ['map', `panel=${panel}`, 'story'] : [`panel=${panel}`, 'story']
@@ -28,7 +28,7 @@ const viewsOf = (lab: Lab, { isTall }: Layout): readonly ShowEntry[] => {
 
 /** What the sandbox's stage shows, both for drawing it and for resolving clicks. */
 export const sandboxStageOptions = (
-  running: DrawableRun,
+  run: DrawableRun,
   {
     stageMode,
     selection,
@@ -38,7 +38,7 @@ export const sandboxStageOptions = (
   layout: Layout,
 ): StageOptions => {
   const options = {
-    showList: showListInStageMode(stageMode, viewsOf(running.session.lab, layout)),
+    showList: showListInStageMode(stageMode, showListOf(run.session.lab, layout)),
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
@@ -46,21 +46,21 @@ export const sandboxStageOptions = (
   // The lab's panel is left out in two cases: to give the story more room while it shows only causes and effects, and
   // to make room for the map when the learner is selecting something on it.
   const omitsPanel =
-    (isStoryCausallyFiltered && !layout.isWide) || (isChoosing && mapHeightOf(running, layout, options) === 0)
-  const selectionState = { selection, letters: mode.kind === 'letters' ? selectionsByLetter(running) : new Map() }
+    (isStoryCausallyFiltered && !layout.isWide) || (isChoosing && mapHeightOf(run, layout, options) === 0)
+  const selectionState = { selection, letters: mode.kind === 'letters' ? selectionsByLetter(run) : new Map() }
   return omitsPanel ? { selectionState } : { ...options, selectionState }
 }
 
 /**
- * Where `tab` leads next. Null if it must leave the stage as it is: outside the `run` mode, or while a small screen has
- * the selection's menu open. `onTabKey` then at most moves the focus to the other pane.
+ * Where `tab` leads next. Null if it must leave the stage as it is: outside the `normal` mode, or while a small screen
+ * has the selection's menu open. `onTabKey` then at most moves the focus to the other pane.
  */
 export const nextSandboxTabDestination = (
-  { running, stageMode, selection, mode }: SandboxState,
+  { running: run, stageMode, selection, mode }: SandboxState,
   context: ScreenContext,
 ): TabDestination | null => {
-  const { lab } = running.session
+  const { lab } = run.session
   const layout = layoutOf(context.size)
-  const isBusy = mode.kind !== 'run' || (selection !== null && !layout.isSideBySide)
-  return isBusy ? null : nextTabDestination(stageMode, viewsOf(lab, layout), lab, context)
+  const isBusy = mode.kind !== 'normal' || (selection !== null && !layout.isSideBySide)
+  return isBusy ? null : nextTabDestination(stageMode, showListOf(lab, layout), lab, context)
 }

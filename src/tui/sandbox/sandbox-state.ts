@@ -32,10 +32,10 @@ export interface SandboxDemo {
  * The sandbox's mode, which decides what a key press does. In `letters`, everything on the map is labelled with a
  * letter that selects it.
  */
-export type SandboxMode = { readonly kind: 'run' } | { readonly kind: 'letters' } | SweepMode | FindingSearchMode
+export type SandboxMode = { readonly kind: 'normal' } | { readonly kind: 'letters' } | SweepMode | FindingSearchMode
 
-/** The sandbox's normal mode, in which keys act on the run. */
-export const RUN_MODE: SandboxMode = { kind: 'run' }
+/** The mode in which keys act on the run. */
+export const RUN_MODE: SandboxMode = { kind: 'normal' }
 
 /** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
@@ -57,15 +57,15 @@ export interface SandboxState {
   readonly demo?: SandboxDemo
 }
 
-const advanceToTime = (running: StageRun, atUs: number | null): StageRun =>
-  atUs === null ? running : withSession(running, running.session.advanceTo(atUs))
+const advanceToTime = (run: StageRun, atUs: number | null): StageRun =>
+  atUs === null ? run : withSession(run, run.session.advanceTo(atUs))
 
 /** Opens a sandbox at the start of the run or, if `atUs` is given, at that simulated time. */
-export const openSandbox = (lab: Lab, run: RunInputs, atUs: number | null = null): SandboxState => ({
+export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = null): SandboxState => ({
   labId: lab.id,
-  // A restart replays `running.script`. Leave it empty, so that a learner who opens somebody else's run code can
+  // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can
   // restart the lab without that person's commands.
-  running: { ...advanceToTime(createStageRun(lab, run), atUs), script: [] },
+  running: { ...advanceToTime(createStageRun(lab, inputs), atUs), script: [] },
   selection: null,
   menuPage: 0,
   mode: RUN_MODE,
@@ -76,8 +76,8 @@ export const openSandbox = (lab: Lab, run: RunInputs, atUs: number | null = null
 })
 
 /** Opens a sandbox with a ready-made run, which starts playing at once. */
-export const openDemo = (demo: SandboxDemo, lab: Lab, run: RunInputs): SandboxState => {
-  const state = openSandbox(lab, run)
+export const openDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
+  const state = openSandbox(lab, inputs)
   return { ...state, demo, running: playLab(state.running) }
 }
 
@@ -86,42 +86,42 @@ export const countPendingKeyCommands = ({ session }: StageRun): number =>
   session.commandLog.filter(({ isScheduledByKeyPress, state }) => isScheduledByKeyPress && state === 'waiting').length
 
 /** Opens one of the classic failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
-export const openFromGallery = (entry: GalleryDemo, lab: Lab, run: RunInputs): SandboxState => {
-  const hint = `Press ! to start again. The lesson ${entry.lesson} explains this run.`
-  const state = openDemo({ title: entry.title, about: entry.about, hint, stopAtGoal: entry.goal }, lab, run)
-  return { ...state, running: { ...state.running, script: run.commands ?? [] } }
+export const openFromGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs): SandboxState => {
+  const hint = `Press ! to start again. The lesson ${demo.lesson} explains this run.`
+  const state = openDemo({ title: demo.title, about: demo.about, hint, stopAtGoal: demo.goal }, lab, inputs)
+  return { ...state, running: { ...state.running, script: inputs.commands ?? [] } }
 }
 
 /** Playback speeds up the longer it has been watched, so resetting that time keeps its speed. */
-const withoutSpeedup = (running: Extract<StageRun, { playing: true }>): StageRun => ({ ...running, watchedMs: 0 })
+const withoutSpeedup = (run: Extract<StageRun, { playing: true }>): StageRun => ({ ...run, watchedMs: 0 })
 
 /** Advances a demo's playback. Unlike `tickLab`, it does not speed up before the demo has shown what it is about. */
 const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
-  const running = tickLab(before, elapsedMs)
-  if (!before.playing) return running
+  const run = tickLab(before, elapsedMs)
+  if (!before.playing) return run
   if (stopAtGoal === undefined) {
     // A demo's script may press a lab key, and playback must not stop until that key's delayed commands have run.
-    if (countPendingKeyCommands(running) === 0 || running.session.ended) return running
-    return withoutSpeedup(running.playing ? running : tickLabWithoutAutoPause(before, elapsedMs))
+    if (countPendingKeyCommands(run) === 0 || run.session.ended) return run
+    return withoutSpeedup(run.playing ? run : tickLabWithoutAutoPause(before, elapsedMs))
   }
   const hasLearnerActed = before.session.canUndo
-  if (!running.playing || hasLearnerActed || stopAtGoal in before.session.goals) return running
-  return stopAtGoal in running.session.goals ? pauseLab(running) : withoutSpeedup(running)
+  if (!run.playing || hasLearnerActed || stopAtGoal in before.session.goals) return run
+  return stopAtGoal in run.session.goals ? pauseLab(run) : withoutSpeedup(run)
 }
 
 /** Advances the sandbox's playback by `elapsedMs` of real time. */
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
-  const { demo, running } = state
-  return { ...state, running: demo === undefined ? tickLab(running, elapsedMs) : tickDemo(demo, running, elapsedMs) }
+  const { demo, running: run } = state
+  return { ...state, running: demo === undefined ? tickLab(run, elapsedMs) : tickDemo(demo, run, elapsedMs) }
 }
 
-/** Opens a fresh sandbox on the run that a search has found, and keeps the previous run for undo. */
+/** Opens a fresh sandbox on the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
 export const showFoundRun = (
-  { running, counterfactual, replacedRuns }: SandboxState,
-  run: RunInputs,
+  { running: run, counterfactual, replacedRuns }: SandboxState,
+  inputs: RunInputs,
 ): SandboxState => ({
-  ...openSandbox(running.session.lab, run),
-  replacedRuns: [...replacedRuns, counterfactual?.original ?? running],
+  ...openSandbox(run.session.lab, inputs),
+  replacedRuns: [...replacedRuns, counterfactual?.original ?? run],
 })
 
 /** Everything that can be selected: servers, clients, messages in flight (unless hidden) and links. */
@@ -144,9 +144,9 @@ const SELECTION_LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVW
 )
 
 /** Assigns a letter to each selectable item, until the letters run out. */
-export const selectionsByLetter = (running: DrawableRun): ReadonlyMap<string, MapSelection> =>
+export const selectionsByLetter = (run: DrawableRun): ReadonlyMap<string, MapSelection> =>
   new Map(
-    selectableItems(running).flatMap((selection, index) =>
+    selectableItems(run).flatMap((selection, index) =>
       SELECTION_LETTERS[index] === undefined ? [] : [[SELECTION_LETTERS[index], selection]],
     ),
   )
@@ -154,16 +154,16 @@ export const selectionsByLetter = (running: DrawableRun): ReadonlyMap<string, Ma
 export const isSameSelection = (a: MapSelection, b: MapSelection | null): boolean =>
   JSON.stringify(a) === JSON.stringify(b)
 
-/** How many commands a page of the menu lists: one for each of the digits 1 to 9. */
+/** One for each of the digits 1 to 9. */
 export const CHOICES_PER_PAGE = 9
 
 /** The current page of the menu of commands for the selected node, message or link, and the number of pages. */
 export const currentCommandMenuPage = ({
-  running,
+  running: run,
   selection,
   menuPage,
 }: SandboxState): { choices: readonly CommandMenuItem[]; pageCount: number } => {
-  const all = selection === null ? [] : possibleCommands(running.session, selection)
+  const all = selection === null ? [] : possibleCommands(run.session, selection)
   const pageCount = Math.ceil(all.length / CHOICES_PER_PAGE)
   const from = pageCount === 0 ? 0 : (menuPage % pageCount) * CHOICES_PER_PAGE
   return { choices: all.slice(from, from + CHOICES_PER_PAGE), pageCount }

@@ -65,7 +65,7 @@ const latencyBars = ({ readMs, writeMs }: SeedSweepResults): readonly ChartBar[]
           ],
   )
 
-const viewsOf = (runs: SeedSweepResults | null): readonly ChartView[] => [
+const chartsOf = (runs: SeedSweepResults | null): readonly ChartView[] => [
   { title: 'broken promises', bars: runs === null ? [] : violationBars(runs), max: 1 },
   { title: 'allowed even with strong consistency', bars: runs === null ? [] : findingBars(runs, false), max: 1 },
   { title: 'how long requests took', bars: runs === null ? [] : latencyBars(runs) },
@@ -83,14 +83,14 @@ const warningOf = (runs: SeedSweepResults | null): string | null => {
 const ROWS_PER_BAR = 2
 
 /** Trims the charts to the bars that fit in `rows`. A chart left without bars is dropped, unless it is the first. */
-const fitCharts = (views: readonly ChartView[], rows: number): readonly ChartView[] => {
+const fitCharts = (charts: readonly ChartView[], rows: number): readonly ChartView[] => {
   let rowsLeft = rows
-  return views.flatMap((view, index) => {
-    const bars = view.bars.slice(0, Math.max(0, Math.floor((rowsLeft - 1) / ROWS_PER_BAR)))
+  return charts.flatMap((chart, index) => {
+    const bars = chart.bars.slice(0, Math.max(0, Math.floor((rowsLeft - 1) / ROWS_PER_BAR)))
     if (bars.length === 0 && index > 0) return []
     // The two extra rows are the chart's title and a blank row below it.
     rowsLeft -= bars.length * ROWS_PER_BAR + 2
-    return { ...view, bars }
+    return { ...chart, bars }
   })
 }
 
@@ -104,11 +104,11 @@ export const drawSweep = (
   theme: Theme,
 ): readonly Line[] => {
   const done = results?.count ?? 0
-  const views = viewsOf(results)
+  const charts = chartsOf(results)
   const warningText = warningOf(results)
   const warning = warningText === null ? [] : wrapText(line(warningText, 'unknown'), stageColumns)
   if (theme.screenReader) {
-    const spoken = views.flatMap(({ title, bars }) =>
+    const spoken = charts.flatMap(({ title, bars }) =>
       bars.map(({ label, valueText }) => line(`${title}: ${label} ${valueText}`)),
     )
     // A screen reader gets only the final result.
@@ -116,5 +116,5 @@ export const drawSweep = (
   }
   const room = Math.max(0, rows - warning.length)
   const progress = `${formatWithCommas(done)} of ${formatWithCommas(sweep.count)} runs`
-  return [...drawCharts(fitCharts(views, room), progress, stageColumns, room, theme), ...warning]
+  return [...drawCharts(fitCharts(charts, room), progress, stageColumns, room, theme), ...warning]
 }

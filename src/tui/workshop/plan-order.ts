@@ -28,7 +28,10 @@ export interface NextActivity {
   readonly isLesson?: boolean
 }
 
-/** The label for a crowded footer. A workshop's plan mixes lessons and exercises, so there it says which comes next. */
+/**
+ * The short label of the key that goes on to this activity, for a crowded footer. It is just "next", except in a
+ * workshop's plan, which mixes lessons and exercises.
+ */
 export const shortNextLabel = ({ course }: ScreenContext, { label, isLesson }: NextActivity): string => {
   if (!course.isWorkshopSelection) return 'next'
   return isLesson ? 'next lesson' : label.toLowerCase()

@@ -9,7 +9,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
 import type { WorkshopHints } from './workshop.ts'
 
-const INSTRUCTOR_RUN_PHRASES: RunPhrases = { run: 'Press space to run', runUntil: 'Press → until' }
+const INSTRUCTOR_PLAY_PROMPTS: RunPhrases = { run: 'Press space to run', runUntil: 'Press → until' }
 
 /** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
@@ -22,16 +22,16 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
  * The notice reveals the next key to press only while the stage has the focus, so showing the prose gives nothing away.
  */
 export const instructorNotice = (state: LessonState, focus: Pane): string | null => {
-  const { task, running } = state
+  const { task, running: run } = state
   if (showsUntouchedQuestion(state)) return 'Answer on your own screen. Here, enter skips the question.'
   if (state.hasWarnedAboutSkipping) return null
   const goal = firstOpenGoal(state)
   if (goal === undefined) return task.kind === 'goal' ? 'The goal is reached. Next: enter turns the page.' : null
   if (focus === 'prose') return 'Try it yourself. Press # when done, twice for help.'
   // Finding the solution's next key press takes several simulation runs, which is too slow to do on every frame.
-  if (running.playing) return 'Space stops the run and shows the next key.'
-  const step = describeGoalAdvice(goal, running.session, currentPageOf(state).offeredKeys, INSTRUCTOR_RUN_PHRASES)
-  return `Next: ${step ?? 'Press t for a tip.'}`
+  if (run.playing) return 'Space stops the run and shows the next key.'
+  const advice = describeGoalAdvice(goal, run.session, currentPageOf(state).offeredKeys, INSTRUCTOR_PLAY_PROMPTS)
+  return `Next: ${advice ?? 'Press t for a tip.'}`
 }
 
 /**
@@ -40,8 +40,8 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
  */
 const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
   if (task.kind !== 'questions' || task.quiz === null || task.quiz.question.form === 'order') return []
-  const { question, feedback } = task.quiz
-  return question.displayOrder.flatMap(index => feedback?.grade.options[index] ?? [])
+  const { question: input, feedback } = task.quiz
+  return input.displayOrder.flatMap(index => feedback?.grade.options[index] ?? [])
 }
 
 /**

@@ -21,6 +21,9 @@ export interface WorkshopHints {
   readonly keys: readonly KeyHint[]
 }
 
+/**
+ * The user's role in a workshop, and the state of their banner and of locked pages. It exists outside a workshop too.
+ */
 export interface WorkshopState {
   readonly role: WorkshopRole
   /** The banner that the learner is showing to the room, if any. It fills their own screen until the next key press. */

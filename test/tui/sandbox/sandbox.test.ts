@@ -227,9 +227,9 @@ test('* looks for the nearest run with a finding, which takes the place of the o
   expect(trial.rows.join('\n')).toContain('1 somebody reads an old value')
   const task = backgroundWork(trial.press('1').model)?.job
   expect(task).toMatchObject({ finding: 'stale-read', requests: [], seedSweep: { inputs: { commands: [{}, {}] } } })
-  trial.send({ type: 'search-progress', soFar: { kind: 'searching', status: '1,234 states so far' } })
+  trial.send({ type: 'finding-search-progress', soFar: { kind: 'searching', status: '1,234 states so far' } })
   expect(trial.rows.join('\n')).toContain('1,234 states so far')
-  trial.send({ type: 'search-progress', soFar: { kind: 'found', run: { seed: 7 } } })
+  trial.send({ type: 'finding-search-progress', soFar: { kind: 'found', run: { seed: 7 } } })
   expect(backgroundWork(trial.model)).toBeUndefined()
   expect(trial.sandbox.running.session.seed).toBe(7)
   trial.press('* 2 escape')
@@ -260,7 +260,7 @@ test('* stands at the bottom of a wide screen, also when something was done', ()
 test('u brings back the run that a found one has replaced, after what was done to the found one', () => {
   const trial = atRaft().press('p w')
   const { session } = trial.sandbox.running
-  trial.press('* 1').send({ type: 'search-progress', soFar: { kind: 'found', run: { seed: 7 } } })
+  trial.press('* 1').send({ type: 'finding-search-progress', soFar: { kind: 'found', run: { seed: 7 } } })
   trial.press('w u')
   expect(trial.sandbox.running.session.seed).toBe(7)
   expect(trial.press('u').sandbox.running.session).toBe(session)
