@@ -20,23 +20,23 @@ const crew: WorkerPoolOptions = { threads: 1, program: resolve('bin', 'netsplit.
 const never = new AbortController().signal
 const HOUR = 3_600_000
 
-const taskOf = (name: string, script: string, finding: FindingName, settings = {}): FindingSearchJob => {
+const jobOf = (name: string, script: string, finding: FindingName, settings = {}): FindingSearchJob => {
   const lab = findLab(bundledCourse, name)
   const commands = parseScript(script, lab.names)
   const inputs = { seed: lab.seed, settings, commands, untilUs: lab.untilUs }
   return { seedSweep: { lab, inputs, count: 300 }, usesSyntheticRequests: false, settings, requests: [], finding }
 }
 
-const endOf = async (task: FindingSearchJob, patience: SearchTimeouts): Promise<FindingSearchProgress | undefined> => {
+const endOf = async (job: FindingSearchJob, patience: SearchTimeouts): Promise<FindingSearchProgress | undefined> => {
   let last: FindingSearchProgress | undefined
-  for await (const soFar of findRunWithFinding(task, never, patience, crew)) last = soFar
+  for await (const soFar of findRunWithFinding(job, never, patience, crew)) last = soFar
   return last
 }
 
 test('a run that another seed makes show the finding is found without a search', async () => {
-  const task = taskOf('quorum', 'write(alice x)@1 read(bob x)@60', 'stale-read', { quorum: 'n5r1w1' })
-  const { lab, inputs } = task.seedSweep
-  const end = await endOf(task, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
+  const job = jobOf('quorum', 'write(alice x)@1 read(bob x)@60', 'stale-read', { quorum: 'n5r1w1' })
+  const { lab, inputs } = job.seedSweep
+  const end = await endOf(job, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
   expect(end?.run).toMatchObject({ commands: inputs.commands })
   expect(runLab(lab, { ...end?.run, untilUs: lab.untilUs }).findings.map(({ name }) => name)).toContain('stale-read')
 })
@@ -44,15 +44,15 @@ test('a run that another seed makes show the finding is found without a search',
 test('where nobody has asked for anything, the keys of the lab do, as far as the finding needs them', async () => {
   const lab = findLab(bundledCourse, 'quorum')
   const session = Session.create(lab, { settings: { quorum: 'n5r1w1' } })
-  const { task } = onFindingMenuDigit(0, 1, session)
-  const end = await endOf(task, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
+  const { job } = onFindingMenuDigit(0, 1, session)
+  const end = await endOf(job, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
   expect(end?.run?.commands).toHaveLength(2)
   expect(runLab(lab, { ...end?.run, untilUs: lab.untilUs }).findings.map(({ name }) => name)).toContain('stale-read')
 })
 
 test('what no other seed shows is searched for, and given up in a sentence', async () => {
-  const task = taskOf('quorum', '', 'stale-read')
-  const end = await endOf(task, { seedSweepMs: 0, exhaustiveSearchMs: 0 })
+  const job = jobOf('quorum', '', 'stale-read')
+  const end = await endOf(job, { seedSweepMs: 0, exhaustiveSearchMs: 0 })
   expect(end).toEqual({
     kind: 'not-found',
     reason: 'No such run was found in 0 seconds of searching. There may be one.',
@@ -60,9 +60,9 @@ test('what no other seed shows is searched for, and given up in a sentence', asy
 })
 
 test('a run whose finding appears only at its end also ends on the screen', async () => {
-  const task = taskOf('server', 'cut(servers>alice)@0 write(alice x)@10 heal@3000', 'unacked-but-kept')
-  const { lab } = task.seedSweep
-  const end = await endOf(task, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
+  const job = jobOf('server', 'cut(servers>alice)@0 write(alice x)@10 heal@3000', 'unacked-but-kept')
+  const { lab } = job.seedSweep
+  const end = await endOf(job, { seedSweepMs: HOUR, exhaustiveSearchMs: 0 })
   const { findings } = Session.create(lab, end?.run).advanceTo(lab.untilUs)
   expect(findings).toContainEqual(expect.objectContaining({ name: 'unacked-but-kept', atUs: lab.untilUs }))
 })

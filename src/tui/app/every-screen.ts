@@ -51,8 +51,8 @@ export const onEventsRecorded = (model: AppModel, { events, progress, notice }: 
 
 export const onQuizQuestionLoaded = (
   model: AppModel,
-  { source: ref, item: question }: AppMessageOf<'question-loaded'>,
-): AppModel => updateScreen(model, 'quiz', state => withLoadedQuestion(state, ref, question, model.progress))
+  { source: questionRef, item: question }: AppMessageOf<'question-loaded'>,
+): AppModel => updateScreen(model, 'quiz', state => withLoadedQuestion(state, questionRef, question, model.progress))
 
 /** Shows the latest results of the sandbox's seed sweep, unless the learner has closed the sweep. */
 export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-progress'>): AppModel =>

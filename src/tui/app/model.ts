@@ -179,7 +179,7 @@ const workOf = (screen: AppScreen): readonly BackgroundWork[] => {
   if (screen.kind !== 'sandbox') return []
   const { mode } = screen.state
   if (mode.kind === 'sweep') return [{ kind: 'sweep', job: mode.sweep }]
-  return mode.kind === 'searching' ? [{ kind: 'search', job: mode.task }] : []
+  return mode.kind === 'searching' ? [{ kind: 'search', job: mode.job }] : []
 }
 
 /**

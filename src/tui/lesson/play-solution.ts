@@ -1,7 +1,7 @@
 import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { pauseLab, playLab } from '../stage/stage-run.ts'
 import type { LessonState } from './lesson-state.ts'
-import { onPuzzleMoveKey, tickPuzzle } from './puzzle-keys.ts'
+import { onPuzzleMoveKey, type PuzzleLessonState, tickPuzzle } from './puzzle-keys.ts'
 import { createPuzzleRun, type PuzzleTask } from './puzzle-state.ts'
 
 const TICK_MS = 100
@@ -18,7 +18,7 @@ const MAX_WATCH_MS = 60_000
  */
 export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTask): boolean => {
   const { settings, commands } = task.puzzle.solution
-  let state = {
+  let state: PuzzleLessonState = {
     ...lessonState,
     task,
     running: createPuzzleRun(task, settings, lessonState.running.showsBackgroundTraffic),

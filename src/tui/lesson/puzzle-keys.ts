@@ -27,7 +27,8 @@ import {
 } from './puzzle-state.ts'
 import { explainMissingWait } from './tips.ts'
 
-type PuzzleLessonState = LessonState & { readonly task: PuzzleTask }
+/** The state of a lesson while it shows its puzzle. */
+export type PuzzleLessonState = LessonState & { readonly task: PuzzleTask }
 type PuzzleTransition = ScreenTransition<PuzzleLessonState>
 
 const SOLUTION_WATCHED_NOTICE = 'That was the solution. Press ! to do it yourself.'
@@ -110,7 +111,7 @@ const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
     const next = mistake === null ? 'Make a move, or press t for a tip.' : 'Go on, or press ! to start again.'
     return { state, notice: `${mistake ?? 'Nothing more happens by itself.'} ${next}` }
   }
-  const stoppedState = { ...state, running: pauseLab(run) }
+  const stoppedState: PuzzleLessonState = { ...state, running: pauseLab(run) }
   if (isGoalReached(task.puzzle, session)) {
     const transition = recordSolution(stoppedState)
     return { ...transition, state: showExplanation(transition.state) }
@@ -128,7 +129,7 @@ const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
 const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, running: run } = state
   if (!isScenarioOver(task, run) && !isAtDecisiveMoment(task, run.session)) return { state }
-  const stoppedState = { ...state, task: { ...task, stopCondition: null }, running: pauseLab(run) }
+  const stoppedState: PuzzleLessonState = { ...state, task: { ...task, stopCondition: null }, running: pauseLab(run) }
   const failedIndex = task.scenarioResults.findIndex(({ isReached }) => !isReached)
   if (failedIndex < 0) return recordSolution(stoppedState)
   if (task.scenarioResults[task.scenarioIndex]?.isReached)
@@ -171,7 +172,7 @@ const testSettingsAndPlay = (
     isShowingExplanation: explanation !== null,
     stopCondition: explanation?.decisiveMoment ?? null,
   }
-  const next = {
+  const next: PuzzleLessonState = {
     ...state,
     task,
     running: playLab(createPuzzleRun(task, settings, state.running.showsBackgroundTraffic)),

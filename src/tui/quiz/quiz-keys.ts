@@ -39,7 +39,7 @@ export const onQuizKey = (
 ): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
   const { question: input, answered } = onAnswerInputKey(quiz.question, key)
-  const next = { ...quiz, question: input, answerBeingSaved: answered }
+  const next: QuizState = { ...quiz, question: input, answerBeingSaved: answered }
   if (answered === null) return { quiz: next, events: [] }
   const question = currentQuizQuestion(quiz)
   const { right } = gradeAnswer(question, answered.answer)

@@ -8,13 +8,9 @@ import { areShallowEqual } from '../memoize-last.ts'
 import { type AnswerInput, createAnswerInput } from './answer-input.ts'
 import type { ResolvedQuestion } from './resolved-questions.ts'
 
-/**
- * A list of questions that are asked one at a time, with immediate feedback. A lesson's page puts all its questions
- * into one. A `TopicQuizState` makes a new one for each question.
- */
-export interface QuizState {
+/** The part of a `QuizState` that carries over from one question to the next. */
+interface QuizSoFar {
   readonly items: readonly ResolvedQuestion[]
-  readonly itemIndex: number
   /**
    * How many times each question was asked before, by its index in `questions`. The count seeds the shuffle of the
    * options, so that a repeated question looks different.
@@ -31,11 +27,19 @@ export interface QuizState {
    * - `retry`, for a second try at the mistakes.
    */
   readonly id?: string
+  readonly results: readonly AnswerResult[]
+}
+
+/**
+ * A list of questions that are asked one at a time, with immediate feedback. A lesson's page puts all its questions
+ * into one. A `TopicQuizState` makes a new one for each question.
+ */
+export interface QuizState extends QuizSoFar {
+  readonly itemIndex: number
   readonly question: AnswerInput
   /** The submitted answer while it is being saved to the learner's progress. The feedback waits until it is saved. */
   readonly answerBeingSaved: { readonly answer: Answer; readonly certainty: Certainty } | null
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
-  readonly results: readonly AnswerResult[]
 }
 
 /** How the learner did on one question. Unlike a `ScoredAnswer`, it holds the question rather than a reference. */
@@ -79,10 +83,7 @@ export const optionOrderOf = (question: ResolvedQuestion, timesAsked = 0): reado
 }
 
 /** Asks the question at `questionIndex`. Undefined if there is none. */
-export const goToQuestion = (
-  quiz: Pick<QuizState, 'items' | 'id' | 'timesAsked' | 'isResumed' | 'results'>,
-  questionIndex: number,
-): QuizState | undefined => {
+export const goToQuestion = (quiz: QuizSoFar, questionIndex: number): QuizState | undefined => {
   const question = quiz.items[questionIndex]
   if (question === undefined) return undefined
   const input = createAnswerInput(formOf(question), optionOrderOf(question, quiz.timesAsked[questionIndex]))

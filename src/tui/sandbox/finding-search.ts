@@ -44,7 +44,7 @@ export type FindingSearchProgress =
  */
 export type FindingSearchMode =
   | { readonly kind: 'finding-menu'; readonly page: number }
-  | { readonly kind: 'searching'; readonly task: FindingSearchJob; readonly status: string }
+  | { readonly kind: 'searching'; readonly job: FindingSearchJob; readonly status: string }
 
 const FINDING_NAMES = Object.keys(FINDING_PHRASES) as readonly FindingName[]
 /** How many seeds the search tries on the learner's run, before it searches exhaustively. */
@@ -128,6 +128,6 @@ export const onFindingMenuDigit = (page: number, digit: number, session: Session
   return {
     kind: 'searching',
     status: '',
-    task: { ...prepareSeedSweep(session), settings: session.settings, requests, finding },
+    job: { ...prepareSeedSweep(session), settings: session.settings, requests, finding },
   }
 }

@@ -130,7 +130,7 @@ const onFindingSearchKey = (
   if (action === 'search-for-finding' || action === 'leave') return change(state, { mode: RUN_MODE })
   if (search.kind === 'searching' || !/^[0-9]$/.test(id)) return { state }
   const mode = onFindingMenuDigit(search.page, Number(id), state.running.session)
-  const run = mode.kind === 'searching' ? seekToFinding(state.running, mode.task.finding) : null
+  const run = mode.kind === 'searching' ? seekToFinding(state.running, mode.job.finding) : null
   if (run === null) return change(state, { mode })
   const notice = `It happens in this run, at ${formatUsAsSeconds(run.session.nowUs)} s.`
   return change(state, { mode: RUN_MODE, running: run }, notice)
@@ -183,7 +183,7 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
 }
 
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
-  const paused = { ...state, running: pauseLabIfPlaying(state.running) }
+  const paused: SandboxState = { ...state, running: pauseLabIfPlaying(state.running) }
   if (action === 'next') return moveSelection(paused, 1)
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'letters' } })
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.running.session) })

@@ -156,7 +156,7 @@ const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): 
       </>
     ) : (
       <>
-        <StyledText style="strong">{`Looking for a run in which ${FINDING_PHRASES[search.task.finding]}`}</StyledText>
+        <StyledText style="strong">{`Looking for a run in which ${FINDING_PHRASES[search.job.finding]}`}</StyledText>
         <StyledText>{search.status}</StyledText>
       </>
     )}
