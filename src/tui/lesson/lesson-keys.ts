@@ -241,7 +241,7 @@ const showNextTip = (state: LessonState): LessonTransition => {
   return { state: { ...state, running: playLab(run) }, events: [tipUsed] }
 }
 
-const applyLabTransition = (state: LessonState, transition: LabTransition): LessonTransition =>
+const applyLabKeyResult = (state: LessonState, transition: LabTransition): LessonTransition =>
   onRunChanged(state, transition.running, transition.notice)
 
 /**
@@ -261,7 +261,7 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action === 'next-view') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
   if (action === 'share') return { state, runCodeToShare: state.running.session.runCode() }
-  if (action !== undefined) return applyLabTransition(state, onRunControlKey(state.running, action))
+  if (action !== undefined) return applyLabKeyResult(state, onRunControlKey(state.running, action))
   // Ignore upper and lower case if there is no exact match, because caps lock may be on.
   const letter =
     currentPageOf(state).offeredKeys.find(pageKey => pageKey === key.id) ??
@@ -275,7 +275,7 @@ const isSameLetter = (a: string, b: string): boolean => a.toLowerCase() === b.to
 
 /** Presses a key that the lab defines, even one that the page does not list (the help menu offers those). */
 export const pressLessonLabKey = (state: LessonState, letter: string): LessonTransition =>
-  applyLabTransition(state, onLabKey(state.running, letter))
+  applyLabKeyResult(state, onLabKey(state.running, letter))
 
 /**
  * Plays the run that the page's prediction is about. Call it once the learner's choice has been saved, or when a

@@ -38,7 +38,7 @@ const change = (
   notice,
 })
 
-const applyLabTransition = (state: SandboxState, { running: run, notice }: LabTransition): SandboxTransition =>
+const applyLabKeyResult = (state: SandboxState, { running: run, notice }: LabTransition): SandboxTransition =>
   change(state, { running: run, selection: validSelection(state.selection, run) }, notice)
 
 /** Drops a selection that no longer exists, such as a message that has arrived. */
@@ -49,7 +49,7 @@ const validSelection = (selection: MapSelection | null, run: StageRun): MapSelec
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
   const transition = onLabKey(state.running, letter)
   const plays = countPendingKeyCommands(transition.running) > countPendingKeyCommands(state.running)
-  return applyLabTransition(state, plays ? { ...transition, running: playLab(transition.running, true) } : transition)
+  return applyLabKeyResult(state, plays ? { ...transition, running: playLab(transition.running, true) } : transition)
 }
 
 /** Selects the next or previous item in the list of all machines, messages and links, wrapping around at its ends. */
@@ -201,11 +201,11 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   if (action === 'leave-out-latest-fault')
     return leaveOutCommand(state, defaultCommandToLeaveOut(state.running.session))
   if (action === 'restart')
-    return applyLabTransition({ ...state, counterfactual: null }, onRunControlKey(state.running, action))
+    return applyLabKeyResult({ ...state, counterfactual: null }, onRunControlKey(state.running, action))
   if (action === 'share') return { state, runCodeToShare: state.running.session.runCode() }
   return action === undefined
     ? pressSandboxLabKey(state, id)
-    : applyLabTransition(state, onRunControlKey(state.running, action))
+    : applyLabKeyResult(state, onRunControlKey(state.running, action))
 }
 
 const idOf = (selection: Exclude<MapSelection, { type: 'link' }>): string =>

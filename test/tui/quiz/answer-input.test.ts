@@ -24,10 +24,9 @@ describe('a question', () => {
 
   it('takes nothing that was not chosen, and no second answer', () => {
     expect(pressed(createAnswerInput('single', [0, 1, 2]), 's down 4 enter').question.phase).toBe('answer')
-    expect(pressed(createAnswerInput('single', [0, 1, 2]), '1 2')).toMatchObject({
-      answered: null,
-      question: { picked: [0] },
-    })
+    const afterSecondAnswer = pressed(createAnswerInput('single', [0, 1, 2]), '1 2')
+    expect(afterSecondAnswer.answered).toBeNull()
+    expect(afterSecondAnswer.question.picked).toEqual([0])
   })
 
   it('with several answers is done with enter', () => {
