@@ -68,7 +68,7 @@ it('progress keeps the rule that stopped somebody, and only a pass over all runs
   expect(progressAfter()).toEqual({ passed: false, stoppedBy: 'once' })
   expect(progressAfter({ verdict: { ...verdict, status: 'unusable' } }).stoppedBy).toBe('once')
   expect(progressAfter({ verdict, runs: 5 }).passed).toBe(false)
-  expect(trial.press('s').screen.state.view).toBe('run')
+  expect(trial.press('s').screen.state.mode).toBe('run')
   expect(progressAfter({ verdict }).passed).toBe(true)
   expect(progressAfter().passed).toBe(true)
 })
