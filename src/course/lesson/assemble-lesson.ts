@@ -17,6 +17,7 @@ import { inReadingOrder, validateOptionalPages, withOptionalQuestions } from './
 import type { Page } from './page.ts'
 import { resolvePuzzlePage } from './puzzle-page.ts'
 import { shownNames } from './show-list.ts'
+import { validateShownPanels } from './shown-panels.ts'
 import { resolveStageLinks } from './stage-links.ts'
 import { unknownNameMessage } from './unknown-name.ts'
 
@@ -41,15 +42,17 @@ export interface LessonParts {
 export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValidator: LabValidator): Lesson => {
   const { frontMatter, lab, puzzleLab, quiz, yaml } = parts
   const { file } = files.lesson
-  const pages = resolvePuzzlePage(parts.pages, puzzleLab, files).map(page =>
-    resolveStageLinks(page, page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab, file),
-  )
-  for (const page of pages) if (page.task.kind !== 'puzzle') checkPage(page, lab, file)
+  const pages = resolvePuzzlePage(parts.pages, puzzleLab, files).map(page => {
+    const pageLab = page.task.kind === 'puzzle' ? (puzzleLab ?? lab) : lab
+    validateShownPanels(page, pageLab, file)
+    return resolveStageLinks(page, pageLab, file)
+  })
+  for (const page of pages) if (page.task.kind !== 'puzzle') validatePage(page, lab, file)
   for (const [at, { page }] of quiz.entries()) if (page !== undefined) validateQuestionPage(yaml.quiz, at, page, pages)
-  checkPredictionOrder(pages, file)
+  validatePredictionOrder(pages, file)
   validateOptionalPages(pages, file)
   validateCorePages(frontMatter, pages, yaml.frontMatter)
-  labValidator.validate(lab, names => checkStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
+  labValidator.validate(lab, names => validateStartAndAtSyntax(pages, names, files.lesson, parts.settingPrefix))
   return {
     ...frontMatter,
     track: files.id.split('/')[0] ?? '',
@@ -60,7 +63,7 @@ export const assembleLesson = (parts: LessonParts, files: LessonFiles, labValida
   }
 }
 
-const checkPage = (page: Page, lab: LabDefinition, file: string): void => {
+const validatePage = (page: Page, lab: LabDefinition, file: string): void => {
   const { task } = page
   const idsOf = (list: readonly { readonly id: string }[] = []): readonly string[] => list.map(({ id }) => id)
   const letters = [
@@ -91,7 +94,7 @@ const checkPage = (page: Page, lab: LabDefinition, file: string): void => {
 }
 
 /** Checks that each prediction page is directly followed by its answer page. */
-const checkPredictionOrder = (pages: readonly Page[], file: string): void => {
+const validatePredictionOrder = (pages: readonly Page[], file: string): void => {
   for (const [index, page] of pages.entries()) {
     const previousTask = pages[index - 1]?.task
     const prediction = previousTask?.kind === 'predict' ? previousTask.prediction : null
@@ -105,14 +108,14 @@ const checkPredictionOrder = (pages: readonly Page[], file: string): void => {
 }
 
 /** Checks the syntax of each page's `start:` script and `at:` condition, so that opening the page cannot fail. */
-const checkStartAndAtSyntax = (
+const validateStartAndAtSyntax = (
   pages: readonly Page[],
   names: LabNames,
   { file, text }: TextFile,
   settingPrefix: LessonParts['settingPrefix'],
 ): void => {
   const lines = text.split('\n')
-  const checkSetting = ({ line }: Page, setting: string, parse: () => unknown): void => {
+  const validateSetting = ({ line }: Page, setting: string, parse: () => unknown): void => {
     try {
       parse()
     } catch (error) {
@@ -122,7 +125,7 @@ const checkStartAndAtSyntax = (
     }
   }
   for (const page of pages) {
-    checkSetting(page, 'start', () => parseKnobsAndScript(page.startScript ?? '', names))
-    checkSetting(page, 'at', () => page.jumpToCondition === null || parseCondition(page.jumpToCondition, names))
+    validateSetting(page, 'start', () => parseKnobsAndScript(page.startScript ?? '', names))
+    validateSetting(page, 'at', () => page.jumpToCondition === null || parseCondition(page.jumpToCondition, names))
   }
 }

@@ -1,26 +1,14 @@
 import { lookup } from '../../kernel/lookup.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
-import { panelDefinitionsOf } from '../../lab/panels/resolve-panels.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Page } from './page.ts'
 import { blockTexts, type Inline, mapInlines } from './prose.ts'
-import { shownNames } from './show-list.ts'
 
 /**
  * Gives each link to the stage, such as `[the leader](stage:n1)`, the colour that its target has in the lab. Throws
- * ContentError if such a link is malformed, or if the page shows a panel that the lab does not have.
+ * ContentError if such a link is malformed.
  */
 export const resolveStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
-  const panels = Object.keys(panelDefinitionsOf(lab))
-  const unknown = shownNames(page.showList, 'panel').find(name => !panels.includes(name))
-  if (unknown !== undefined) {
-    const owner = page.task.kind === 'puzzle' ? 'puzzle' : 'lab'
-    const remedy = panels.length === 0 ? `declare it under "panels:" in ${owner}.yaml` : `it has ${panels.join(', ')}`
-    throw new ContentError(
-      { file, line: page.lineOfShowSetting ?? page.line },
-      `the ${owner} has no panel "${unknown}"; ${remedy}`,
-    )
-  }
   const malformedLink = [...page.blocks, ...page.more]
     .flatMap(blockTexts)
     .flat()

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Lesson } from '../../../src/course/lesson/lesson.ts'
-import { resolveStageLinks } from '../../../src/course/lesson/stage-links.ts'
+import { validateShownPanels } from '../../../src/course/lesson/shown-panels.ts'
 import { labOf } from '../../../src/course/loading/lab-validator.ts'
 import { findPageProblems } from '../../../src/tui/lesson/page-problems.tsx'
 import { proseLines } from '../../../src/tui/prose/prose-lines.ts'
@@ -44,7 +44,7 @@ describe('checking a lesson', () => {
   test('refuses an unknown panel at the line of show:, also for a puzzle', () => {
     expect(refusal(() => lessonWith('panel=other'))).toMatch(/lesson.md:13.*no panel "other"; it has tall, wide, load/)
     const puzzlePage = { ...lessonWith('panel=load').pages[0]!, task: { kind: 'puzzle' } } as const
-    expect(() => resolveStageLinks(puzzlePage, parseTiny().lab, 'lesson.md')).toThrow(/lesson.md:13.*puzzle.yaml/)
+    expect(() => validateShownPanels(puzzlePage, parseTiny().lab, 'lesson.md')).toThrow(/lesson.md:13.*puzzle.yaml/)
   })
 
   test('names a view that is dropped or cut', () => {
