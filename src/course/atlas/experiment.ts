@@ -18,7 +18,7 @@ interface DisplayedResponse {
   readonly style: 'ok' | 'unknown' | 'bad'
 }
 
-/** A row in an experiment's table: a client's request and its response, or the closing row about lost writes. */
+/** A row in the table of an `AtlasExperiment`: a request and its response, or the closing row about lost writes. */
 export interface ExperimentRow extends DisplayedResponse {
   /**
    * The phase of the experiment in which the request was sent:
@@ -76,8 +76,8 @@ const commandOf = ({ who, priceToWrite }: ClientRequest): string =>
   priceToWrite === undefined ? `read(${who.toLowerCase()} price)` : `write(${who.toLowerCase()} price ${priceToWrite})`
 
 /**
- * The script of the partition experiment. It isolates Alice's server n1, sends the `partitionRequests`, and heals the
- * network before the final reads. `aliceWrites` is false if her server is read-only.
+ * Isolates Alice's server n1, sends the `partitionRequests`, and heals the network before the final reads. `waitMs` is
+ * how long the system's timeouts take to expire, and `aliceWrites` is false if her server is read-only.
  */
 export const partitionScript = (waitMs: number, aliceWrites: boolean): string => {
   const requests = partitionRequests(waitMs).filter(request => aliceWrites || !isWriteByAlice(request))

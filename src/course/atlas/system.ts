@@ -11,6 +11,7 @@ export interface AtlasPreset {
   readonly lab: LabDefinition
 }
 
+/** A real product, such as etcd, as the atlas describes and models it. `netsplit atlas --json` prints these fields. */
 export interface AtlasSystem {
   readonly id: string
   readonly name: string
@@ -19,7 +20,7 @@ export interface AtlasSystem {
   readonly about: string
   readonly duringPartition: string
   readonly withoutPartition: string
-  /** A description of each configuration option that matters, keyed by the option's name in the real system. */
+  /** Prose about each of the product's options that matters, by the option's name. These are not knob settings. */
   readonly settings: { readonly [name: string]: string }
   /** A way in which the system can go wrong. `says` describes the failure, and `source` cites a report of it. */
   readonly failure: { readonly says: string; readonly source: string }
@@ -46,6 +47,7 @@ export const ATLAS_HEADINGS = {
   leftOut: 'What the model leaves out',
 } as const
 
+/** The simplifications that all systems' models share. The text is shown with each system's own `leftOut`. */
 export const SIMULATION_ASSUMPTIONS_NOTE =
   'The results come from a model, not from the product. Alice stays with n1, and Bob with n2. Where there is a leader, it is n1 at first. Only Bob retries. Messages take 10 ms, and disks take no time. Where the product reports an error, the model may just not answer. A Raft follower learns of a commit only with the next heartbeat.'
 
@@ -53,10 +55,10 @@ export const SIMULATION_ASSUMPTIONS_NOTE =
 export const OVERLAPPING_REQUESTS_NOTE =
   'The three requests at "cut" start within half a second, and do not wait for each other.'
 
-const PACELC_NOTE =
+const PACELC_INTRODUCTION =
   'The letters of PACELC describe a setting, never a whole product. In a partition (P) a system stays available (A), or refuses requests to stay as consistent as it usually is (C). Else (E), it prefers low latency (L) or consistency (C).'
 
-const LABEL_EXPLANATIONS = {
+const CLASS_EXPLANATIONS = {
   'PC/EL': 'So PC/EL allows stale reads.',
   almost: '"Almost" means that there are exceptions.',
   'for writes': '"For writes" means that reads get no such promise.',
@@ -64,10 +66,10 @@ const LABEL_EXPLANATIONS = {
   'split brain': 'In a split brain, two primaries confirm writes by accident.',
 }
 
-/** Explains the CAP and PACELC labels, such as `PC/EL`, of these system configurations. */
+/** Explains PACELC to the learner, and the wording of these presets' classes (their `label`s). */
 export const explainPresetLabels = (presets: readonly AtlasPreset[]): string => {
-  const used = Object.entries(LABEL_EXPLANATIONS).filter(([part]) => presets.some(({ label }) => label.includes(part)))
-  return [PACELC_NOTE, ...used.map(([, explanation]) => explanation)].join(' ')
+  const used = Object.entries(CLASS_EXPLANATIONS).filter(([part]) => presets.some(({ label }) => label.includes(part)))
+  return [PACELC_INTRODUCTION, ...used.map(([, explanation]) => explanation)].join(' ')
 }
 
 /**

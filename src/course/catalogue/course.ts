@@ -22,20 +22,22 @@ export interface TeachingPage {
   readonly position: number
 }
 
-/** For each quiz question, by id, the page that teaches its material. */
 export type TeachingPages = { readonly [questionId: string]: TeachingPage }
 
-/** The questions of one lesson, or those of a track's own `quiz.yaml`. */
+/** The ids of the questions of one lesson, or of a track's own `quiz.yaml`. */
 export interface QuestionSet {
   /** The id of the lesson, such as `cap/cp-or-ap`, or of the track. */
   readonly id: string
   readonly title: string
-  /** The ids of the quiz's questions (`QuizQuestion`s). */
+  /** The ids of the questions in `quiz.yaml`. */
   readonly questionIds: readonly string[]
+  /** The ids of the predictions in the lesson's lab. The review asks them again as questions. */
   readonly predictionIds: readonly string[]
+  /** Covers the predictions too, each under its `predictionQuestionId`. */
   readonly teachingPageByQuestion?: TeachingPages | undefined
 }
 
+/** A lesson's entry in the course index: what menus and quizzes need without loading the `Lesson`. */
 export interface LessonSummary extends QuestionSet {
   readonly track: string
   readonly minutes: number
@@ -46,7 +48,7 @@ export interface LessonSummary extends QuestionSet {
    * `[1, 4, 5]`, the learner's page 2 is really page 4. Set only if the lesson `isRenumbered`.
    */
   readonly shownPagePositions?: readonly number[]
-  /** A one-sentence summary, shown beside the list of lessons. */
+  /** One sentence, shown beside the list of lessons. */
   readonly about: string
   /** What the learner can do or knows afterwards. */
   readonly teaches: readonly string[]
@@ -55,13 +57,13 @@ export interface LessonSummary extends QuestionSet {
   readonly claimIds: readonly string[]
 }
 
-/** What the course index says about a track's own `quiz.yaml`. */
+/** The course index's entry for a track's own `quiz.yaml`. */
 export interface TrackQuizSummary {
   /** The ids of its questions. Their answers are saved under the track's id. */
   readonly questionIds: readonly string[]
   /**
-   * The ids of the questions that describe a failure and ask which lesson covers it. Their options are lesson titles.
-   * `pickQuizRound` gives them about half of each round.
+   * The questions that describe a failure and ask which lesson covers it, with lesson titles as their options.
+   * docs/labs.md calls them diagnoses. `pickQuizRound` gives them about half of each round.
    */
   readonly whichLessonQuestions: readonly string[]
   readonly teachingPageByQuestion: TeachingPages
@@ -78,6 +80,7 @@ export interface Track extends Partial<TrackQuizSummary> {
 /** A demo in `netsplit gallery`: a replay of the solution to one goal of a lesson. */
 export type GalleryDemo = CourseFile['gallery'][number]
 
+/** A course's table of contents: what menus need without loading any lesson or exercise. */
 export interface CourseIndex {
   /**
    * Whether this index has been narrowed to the lessons and exercises of a workshop's plan. If so, the tutor leads the
@@ -106,5 +109,5 @@ export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =
     ...lessons,
   ])
 
-/** The `after` of an exercise that opens a workshop, and so follows no lesson. */
+/** Stands in for a lesson id in the `after` of an exercise that opens a workshop. */
 export const BEFORE_FIRST_LESSON = ''

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 
+/** The schema of `glossary.yaml`. */
 export const glossarySchema = z.strictObject({
   entries: z
     .array(

@@ -18,4 +18,5 @@ export const protectCodeSpaces = (text: string): string =>
     code.length > MAX_UNWRAPPED_CODE_LENGTH ? code : code.replaceAll(' ', SPACE_PLACEHOLDER),
   )
 
+/** Undoes `makeInlineCodeUnbreakable`, once the text has been wrapped. */
 export const restoreCodeSpaces = (text: string): string => text.replaceAll(SPACE_PLACEHOLDER, ' ')

@@ -40,8 +40,8 @@ export const exerciseSummary = (exercise: Exercise): ExerciseSummary => {
 }
 
 /**
- * The exercise that follows the exercise `id` in a project, which is a series of exercises that extend one program.
- * Undefined if none follows.
+ * The exercise that follows the exercise `id` in a project, which is a series of exercises that extend one program. The
+ * screen calls each of them a stage.
  */
 export const nextExerciseInProject = (exercises: readonly ExerciseSummary[], id: string): ExerciseSummary | undefined =>
   exercises.find(({ continues }) => continues === id)

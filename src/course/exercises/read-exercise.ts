@@ -15,7 +15,7 @@ import { exerciseSchema } from './exercise-schema.ts'
 
 type ExerciseDefinition = Omit<Exercise, 'id' | 'mapPositions' | 'files' | 'earlierProjectStages'>
 
-const checkNames = (
+const validateNames = (
   { machines, links, rules, ruleTips, outline, starter, keys }: ExerciseDefinition,
   yaml: YamlFile,
 ): void => {
@@ -59,11 +59,7 @@ const mapPositionsOf = ({ machines, map }: ExerciseDefinition, yaml: YamlFile): 
  * Reads the exercise that is named under `continues` in `yaml`, from a sibling folder. `visitedIds` lists the exercises
  * that are already being read, to detect cycles.
  */
-const readPreviousProjectStage = (
-  folder: string,
-  yaml: YamlFile,
-  visitedIds: readonly string[],
-): Exercise | undefined => {
+const readPreviousExercise = (folder: string, yaml: YamlFile, visitedIds: readonly string[]): Exercise | undefined => {
   const { continues } = validateYaml(yaml, exerciseSchema.pick({ continues: true }).loose())
   if (continues === undefined) return undefined
   const fail = (message: string): never => {
@@ -72,18 +68,18 @@ const readPreviousProjectStage = (
   const sibling = join(folder, '..', continues)
   if (visitedIds.includes(continues)) fail('the stages form a cycle; remove "continues" from the first one')
   if (!findFile(sibling, 'exercise.yaml')) fail(`there is no exercise "${continues}" beside this one; name its folder`)
-  return readWithEarlierProjectStages(sibling, visitedIds)
+  return readWithEarlierExercises(sibling, visitedIds)
 }
 
-const readWithEarlierProjectStages = (folder: string, visitedIds: readonly string[]): Exercise => {
+const readWithEarlierExercises = (folder: string, visitedIds: readonly string[]): Exercise => {
   const id = basename(resolve(folder))
   if (!/^[a-z0-9][a-z0-9-]*$/.test(id) || id === 'netsplit')
     throw new ContentError({ file: folder }, 'this name cannot be the id of an exercise; use one like "pay-once"')
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
-  const previous = readPreviousProjectStage(folder, yaml, [...visitedIds, id])
+  const previous = readPreviousExercise(folder, yaml, [...visitedIds, id])
   const definition = previous ? parseContinuingExercise(previous, yaml) : validateYaml(yaml, exerciseSchema)
-  checkNames(definition, yaml)
+  validateNames(definition, yaml)
   const read = (name: string, inherited?: TextFile): TextFile =>
     inherited && !findFile(folder, name) ? inherited : readContentFile(folder, name)
   const files = {
@@ -111,7 +107,7 @@ export const validatePrecedingLesson = (folder: string, lessonIds: readonly stri
 }
 
 /** Reads the exercise in a folder. The folder's name is the exercise's id. Throws ContentError. */
-export const readExercise = (folder: string): Exercise => readWithEarlierProjectStages(folder, [])
+export const readExercise = (folder: string): Exercise => readWithEarlierExercises(folder, [])
 
 /** The folders under a course's `exercises/` that contain an exercise.yaml. */
 export const exerciseFolders = (courseFolder: string): readonly string[] =>
@@ -126,8 +122,8 @@ export const readExercises = (courseFolder: string): readonly Exercise[] =>
     .sort((a, b) => a.order - b.order)
 
 /**
- * Reads the sample solutions in an exercise's `right/` and `wrong/` folders. Each file in `wrong/` must begin with `//
- * breaks: ` and the id of the rule that it breaks. Throws ContentError.
+ * Reads the sample solutions in an exercise's `right/` and `wrong/` folders. Each file in `wrong/` must begin with
+ * `// breaks: ` and the id of the rule that it breaks. Throws ContentError.
  */
 export const readSampleSolutions = (folder: string, { rules }: Exercise): readonly SampleSolution[] => {
   const filesOf = (kind: string) =>

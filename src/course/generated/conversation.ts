@@ -5,18 +5,13 @@ import { labOf } from '../loading/lab-validator.ts'
 import { runForQuestion } from './run-for-question.ts'
 import type { SeededRandom } from './seeded-random.ts'
 
-/**
- * The three people who send each other messages in questions about causal order. Each person's phone is a node, named
- * after its owner.
- */
+/** The ids of the nodes in questions about causal order. Each node is a phone, named after its owner. */
 export const PHONE_OWNERS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
   'Lamport. Time, clocks, and the ordering of events in a distributed system. CACM 21(7), 1978'
 
-/**
- * The lab for questions about causal order: three phones with skewed clocks. `loss` is the fraction of messages lost.
- */
+/** The lab for a conversation: three phones with skewed clocks. `loss` is the fraction of messages lost. */
 export const createSkewedPhonesLab = (random: SeededRandom, loss: number): Lab =>
   labOf({
     id: 'generated/conversation',
@@ -30,9 +25,8 @@ export const createSkewedPhonesLab = (random: SeededRandom, loss: number): Lab =
   })
 
 /**
- * Simulates a random exchange between Alice, Bob and Carol for a question about causal order, and returns the events
- * for a space-time diagram. There are three messages and four local writes, A to D. Each person's phone is a node, and
- * each event's `stamp` is the time on that phone's skewed clock.
+ * Simulates three messages between the participants and four local writes, A to D, and returns the events for a
+ * space-time diagram. Each event's `stamp` is the time on its phone's skewed clock.
  */
 export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
   let lastInvolved = random.choose(PHONE_OWNERS)
@@ -47,7 +41,7 @@ export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): reado
   return spaceTimeEventsOf(runForQuestion(lab, commands.join(' '), random.between(1, 1e6), true).trace)
 }
 
-/** Two write events of a run, the earlier one first, and the causal path between them. */
+/** Two writes of a conversation. `first` is the earlier in real time, which does not mean that it is a cause. */
 export interface WritePair {
   readonly first: SpaceTimeEvent
   readonly second: SpaceTimeEvent
@@ -58,7 +52,7 @@ export interface WritePair {
   readonly path: readonly string[]
 }
 
-/** All pairs of writes in a space-time diagram, concurrent or not. The writes are the events of the kind `local`. */
+/** All pairs of writes, concurrent or not. In a conversation, every `local` event is a write. */
 export const writePairsOf = (events: readonly SpaceTimeEvent[]): readonly WritePair[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []
@@ -78,6 +72,7 @@ export const writePairsOf = (events: readonly SpaceTimeEvent[]): readonly WriteP
     return pairs
   })
 
+/** A sentence that says why the first write happened before the second, or why the two are concurrent. */
 export const explainCausalOrder = ({ first: { name: a }, second: { name: b }, path }: WritePair): string => {
   if (path.length === 0) return `No chain of messages leads from ${a} to ${b}, or back.`
   if (path.length === 1) return `${path[0]} did both, so ${a} happened before ${b}.`

@@ -16,6 +16,7 @@ export const QUESTION_GENERATORS: readonly QuestionGenerator[] = [
   phoneLogQuestionGenerator,
 ]
 
+/** The same kind and seed always give the same question. */
 export const generateQuizQuestion = (kind: GeneratedQuestionKind, seed: number): GeneratedQuestion => {
   const generator = QUESTION_GENERATORS.find(({ name }) => name === kind)
   if (!generator) throw new Error(`nothing draws questions of the kind ${kind}`)

@@ -54,8 +54,8 @@ export const expectedReadValue = (setup: WhatReadsSetup): 1 | 2 | null => {
 }
 
 /**
- * A random setup for the question "What will this read return?", whose timing gives a clear answer. The seed first
- * decides whether the read should return the old value 1 or the new value 2, so that both answers are common.
+ * A random setup whose timing gives a clear answer. The seed first decides whether the read should return the old value
+ * 1 or the new value 2, so that both answers are common.
  */
 export const generateWhatReadsSetup = (seed: number): WhatReadsSetup => {
   const wantedValue = new SeededRandom(seed, 'what reads').next() < 0.5 ? 1 : 2
@@ -76,10 +76,7 @@ export const generateWhatReadsSetup = (seed: number): WhatReadsSetup => {
   }
 }
 
-/**
- * Simulates the run behind the question "What will this read return?": x is 1 everywhere, Alice writes 2 at n1, and
- * then Bob reads.
- */
+/** x is 1 everywhere, Alice writes 2 at n1, and then Bob reads. */
 export const simulateWhatReads = (setup: WhatReadsSetup, seed: number): RunView => {
   const lab = labOf({
     id: 'generated/what-reads',

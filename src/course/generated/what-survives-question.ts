@@ -54,10 +54,7 @@ const VALUE_PAIRS = [
   ['green', 'black'],
 ] as const
 
-/**
- * A random setup for the question "Which write survives the merge?" About half of the setups resolve the conflict by
- * last-writer-wins, and the rest use version vectors.
- */
+/** A random setup. About half resolve the conflict by last-writer-wins, and the rest use version vectors. */
 export const generateWhatSurvivesSetup = (seed: number): WhatSurvivesSetup => {
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what survives ${round}`)
@@ -72,7 +69,7 @@ export const generateWhatSurvivesSetup = (seed: number): WhatSurvivesSetup => {
         [5000, 1000],
       ] as const)
       const [aliceWritesAtMs, bobWritesAtMs] = [between(1000, 5000), between(1000, 5000)]
-      const conflict = {
+      const setup = {
         resolution: 'last-writer-wins',
         clockOffsetsMs,
         partitionAtMs: 500,
@@ -81,9 +78,9 @@ export const generateWhatSurvivesSetup = (seed: number): WhatSurvivesSetup => {
         bobWritesAtMs,
         values,
       } as const
-      const [first, second] = stampsOf(conflict)
+      const [first, second] = stampsOf(setup)
       if (Math.abs(first - second) >= MIN_WRITE_GAP_MS && Math.abs(aliceWritesAtMs - bobWritesAtMs) >= MIN_WRITE_GAP_MS)
-        return conflict
+        return setup
     } else {
       const aliceWritesAtMs = between(1000, 2000)
       const partitionAtMs = random.next() < 0.7 ? aliceWritesAtMs + 500 : aliceWritesAtMs - 500
@@ -101,10 +98,7 @@ export const generateWhatSurvivesSetup = (seed: number): WhatSurvivesSetup => {
   }
 }
 
-/**
- * Simulates the run behind the question "Which write survives the merge?", until the partition has healed and the two
- * nodes have merged their values.
- */
+/** Simulates until the partition has healed and the two nodes have merged their values. */
 export const simulateWhatSurvives = (setup: WhatSurvivesSetup, seed: number): RunView => {
   const lab = labOf({
     id: 'generated/what-survives',
@@ -230,9 +224,9 @@ const versionVectorOptions = (setup: WhatSurvivesSetup, survivors: readonly Json
 }
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const conflict = generateWhatSurvivesSetup(seed)
-  const survivors = survivingValuesOf(simulateWhatSurvives(conflict, seed))
-  const isLastWriterWins = conflict.resolution === 'last-writer-wins'
+  const setup = generateWhatSurvivesSetup(seed)
+  const survivors = survivingValuesOf(simulateWhatSurvives(setup, seed))
+  const isLastWriterWins = setup.resolution === 'last-writer-wins'
   return {
     id: `what-survives-${seed}`,
     kind: 'single',
@@ -240,8 +234,8 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
       ? 'Two copies of x. If they differ, the value with the newer timestamp wins. What is left at the end?'
       : 'Two copies of x. A write replaces only what its writer had read (version vectors). What is left at the end?',
     misconceptions: isLastWriterWins ? ['newest-is-last', 'copies-soon-agree'] : ['copies-soon-agree'],
-    figure: { kind: 'lines', lines: linesOf(conflict) },
-    options: isLastWriterWins ? lastWriterWinsOptions(conflict, survivors) : versionVectorOptions(conflict, survivors),
+    figure: { kind: 'lines', lines: linesOf(setup) },
+    options: isLastWriterWins ? lastWriterWinsOptions(setup, survivors) : versionVectorOptions(setup, survivors),
     source: 'DeCandia et al. 2007, section 4.4; Parker et al. Detection of mutual inconsistency. IEEE TSE 9(3), 1983',
   }
 }

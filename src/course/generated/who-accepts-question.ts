@@ -134,10 +134,7 @@ export interface WhoAcceptsSetup {
   readonly scheme: ReplicationScheme
 }
 
-/**
- * A random setup for the question "Can this side accept the write?" It has three to six nodes, a partition, and a
- * replication scheme: Raft, a leaderless quorum or primary-backup.
- */
+/** A random setup with three to six nodes that use Raft, a leaderless quorum or primary-backup. */
 export const generateWhoAcceptsSetup = (seed: number): WhoAcceptsSetup => {
   const random = new SeededRandom(seed, 'who accepts')
   const count = random.between(3, 6)
@@ -151,10 +148,7 @@ export const generateWhoAcceptsSetup = (seed: number): WhoAcceptsSetup => {
 const CUT_MS = 1000
 const WRITE_MS = 3000
 
-/**
- * Simulates the run behind the question "Can this side accept the write?" The cluster is partitioned, and Alice writes
- * two seconds later.
- */
+/** The cluster is partitioned, and Alice writes two seconds later. */
 export const simulateWhoAccepts = ({ nodes, sides, coordinator, scheme }: WhoAcceptsSetup, seed: number): RunView => {
   const lab = labOf({
     id: 'generated/who-accepts',

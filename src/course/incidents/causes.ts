@@ -20,7 +20,7 @@ export interface IncidentCause {
    */
   readonly changeLogEntry?: string
   /**
-   * The remedy that the incident's final hint and the instructor's sheet recommend. Other remedies may work too,
+   * The remedy that the incident's final tip and the instructor's sheet recommend. Other remedies may work too,
    * because the simulation decides whether the shop recovers.
    */
   readonly remedy: RemedyName
@@ -31,9 +31,7 @@ export interface IncidentCause {
    */
   readonly expectedEvidence: string
   readonly preventionAdvice: string
-  /**
-   * Two hints that the learner can ask for while diagnosing the incident. The second gives away more than the first.
-   */
+  /** Two tips that the learner can ask for while diagnosing the incident. The second gives away more than the first. */
   readonly tips: readonly [string, string]
   /** Two questions for an instructor to ask the learners. */
   readonly questions: readonly [string, string]

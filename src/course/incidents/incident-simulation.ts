@@ -153,9 +153,11 @@ export const actionForRemedy = ({ activeRemedies }: IncidentSimulation, name: Re
 }
 
 /**
- * Applies a remedy, or undoes it if it is in force, and simulates another `INCIDENT_ROUND_MS`. A drained db is first
- * put back into rotation, because its absence could hide that the fault remains. `db` is the target, for a remedy that
- * needs one.
+ * Applies a remedy, or undoes it if it is in force, and simulates another `INCIDENT_ROUND_MS`. A remedy is meant to fix
+ * the root cause, whereas a mitigation (`applyMitigation`) only relieves symptoms.
+ *
+ * A drained db is first put back into rotation, because its absence could hide that the fault remains. `db` matters
+ * only if `remedyTargetsOneDb`.
  */
 export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyName, db: string): IncidentSimulation => {
   const action = actionForDb(actionForRemedy(simulation, name), db, simulation.incident.dbs)

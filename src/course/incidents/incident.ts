@@ -108,6 +108,9 @@ export const incidentOf = (id: string): Incident => (isIncidentDate(id) ? dailyI
 export const incidentCommandLine = ({ id }: Incident): string =>
   `netsplit ${isIncidentDate(id) ? 'today' : 'incident'} ${id}`
 
-/** An incident's hints, each more revealing than the last. The final one names the cause and the remedy. */
+/**
+ * An incident's tips, each more revealing than the last. The final one names the cause and the remedy. The instructor's
+ * sheet prints them as "Hints".
+ */
 export const incidentTips = ({ cause, affectedDb }: Incident): readonly string[] =>
-  [...cause.tips, `${cause.label}. ${REMEDIES[cause.remedy].description}.`].map(hint => substituteDb(hint, affectedDb))
+  [...cause.tips, `${cause.label}. ${REMEDIES[cause.remedy].description}.`].map(tip => substituteDb(tip, affectedDb))

@@ -111,7 +111,7 @@ export const REMEDY_NAMES = Object.keys(REMEDIES) as readonly RemedyName[]
 export const remedyNeedsDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
 
 /**
- * Fills in the placeholders in an incident's script, hint or description. `$db` becomes the database node `db`, such as
+ * Fills in the placeholders in an incident's script, tip or description. `$db` becomes the database node `db`, such as
  * `db2`, and `$others` becomes the remaining nodes in `dbs`. `dbs` may be omitted if the text has no `$others`.
  */
 export const substituteDb = (text: string, db: string, dbs: readonly string[] = []): string =>

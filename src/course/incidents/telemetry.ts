@@ -81,7 +81,10 @@ export const CUSTOMER_SYMPTOMS = [
   'charged again',
 ] as const
 
-/** A customer request that got a reply or was given up. `symptoms` is empty if it went well. */
+/**
+ * A request of a customer (a client of the shop) that got a reply or was given up. It has no `symptoms` if it went
+ * well.
+ */
 export interface CustomerRequest {
   readonly operation: Operation
   /** When the request completed. */

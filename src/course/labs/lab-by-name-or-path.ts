@@ -15,6 +15,9 @@ const loadLabFile = async (file: string): Promise<Lab> => {
   )
 }
 
-/** Throws ContentError. */
+/**
+ * Loads the file `name` if it ends in .yaml or .yml, and otherwise finds the course's lab of that name. Throws
+ * ContentError if the lab is missing or invalid.
+ */
 export const labByNameOrPath = async (course: Course, name: string): Promise<Lab> =>
   isLabFile(name) ? loadLabFile(name) : findLab(course, name)

@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../kernel/time.ts'
 import type { ProgressEvent } from './progress-event.ts'
 
-/** An event may be dated this far in the future and still be trusted, because clocks are never exactly synchronised. */
+/** A progress event may be dated this far ahead and still be trusted, because computers' clocks never agree exactly. */
 export const CLOCK_TOLERANCE_MS = 60_000
 
 /**

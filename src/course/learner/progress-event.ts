@@ -1,7 +1,7 @@
 import type { Json } from '../../kernel/json.ts'
 import type { Answer, Certainty } from '../quiz/grade.ts'
 
-/** The version of the event format that this netsplit writes. Events with a higher `v` are kept but ignored. */
+/** The version of the format that this netsplit writes. Events with a higher `v` are kept but ignored. */
 export const EVENT_VERSION = 1
 
 /** A progress event before it gets its id, time and version. Journals store these field names, so none can change. */
@@ -90,6 +90,7 @@ export type NewProgressEvent =
       readonly route?: string
     }
 
+/** What is added to a `NewProgressEvent` when it is saved. */
 export type ProgressEventMetadata = {
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */

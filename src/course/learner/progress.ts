@@ -79,10 +79,7 @@ export interface LessonProgress {
   readonly finishedAt: string | null
 }
 
-/**
- * The tally for one level of certainty: how many questions the learner first answered with that certainty, and how many
- * of those answers were right.
- */
+/** How many questions the learner first answered with one level of certainty, and how many of them correctly. */
 export interface CalibrationCount {
   readonly asked: number
   readonly right: number
@@ -148,6 +145,7 @@ const emptyLessonProgress = (lesson: string): MutableLessonProgress => ({
   finishedAt: null,
 })
 
+/** Sorts the oldest event first, and breaks ties by id. */
 export const compareEventsByTime = (left: ProgressEvent, right: ProgressEvent): number => {
   if (left.at !== right.at) return left.at < right.at ? -1 : 1
   return left.id < right.id ? -1 : left.id > right.id ? 1 : 0
@@ -257,9 +255,9 @@ const calibrationOf = (events: readonly ProgressEvent[]): Calibration => {
   const seen = new Set<string>()
   for (const event of events) {
     if (event.kind !== 'answered') continue
-    const item = `${event.lesson} ${event.item}`
-    if (seen.has(item)) continue
-    seen.add(item)
+    const question = `${event.lesson} ${event.item}`
+    if (seen.has(question)) continue
+    seen.add(question)
     count(event.certainty, event.right)
   }
   return counts

@@ -8,9 +8,8 @@ const OPENING = /\{\{([a-z0-9-]+)\./.source
 export const CLAIM_REFERENCE = new RegExp(OPENING + /([a-z]+(?::[^}]+)?)\}\}/.source, 'g')
 
 /**
- * Matches the start of a placeholder that quotes how often a claim's runs met its condition, such as
- * `{{my-claim.percent}}`. The capture groups are the claim's id and the statistic. `lesson check` uses them to report
- * such a placeholder if its claim has no condition.
+ * Matches the start of a placeholder that quotes how often a claim's runs met its condition: `hits`, `percent`, or the
+ * bounds `low` and `high` of the percentage's confidence interval. It captures the claim's id and the statistic.
  */
 export const CLAIM_COUNT_REFERENCE = new RegExp(OPENING + /(hits|percent|low|high)\b/.source, 'g')
 

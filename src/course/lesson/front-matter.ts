@@ -18,6 +18,7 @@ const corePage = z.strictObject({
     .describe("A sentence above the page's text that replaces the omitted pages."),
 })
 
+/** The schema of the YAML at the top of a `lesson.md`. */
 export const frontMatterSchema = z.strictObject({
   id: z
     .string()

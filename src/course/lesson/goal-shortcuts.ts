@@ -54,7 +54,7 @@ const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: K
 }
 
 /**
- * The pauses between key presses to try when searching for a shortcut to a goal. Each value is a fraction of the time
+ * The pauses between key presses to try when searching for a way to bypass a goal. Each value is a fraction of the time
  * that the goal's solution takes, and gets a separate run.
  */
 const WAIT_FRACTIONS = [0, 0.02, 0.2, 1]
@@ -148,7 +148,7 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
 }
 
 /**
- * Reports goals that a learner could reach by a shortcut, without grasping their point. It simulates a sample of runs
+ * Reports goals that a learner could reach without grasping their point. It simulates a sample of runs
  * for each goal that sets one of these fields:
  * - `goals[].needs`: the goal must be unreachable without changing the listed knobs.
  * - `goals[].tradeoff`: the goal must force the learner to weigh costs, so turning everything on must not reach it. Two

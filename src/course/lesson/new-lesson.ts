@@ -12,7 +12,7 @@ const MAX_LINE_LENGTH = 120
 const COURSE_FILE_HEADER =
   '# The tracks and the order of their lessons. The lesson b of the track a is the folder a/b.\ntracks:\n'
 
-/** The id of the new lesson, and the text of course.yaml with that lesson added. */
+/** The whole text of course.yaml after a lesson was added to it, and that lesson's id. */
 export interface AddedLesson {
   readonly id: string
   readonly text: string

@@ -21,7 +21,8 @@ export type PageTask =
   | { readonly kind: 'puzzle' }
 
 /**
- * The built-in views that a page can show on the stage. `map` and `story` are the default, and the others are:
+ * The entries of `show:` that work with any lab. Each adds a section to the stage, or changes how the story is told.
+ * `map` and `story` are the default, and the others are:
  * - `lanes`: a space-time diagram.
  * - `bars`: the lab's charts.
  * - `tradeoff`: latency plotted against stale reads.
@@ -30,9 +31,10 @@ export type PageTask =
  * - `causes`: the story, marking the lines that may have led to the current line.
  */
 export const BUILT_IN_SHOW_ENTRIES = ['map', 'story', 'lanes', 'bars', 'tradeoff', 'logs', 'ids', 'causes'] as const
-/** An entry of a page's `show:`: a built-in view such as `map`, or one that the lab defines, such as `panel=queue`. */
+/** An entry of a page's `show:`: a built-in one such as `map`, or one that the lab defines, such as `panel=queue`. */
 export type ShowEntry = (typeof BUILT_IN_SHOW_ENTRIES)[number] | LabShowEntry
 
+/** One screen of a lesson: a `##` section of `lesson.md`. */
 export interface Page {
   /**
    * The id by which saved progress, workshop files and `--page` refer to the page. It defaults to a slug of the title.
@@ -232,9 +234,9 @@ const taskOf = (settings: PageSettings, file: string): PageTask => {
 
 /**
  * What a page shows on the stage, according to its `show:` setting. Without that setting, a page with only prose or
- * questions keeps the views of `previous`, and any other page gets `DEFAULT_SHOW_LIST`.
+ * questions keeps the list of `previous`, and any other page gets `DEFAULT_SHOW_LIST`.
  */
-const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ShowEntry[] => {
+const showListOf = (settings: PageSettings, file: string, previous: PageDraft | undefined): readonly ShowEntry[] => {
   const { value, line } = settings.get('show') ?? { value: '', line: 1 }
   const isProseOnly = [...settings.keys()].every(name =>
     ['show', 'questions', 'id', 'number', 'optional'].includes(name),
@@ -242,28 +244,28 @@ const viewsOf = (settings: PageSettings, file: string, previous: PageDraft | und
   if (value === 'nothing') return []
   if (splitWords(value).includes('nothing'))
     throw new ContentError({ file, line }, '"nothing" leaves the stage empty; remove it, or the other words')
-  const explicitViews = splitWords(value)
+  const builtInEntries = splitWords(value)
     .filter(word => word !== 'chatter' && !isLabShowEntry(word))
     .map(word => {
-      const view = BUILT_IN_SHOW_ENTRIES.find(name => name === word)
-      if (view === undefined)
+      const entry = BUILT_IN_SHOW_ENTRIES.find(name => name === word)
+      if (entry === undefined)
         throw new ContentError(
           { file, line },
           `"${word}" cannot be shown; ${formatSuggestion(word, [...BUILT_IN_SHOW_ENTRIES, 'chatter', 'nothing'])}`,
         )
-      return view
+      return entry
     })
   const hasPanel = shownNames(splitWords(value), 'panel').length > 0
-  const views: readonly ShowEntry[] =
-    explicitViews.length > 0 || hasPanel
-      ? explicitViews
+  const baseEntries: readonly ShowEntry[] =
+    builtInEntries.length > 0 || hasPanel
+      ? builtInEntries
       : isProseOnly && previous !== undefined
         ? previous.showList
         : DEFAULT_SHOW_LIST
-  const labViews = splitWords(value).filter(isLabShowEntry)
-  return labViews.length === 0
-    ? views
-    : [...views.filter(view => !isLabShowEntry(view) || view.startsWith('panel=')), ...labViews]
+  const labEntries = splitWords(value).filter(isLabShowEntry)
+  return labEntries.length === 0
+    ? baseEntries
+    : [...baseEntries.filter(entry => !isLabShowEntry(entry) || entry.startsWith('panel=')), ...labEntries]
 }
 
 const parsePage = (lines: readonly string[], file: string, line: number, earlier: readonly PageDraft[]): PageDraft => {
@@ -285,7 +287,7 @@ const parsePage = (lines: readonly string[], file: string, line: number, earlier
     ...(optional && { optional: true }),
     title,
     task: taskOf(settings, file),
-    showList: viewsOf(settings, file, previous),
+    showList: showListOf(settings, file, previous),
     offeredKeys: splitWords(settings.get('keys')?.value ?? ''),
     startScript: settings.get('start')?.value ?? null,
     jumpToCondition: settings.get('at')?.value ?? null,

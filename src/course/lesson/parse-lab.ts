@@ -15,7 +15,7 @@ export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labValidator: LabValidator): LabDefinition => {
   const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
   const lab = { ...definition, id, title: labTitle }
-  checkLab(lab, yaml, labValidator)
+  validateLab(lab, yaml, labValidator)
   return lab.charts === undefined ? lab : { ...lab, charts: resolveClaimBars(lab, lab.charts, yaml, labValidator) }
 }
 
@@ -36,7 +36,7 @@ const resolveClaimBars = (
     return { ...chart, bars }
   })
 
-const checkLab = (lab: LabDefinition, yaml: YamlFile, labValidator: LabValidator): void => {
+const validateLab = (lab: LabDefinition, yaml: YamlFile, labValidator: LabValidator): void => {
   try {
     labValidator.validate(lab)
   } catch (error) {

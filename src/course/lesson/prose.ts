@@ -21,7 +21,7 @@ export interface Inline {
   readonly system?: string
 }
 
-/** The texts of a block: its paragraph, list items or table cells. A code block has none. */
+/** One list of inlines for the block's paragraph, or for each list item or table cell. A code block has none. */
 export const blockTexts = (block: Block): readonly (readonly Inline[])[] => {
   if (block.kind === 'code') return []
   if (block.kind === 'table') return block.rows.flat()

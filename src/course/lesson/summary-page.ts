@@ -1,5 +1,6 @@
 import type { Page } from './page.ts'
 
+/** Whether this is the lesson's recap, "To remember". An author may mark it by either its title or its id. */
 export const isSummaryPage = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
 
 /** Whether the page says `show: nothing` itself, rather than inheriting an empty stage. */

@@ -96,9 +96,9 @@ const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
   }
 }
 
-const routePart = (name: string, context: RouteContext, uiConstraints: UiConstraints): CoursePart => ({
+const routePart = (name: string, context: RouteContext, uiChecks: UiConstraints): CoursePart => ({
   name: `routes/${routeIdOfFile(name)}`,
-  check: () => ({ lesson: null, errors: checkRoute(name, context, uiConstraints), warnings: [] }),
+  check: () => ({ lesson: null, errors: checkRoute(name, context, uiChecks), warnings: [] }),
 })
 
 const labsPart = (folder: string): CoursePart => ({
@@ -116,16 +116,16 @@ const labsPart = (folder: string): CoursePart => ({
   },
 })
 
-const lessonPart = (id: string, folder: string, shared: SharedContent, uiConstraints: UiConstraints): CoursePart => ({
+const lessonPart = (id: string, folder: string, shared: SharedContent, uiChecks: UiConstraints): CoursePart => ({
   name: id,
   check: () => {
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
-    const { lesson, errors } = checkLesson(files, createLabValidator(), uiConstraints)
-    const references = lesson === null ? [] : errorsOf(() => validateSharedContent(lesson, files, shared))
-    const links = lesson === null ? [] : errorsOf(() => validateTrackQuizPages(lesson, join(folder, '..')))
+    const { lesson, errors } = checkLesson(files, createLabValidator(), uiChecks)
+    const sharedContentErrors = lesson === null ? [] : errorsOf(() => validateSharedContent(lesson, files, shared))
+    const trackQuizErrors = lesson === null ? [] : errorsOf(() => validateTrackQuizPages(lesson, join(folder, '..')))
     const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)
-    return { lesson, errors: [...references, ...links, ...errors], warnings }
+    return { lesson, errors: [...sharedContentErrors, ...trackQuizErrors, ...errors], warnings }
   },
 })
 

@@ -26,6 +26,7 @@ export interface LessonCheckResult {
   readonly errors: readonly ContentError[]
 }
 
+/** The checks of a lesson that need the screens. They are passed in because `course/` cannot import `tui/`. */
 export interface UiConstraints {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
@@ -46,9 +47,9 @@ export interface UiConstraints {
 export const checkLesson = (
   files: LessonFiles,
   labValidator: LabValidator & ClaimVerifier,
-  uiConstraints: UiConstraints,
+  uiChecks: UiConstraints,
 ): LessonCheckResult => {
-  const { reservedKeys, findPageProblems } = uiConstraints
+  const { reservedKeys, findPageProblems } = uiChecks
   const lesson = catchContentError(() => loadLesson(files, labValidator))
   if (lesson instanceof ContentError) return { lesson: null, errors: [lesson] }
   const lab = labOf(lesson.lab)
@@ -67,7 +68,7 @@ export const checkLesson = (
     errors: [
       ...removedFeatureErrors(files.lab.file, lesson.lab),
       ...pageErrors(lesson, files),
-      ...mistypedClaimReferenceErrors(lesson, lab, files.lesson.file),
+      ...mistypedPlaceholderErrors(lesson, lab, files.lesson.file),
       ...missingExpectErrors(files.lesson, lab),
       // Legacy lessons are not required to fit the screen. They were written for an older layout, and their format
       // cannot adapt to the current one.
@@ -75,7 +76,7 @@ export const checkLesson = (
         ({ page, problem, line = page.line }) => new ContentError({ file: files.lesson.file, line }, problem),
       ),
       ...labErrors.map(({ path, message }) => new ContentError(yaml.locate(path), message)),
-      ...checkPuzzle(lesson, files, labValidator, uiConstraints),
+      ...checkPuzzle(lesson, files, labValidator, uiChecks),
     ],
   }
 }
@@ -146,7 +147,8 @@ const taskIdsOf = ({ task }: Page): readonly string[] =>
 /** Reports goals and predictions that no page or question uses, because no learner would ever see them. */
 const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
   const usedIds = new Set(lesson.pages.flatMap(taskIdsOf))
-  const isQuizzed = (id: string): boolean => lesson.quiz.some(item => item.kind === 'run' && item.prediction === id)
+  const isQuizzed = (id: string): boolean =>
+    lesson.quiz.some(question => question.kind === 'run' && question.prediction === id)
   return [
     ...lab.goals.flatMap(({ id }, index) =>
       usedIds.has(id)
@@ -165,10 +167,10 @@ const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
 }
 
 /**
- * Reports mistyped references to a value that one of the lab's `claims` measures, such as `{{ Lost.percent }}` for
+ * Reports mistyped placeholders for a value that one of the lab's `claims` measures, such as `{{ Lost.percent }}` for
  * `{{lost.percent}}`. The learner would see the braces instead of the value.
  */
-const mistypedClaimReferenceErrors = ({ pages }: Lesson, { claims }: Lab, file: string): readonly ContentError[] =>
+const mistypedPlaceholderErrors = ({ pages }: Lesson, { claims }: Lab, file: string): readonly ContentError[] =>
   pages.flatMap(({ blocks, more, line }) => {
     const inlines = [...blocks, ...more].flatMap(blockTexts).flat()
     const prose = inlines.map(({ text, style }) => (style === 'code' ? ' ' : text)).join('')

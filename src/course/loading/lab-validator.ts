@@ -6,7 +6,7 @@ import { CLAIM_STATISTICS, type ClaimResult, checkClaim, claimStatistic } from '
 import { protocolsByName } from '../../protocols/registry.ts'
 import { memoizeInMemory } from './memoize.ts'
 
-/** Resolves a definition into a runnable lab, using the built-in protocols. Throws LabError. */
+/** `resolveLab` with all built-in protocols. It does the work anew on each call, and throws LabError. */
 export const labOf = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
 /** Validates labs for the content parsers, and computes the numbers that lessons quote from the labs' claims. */

@@ -29,7 +29,6 @@ import { type Memoize, noMemoize } from './memoize.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
 import { parseYamlFile, validateYaml } from './yaml-file.ts'
 
-/** The lesson's entry in the course index: what menus and quizzes need to know without loading the lesson. */
 export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   id: lesson.id,
   track: lesson.track,
@@ -46,7 +45,7 @@ export const lessonSummaryOf = (lesson: Lesson): LessonSummary => ({
   }),
   goalIds: (lesson.lab.goals ?? []).map(goal => goal.id),
   hasPuzzle: lesson.pages.some(({ task, skipped }) => task.kind === 'puzzle' && !skipped),
-  questionIds: lesson.quiz.map(item => item.id),
+  questionIds: lesson.quiz.map(({ id }) => id),
   predictionIds: (lesson.lab.predictions ?? []).map(prediction => prediction.id),
   claimIds: (lesson.lab.claims ?? []).map(claim => claim.id),
   teachingPageByQuestion: teachingPagesOf(lesson),
@@ -68,7 +67,7 @@ const foldersIn = (folder: string): readonly string[] => {
  * Throws ContentError for a lesson folder that `course.yaml` does not list, because no learner would ever find that
  * lesson.
  */
-const checkUnlisted = (folder: string, course: CourseFile): void => {
+const rejectUnlistedLessons = (folder: string, course: CourseFile): void => {
   for (const track of foldersIn(folder)) {
     const listed = course.tracks.find(({ id }) => id === track)?.lessons ?? []
     const unlisted = foldersIn(join(folder, track)).find(
@@ -102,7 +101,7 @@ export const readCourseFile = (folder: string): CourseFile => {
       yaml.locate(['tracks']),
       'the course is empty; list a track under "tracks", or add an exercise',
     )
-  checkUnlisted(folder, course)
+  rejectUnlistedLessons(folder, course)
   return course
 }
 
@@ -154,13 +153,13 @@ export const loadCourseFolder = (
     ...summariseTrackQuiz(track.id, quizzes[track.id] ?? [], [...lessons.values()]),
   }))
   const { gallery } = course
-  const danglingEntry = gallery.find(
+  const danglingDemo = gallery.find(
     ({ lesson, goal }) => !lessons.get(lesson)?.lab.goals?.some(({ id }) => id === goal),
   )
-  if (danglingEntry !== undefined)
+  if (danglingDemo !== undefined)
     throw new ContentError(
       { file: join(folder, 'course.yaml') },
-      `there is no lesson ${danglingEntry.lesson} with a goal ${danglingEntry.goal}; correct the gallery run ${danglingEntry.id}`,
+      `there is no lesson ${danglingDemo.lesson} with a goal ${danglingDemo.goal}; correct the gallery run ${danglingDemo.id}`,
     )
   const exercises = readExercises(folder)
   const lesson = (id: string): Lesson => {
@@ -241,8 +240,8 @@ export interface SharedContent {
 }
 
 /**
- * Reads a course folder's glossary and misconceptions, and adds those of `bundled`, the course that ships with
- * netsplit. `bundled` is undefined when `folder` holds the shipped course itself. Throws ContentError.
+ * Reads what all lessons of a course share: the folder's glossary and misconceptions, added to those of `bundled`. That
+ * is the course that ships with netsplit, or undefined if `folder` holds that course itself. Throws ContentError.
  */
 export const readSharedContent = (folder: string, bundled: Course | undefined, memoize?: Memoize): SharedContent => ({
   glossary: readGlossary(folder, bundled, memoize),
@@ -295,7 +294,7 @@ export const validateSharedContent = (
   files: LessonFiles,
   { glossary, misconceptions }: SharedContent,
 ): void => {
-  checkGlossaryLinks(lesson, glossary, files.lesson.file)
+  validateGlossaryLinks(lesson, glossary, files.lesson.file)
   validateMisconceptions(files.lab, 'predictions', lesson.lab.predictions ?? [], misconceptions)
   validateMisconceptions(files.quiz, 'items', lesson.quiz, misconceptions)
 }
@@ -304,7 +303,7 @@ export const validateSharedContent = (
  * Throws ContentError for a broken glossary link in a page's main text. A broken link in the "More" section gets only a
  * warning, from `lessonWarnings`.
  */
-const checkGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
+const validateGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages) {
     const [message] = unknownTermMessages(blocks, glossary)
     if (message !== undefined) throw new ContentError({ file, line }, message)

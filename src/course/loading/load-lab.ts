@@ -6,12 +6,16 @@ import type { LabValidator } from './lab-validator.ts'
 import type { TextFile } from './read-content-file.ts'
 import { parseYamlFile } from './yaml-file.ts'
 
+/** The first half of `loadLab`: parses the text as YAML, and migrates it if it is in the legacy format. */
 export const parseAndMigrateLabYaml = ({ file, text }: TextFile): UnvalidatedLab => {
   const yaml = parseYamlFile(file, text)
   return isLegacyLab(yaml) ? migrateLab(yaml) : { yaml }
 }
 
-/** `identity` supplies the lab's id and default title. Throws ContentError. */
+/**
+ * The second half of `loadLab`: turns the YAML into a definition that is known to run. `identity` supplies the lab's id
+ * and default title. Throws ContentError.
+ */
 export const validateLabYaml = (
   { yaml, migration }: UnvalidatedLab,
   identity: LabIdentity,

@@ -13,7 +13,7 @@ import type { LessonAdapter } from './lesson-adapter.ts'
 import { loadLab, parseAndMigrateLabYaml, validateLabYaml } from './load-lab.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from './yaml-file.ts'
 
-const lessonSourceOf = (
+const lessonAdapterOf = (
   head: YamlFile,
   { lesson, lab, quiz }: LessonFiles,
   labValidator: LabValidator,
@@ -38,21 +38,21 @@ const lessonSourceOf = (
 export const loadLesson = (files: LessonFiles, labValidator: LabValidator): Lesson => {
   const { file } = files.lesson
   const { head, body, bodyLine } = splitFrontMatter(files.lesson)
-  const source = lessonSourceOf(head, files, labValidator)
-  const { frontMatter, settingPrefix } = source
+  const adapter = lessonAdapterOf(head, files, labValidator)
+  const { frontMatter, settingPrefix } = adapter
   validateLessonId(frontMatter, files.id, head)
-  const lab = validateLabYaml(source.lab, frontMatter, labValidator)
-  const quiz = parseQuiz(source.quiz, lab)
+  const lab = validateLabYaml(adapter.lab, frontMatter, labValidator)
+  const quiz = parseQuiz(adapter.quiz, lab)
   const prose = interpolateClaims(body, file, bodyLine, (claim, statistic) =>
-    source.measureClaim(lab, claim, statistic),
+    adapter.measureClaim(lab, claim, statistic),
   )
   if (lab.puzzle !== undefined)
-    throw new ContentError(source.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
+    throw new ContentError(adapter.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
   const puzzleLab =
     files.puzzle && loadLab(files.puzzle, { id: puzzleLabId(frontMatter.id), title: frontMatter.title }, labValidator)
-  const pages = source.parsePages(prose, file, bodyLine)
-  const yaml = { frontMatter: head, quiz: source.quiz }
-  return source.finishMigration(
+  const pages = adapter.parsePages(prose, file, bodyLine)
+  const yaml = { frontMatter: head, quiz: adapter.quiz }
+  return adapter.finishMigration(
     assembleLesson({ frontMatter, pages, lab, puzzleLab, quiz, yaml, settingPrefix }, files, labValidator),
   )
 }

@@ -46,7 +46,7 @@ export interface Course {
   readonly labs: readonly SandboxLab[]
 }
 
-/** The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
+/** The JSON files into which the build compiles a course. The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
 export const COMPILED_FILE_NAMES = {
   index: 'course.json',
   glossary: 'glossary.json',

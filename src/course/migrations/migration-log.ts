@@ -4,7 +4,7 @@ import type { YamlFile } from '../loading/yaml-file.ts'
 /** The keys and list indexes that lead to a value in a YAML file, such as `['goals', 0, 'when']`. */
 export type YamlPath = readonly PropertyKey[]
 
-/** A note that tells the author what the migration did to one part of a legacy file, such as a goal. */
+/** Tells the author what the migration did to one part of a legacy file, such as a goal. */
 export interface MigrationNotice {
   /** A part is dropped if it needs a removed feature. The rest of the file still loads. */
   readonly kind: 'dropped' | 'behaviour-changed' | 'display-changed'
@@ -12,24 +12,24 @@ export interface MigrationNotice {
   readonly message: string
 }
 
-/** Records what the migration does to a YAML file, so that notes and errors point at the author's lines. */
+/** Records what the migration does to a YAML file, so that notices and errors point at the author's lines. */
 export class MigrationLog {
-  readonly notes: MigrationNotice[] = []
+  readonly notices: MigrationNotice[] = []
   readonly #origins = new Map<string, YamlPath>()
-  readonly #source: YamlFile
+  readonly #original: YamlFile
 
-  constructor(source: YamlFile) {
-    this.#source = source
+  constructor(original: YamlFile) {
+    this.#original = original
   }
 
   /** Records that the migration dropped or changed the value at `path` in the original file. */
-  note(kind: MigrationNotice['kind'], path: YamlPath, message: string): void {
-    this.notes.push({ kind, line: this.#source.locate(path).line, message })
+  addNotice(kind: MigrationNotice['kind'], path: YamlPath, message: string): void {
+    this.notices.push({ kind, line: this.#original.locate(path).line, message })
   }
 
   /** Makes an error, without throwing it, that points at `path` in the original file. */
   error(path: YamlPath, sentence: string): ContentError {
-    return new ContentError(this.#source.locate(path), sentence)
+    return new ContentError(this.#original.locate(path), sentence)
   }
 
   /** Records that the value at `from` in the original is at `to` in the migrated file. */
@@ -64,8 +64,8 @@ export class MigrationLog {
    * undefined are removed.
    */
   toMigratedFile(value: unknown): YamlFile {
-    const locate: YamlFile['locate'] = path => this.#source.locate(this.#originOf(path))
-    return { file: this.#source.file, value: JSON.parse(JSON.stringify(value)), locate }
+    const locate: YamlFile['locate'] = path => this.#original.locate(this.#originOf(path))
+    return { file: this.#original.file, value: JSON.parse(JSON.stringify(value)), locate }
   }
 
   #originOf(path: YamlPath): YamlPath {

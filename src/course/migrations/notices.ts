@@ -7,8 +7,8 @@ import type { MigrationReport } from './lab/migrate-lab.ts'
 export type LoadedLab = LabDefinition & { readonly migration?: MigrationReport }
 
 /**
- * One message for each part of a migrated lab that cannot run any more, or runs differently than written. There are
- * none for a lab in the current format.
+ * A line to print for each `MigrationNotice` of the lab, except for those about mere changes of display. There are none
+ * for a lab in the current format.
  */
 export const formatMigrationNotices = ({ id, definition }: Lab): readonly string[] => {
   const { migration }: LoadedLab = definition

@@ -19,7 +19,10 @@ export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly S
   return { ...lab, hash: () => `${found.hash}.${lab.hash()}` }
 }
 
-/** Throws RunCodeError if an old run code uses a knob value or key binding that the migration dropped from its lab. */
+/**
+ * Throws RunCodeError if a legacy run code uses a knob value or key binding that the migration dropped from its lab.
+ * Any other run code passes.
+ */
 export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLab): void => {
   const wasMadeAfterMigration = code.labHash.includes('.')
   if (migration === undefined || wasMadeAfterMigration) return

@@ -16,7 +16,7 @@ export const answersTo = (
   sets
     .flatMap(({ id, questionIds }) => {
       const { answers } = lessonProgress(progress, id)
-      return questionIds.flatMap(item => answers.get(item)?.history ?? [])
+      return questionIds.flatMap(questionId => answers.get(questionId)?.history ?? [])
     })
     .sort(compareEventsByTime)
 

@@ -4,6 +4,7 @@ import type { QuizQuestion } from './quiz-question.ts'
 /** How sure the learner was of an answer: 1 a guess, 2 fairly sure, 3 sure. */
 export type Certainty = 1 | 2 | 3
 
+/** The lowest `Certainty`: the learner said that they were guessing. */
 export const CERTAINTY_GUESS = 1
 /** The default `Certainty`: the learner said neither that they were guessing nor that they were sure. */
 export const CERTAINTY_FAIRLY_SURE: Certainty = 2
@@ -41,7 +42,7 @@ export interface AnswerGrade {
   readonly options: readonly OptionFeedback[]
 }
 
-type ChoiceItem = Extract<QuizQuestion, { kind: 'single' | 'multiple' | 'line' }>
+type ChoiceQuestion = Extract<QuizQuestion, { kind: 'single' | 'multiple' | 'line' }>
 
 /**
  * The texts of a question's options, in file order. The options of an `order` question are its steps, and those of a
@@ -50,24 +51,24 @@ type ChoiceItem = Extract<QuizQuestion, { kind: 'single' | 'multiple' | 'line' }
  * The list is empty for an `estimate`. It is also empty for a question of kind `run` ("what happens in this run?"),
  * whose options are stored with a prediction in the lab file.
  */
-export const optionTexts = (item: QuizQuestion): readonly string[] => {
-  switch (item.kind) {
+export const optionTexts = (question: QuizQuestion): readonly string[] => {
+  switch (question.kind) {
     case 'single':
     case 'multiple':
-      return item.options.map(option => option.say)
+      return question.options.map(option => option.say)
     case 'line': {
-      const lines = item.code.split('\n')
+      const lines = question.code.split('\n')
       // The screen numbers only the lines that can be chosen, so count those.
-      const numberOf = (line: number): number => item.options.filter(option => option.line <= line).length
-      return item.options.map(({ line }) => `line ${numberOf(line)}: ${(lines[line - 1] ?? '').trim()}`)
+      const numberOf = (line: number): number => question.options.filter(option => option.line <= line).length
+      return question.options.map(({ line }) => `line ${numberOf(line)}: ${(lines[line - 1] ?? '').trim()}`)
     }
     case 'order':
-      return item.steps.map(step => step.say)
+      return question.steps.map(step => step.say)
     case 'estimate':
     case 'run':
       return []
     default:
-      return assertNever(item)
+      return assertNever(question)
   }
 }
 
@@ -75,24 +76,24 @@ export const optionTexts = (item: QuizQuestion): readonly string[] => {
  * Grades an answer. A question of kind `run` only refers to a prediction in the lab file, so convert it with
  * `resolveQuizQuestion` first.
  */
-export const gradeAnswer = (item: Exclude<QuizQuestion, { kind: 'run' }>, answer: Answer): AnswerGrade => {
-  switch (item.kind) {
+export const gradeAnswer = (question: Exclude<QuizQuestion, { kind: 'run' }>, answer: Answer): AnswerGrade => {
+  switch (question.kind) {
     case 'single':
     case 'multiple':
     case 'line':
-      return gradeChoices(item, answer.kind === 'choices' ? answer.choices : [])
+      return gradeChoices(question, answer.kind === 'choices' ? answer.choices : [])
     case 'order':
-      return gradeOrder(item, answer.kind === 'order' ? answer.order : [])
+      return gradeOrder(question, answer.kind === 'order' ? answer.order : [])
     case 'estimate':
-      return gradeEstimate(item, answer.kind === 'number' ? answer.value : Number.NaN)
+      return gradeEstimate(question, answer.kind === 'number' ? answer.value : Number.NaN)
     default:
-      return assertNever(item)
+      return assertNever(question)
   }
 }
 
-const gradeChoices = (item: ChoiceItem, choices: readonly number[]): AnswerGrade => {
-  const texts = optionTexts(item)
-  const options = item.options.map((option, index) => ({
+const gradeChoices = (question: ChoiceQuestion, choices: readonly number[]): AnswerGrade => {
+  const texts = optionTexts(question)
+  const options = question.options.map((option, index) => ({
     say: texts[index] ?? '',
     right: option.right === true,
     chosen: choices.includes(index),
@@ -107,14 +108,14 @@ const gradeChoices = (item: ChoiceItem, choices: readonly number[]): AnswerGrade
   return { right, explanation: optionToExplain?.why ?? '', options }
 }
 
-const gradeOrder = (item: Extract<QuizQuestion, { kind: 'order' }>, order: readonly number[]): AnswerGrade => {
-  const right = item.steps.every((_, index) => order[index] === index)
+const gradeOrder = (question: Extract<QuizQuestion, { kind: 'order' }>, order: readonly number[]): AnswerGrade => {
+  const right = question.steps.every((_, index) => order[index] === index)
   const firstWrong = order.findIndex((step, index) => step !== index)
-  const stepToExplain = item.steps[right ? item.steps.length - 1 : Math.max(firstWrong, 0)]
+  const stepToExplain = question.steps[right ? question.steps.length - 1 : Math.max(firstWrong, 0)]
   return {
     right,
     explanation: stepToExplain?.why ?? '',
-    options: item.steps.map((step, index) => ({
+    options: question.steps.map((step, index) => ({
       say: step.say,
       right: true,
       chosen: order[index] === index,
@@ -123,12 +124,13 @@ const gradeOrder = (item: Extract<QuizQuestion, { kind: 'order' }>, order: reado
   }
 }
 
-const gradeEstimate = (item: Extract<QuizQuestion, { kind: 'estimate' }>, value: number): AnswerGrade => {
-  const right = value >= item.answer / item.within && value <= item.answer * item.within
-  const explanation = right ? item.why : value < item.answer ? item.low : item.high
-  const withUnit = (amount: number): string => `${amount} ${item.unit}`.trim()
-  const say = right && value !== item.answer ? `${withUnit(item.answer)} (you said ${value})` : withUnit(item.answer)
-  const options = [{ say, right: true, chosen: right, why: item.why }]
+const gradeEstimate = (question: Extract<QuizQuestion, { kind: 'estimate' }>, value: number): AnswerGrade => {
+  const right = value >= question.answer / question.within && value <= question.answer * question.within
+  const explanation = right ? question.why : value < question.answer ? question.low : question.high
+  const withUnit = (amount: number): string => `${amount} ${question.unit}`.trim()
+  const say =
+    right && value !== question.answer ? `${withUnit(question.answer)} (you said ${value})` : withUnit(question.answer)
+  const options = [{ say, right: true, chosen: right, why: question.why }]
   return {
     right,
     explanation,

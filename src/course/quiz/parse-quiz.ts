@@ -7,24 +7,24 @@ import { type QuizQuestion, quizSchema } from './quiz-question.ts'
 
 /** Validates a lesson's questions against the schema and the lesson's lab. Throws ContentError. */
 export const parseQuiz = (yaml: YamlFile, lab: LabDefinition): readonly QuizQuestion[] => {
-  const { items } = validateYaml(yaml, quizSchema)
+  const { items: questions } = validateYaml(yaml, quizSchema)
   const predictions = (lab.predictions ?? []).map(prediction => prediction.id)
-  for (const [index, item] of items.entries()) {
-    const first = items.findIndex(other => other.id === item.id)
+  for (const [index, question] of questions.entries()) {
+    const first = questions.findIndex(other => other.id === question.id)
     if (first !== index)
-      throw new ContentError(yaml.locate(['items', index, 'id']), `two items have the id "${item.id}"; rename one`)
-    if (item.kind === 'run' && !predictions.includes(item.prediction))
+      throw new ContentError(yaml.locate(['items', index, 'id']), `two items have the id "${question.id}"; rename one`)
+    if (question.kind === 'run' && !predictions.includes(question.prediction))
       throw new ContentError(
         yaml.locate(['items', index, 'prediction']),
-        unknownNameMessage('prediction', item.prediction, predictions),
+        unknownNameMessage('prediction', question.prediction, predictions),
       )
   }
-  if (items.every(({ optional }) => optional))
+  if (questions.every(({ optional }) => optional))
     throw new ContentError(
       yaml.locate(['items', 0, 'optional']),
       'every question is optional; leave at least one on the main path',
     )
-  return items
+  return questions
 }
 
 /**

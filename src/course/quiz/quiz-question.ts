@@ -112,10 +112,10 @@ const run = z.strictObject({
 /** The schema of one question, an entry of `items` in `quiz.yaml`. The schemas above describe each kind of question. */
 export const quizQuestionSchema = z
   .discriminatedUnion('kind', [single, multiple, order, estimate, line, run])
-  .superRefine((item, context) => {
-    if (!('options' in item)) return
-    const rightCount = item.options.filter(candidate => candidate.right === true).length
-    if (item.kind === 'single' || item.kind === 'line') {
+  .superRefine((question, context) => {
+    if (!('options' in question)) return
+    const rightCount = question.options.filter(candidate => candidate.right === true).length
+    if (question.kind === 'single' || question.kind === 'line') {
       if (rightCount !== 1)
         context.addIssue({
           code: 'custom',
@@ -124,9 +124,9 @@ export const quizQuestionSchema = z
         })
     } else if (rightCount === 0)
       context.addIssue({ code: 'custom', path: ['options'], message: 'at least one option must be right' })
-    if (item.kind === 'line') {
-      const lines = item.code.replace(/\n$/, '').split('\n').length
-      const outside = item.options.findIndex(candidate => candidate.line > lines)
+    if (question.kind === 'line') {
+      const lines = question.code.replace(/\n$/, '').split('\n').length
+      const outside = question.options.findIndex(candidate => candidate.line > lines)
       if (outside >= 0)
         context.addIssue({
           code: 'custom',
@@ -136,14 +136,17 @@ export const quizQuestionSchema = z
     }
   })
 
-/** One question of a `quiz.yaml`, of any kind. */
+/**
+ * One question of a `quiz.yaml`, of any kind. Three frozen names call it an item: that file's `items:`, the saved
+ * event's `item`, and the `quizItems` of `netsplit list --json`.
+ */
 export type QuizQuestion = z.infer<typeof quizQuestionSchema>
 
 /** The `quiz.yaml` of a lesson or a track. */
 export const quizSchema = z.strictObject({ items: z.array(quizQuestionSchema).min(1) })
 
 /**
- * A question that holds its own text and answer. This excludes the question kind `run` ("what happens in this run?"),
+ * A `QuizQuestion` that holds its own text and answer. That is every kind but `run` ("what happens in this run?"),
  * which only refers to a prediction in the lab file.
  */
 export type SelfContainedQuestion = Exclude<QuizQuestion, { kind: 'run' }>

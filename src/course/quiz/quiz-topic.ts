@@ -9,7 +9,7 @@ import { shuffle } from './shuffle.ts'
 
 /** Identifies a question that `netsplit quiz` or the review can ask. */
 export type QuestionRef =
-  /** `item` is the question's id, and `lesson` is the id of the lesson or track whose `quiz.yaml` holds it. */
+  /** The owner is the lesson or track whose `quiz.yaml` holds the question. */
   | { readonly kind: 'hand-written'; readonly lesson: string; readonly item: string }
   | { readonly kind: 'generated'; readonly generatedKind: GeneratedQuestionKind; readonly seed: number }
 
@@ -106,19 +106,22 @@ export const topicIds = (course: CourseIndex): readonly string[] => [
 /** The order in which a topic asks a lesson's questions, by their latest answer. Rounds have their own: see `RANKS`. */
 const ASKING_ORDER = ['confidently-wrong', 'unanswered', 'wrong', 'guessed', 'right'] as const
 
-const answerStatusOf = (progress: Progress, lesson: string, item: string): (typeof ASKING_ORDER)[number] => {
-  const answer = lessonProgress(progress, lesson).answers.get(item)
+const answerStatusOf = (progress: Progress, ownerId: string, questionId: string): (typeof ASKING_ORDER)[number] => {
+  const answer = lessonProgress(progress, ownerId).answers.get(questionId)
   if (answer === undefined) return 'unanswered'
   if (answer.right) return answer.certainty === CERTAINTY_GUESS ? 'guessed' : 'right'
   return answer.certainty === CERTAINTY_SURE ? 'confidently-wrong' : 'wrong'
 }
 
-/** Ties are shuffled, with the lesson's id as the seed. */
-const questionsInAskingOrder = (lesson: QuestionSet, progress: Progress): readonly QuestionRef[] =>
-  shuffle(lesson.questionIds, lesson.id)
-    .map(item => ({ item, rank: ASKING_ORDER.indexOf(answerStatusOf(progress, lesson.id, item)) }))
+/** Ties are shuffled, with the set's id as the seed. */
+const questionsInAskingOrder = (
+  { id: ownerId, questionIds }: QuestionSet,
+  progress: Progress,
+): readonly QuestionRef[] =>
+  shuffle(questionIds, ownerId)
+    .map(questionId => ({ questionId, rank: ASKING_ORDER.indexOf(answerStatusOf(progress, ownerId, questionId)) }))
     .sort((a, b) => a.rank - b.rank)
-    .map(({ item }) => ({ kind: 'hand-written', lesson: lesson.id, item }))
+    .map(({ questionId }) => ({ kind: 'hand-written', lesson: ownerId, item: questionId }))
 
 /**
  * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. The lessons are
@@ -131,13 +134,13 @@ export const remainingTopicQuestions = (
   done: readonly QuestionRef[] = [],
 ): readonly QuestionRef[] =>
   topic.handWrittenSets
-    .flatMap(lesson => {
-      const all = questionsInAskingOrder(lesson, progress)
-      const remaining = all.filter(source => !done.some(answered => isDeepStrictEqual(answered, source)))
-      return remaining.map((source, at) => ({ source, sortKey: (all.length - remaining.length + at) / all.length }))
+    .flatMap(set => {
+      const all = questionsInAskingOrder(set, progress)
+      const remaining = all.filter(ref => !done.some(answered => isDeepStrictEqual(answered, ref)))
+      return remaining.map((ref, at) => ({ ref, sortKey: (all.length - remaining.length + at) / all.length }))
     })
     .sort((a, b) => a.sortKey - b.sortKey)
-    .map(({ source }) => source)
+    .map(({ ref }) => ref)
 
 /**
  * The stand-in lesson id under which answers to one kind of generated question are saved. Answers are saved by lesson

@@ -10,7 +10,7 @@ import { shuffle } from './shuffle.ts'
  * A question that could be picked for a round, which is a batch of `QUESTIONS_PER_ROUND` questions from a long quiz.
  */
 interface Candidate {
-  readonly source: HandWrittenQuestionRef
+  readonly ref: HandWrittenQuestionRef
   /** The id of the lesson that teaches the question. */
   readonly lesson: string
   readonly status: 'missed' | 'unseen' | 'guessed' | 'known'
@@ -27,18 +27,18 @@ const HALF_ROUND = QUESTIONS_PER_ROUND / 2
 const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly AnswerEvent[]): readonly Candidate[] => {
   const whichLessonIds = course.tracks.find(({ id }) => id === topic.id)?.whichLessonQuestions ?? []
   return topic.handWrittenSets.flatMap(({ id, questionIds }) =>
-    questionIds.map((item): Candidate => {
-      const source = { kind: 'hand-written', lesson: id, item } as const
+    questionIds.map((questionId): Candidate => {
+      const ref: HandWrittenQuestionRef = { kind: 'hand-written', lesson: id, item: questionId }
       const history = answers.filter(
-        answer => answer.lesson === id && answer.item === item && answer.quiz !== RETRY_QUIZ_ID,
+        answer => answer.lesson === id && answer.item === questionId && answer.quiz !== RETRY_QUIZ_ID,
       )
       const last = history.at(-1)
       return {
-        source,
-        lesson: teachingLessonOf(course, source).id,
+        ref,
+        lesson: teachingLessonOf(course, ref).id,
         status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === CERTAINTY_GUESS ? 'guessed' : 'known',
         attemptCount: history.length,
-        isWhichLessonQuestion: id === topic.id && whichLessonIds.includes(item),
+        isWhichLessonQuestion: id === topic.id && whichLessonIds.includes(questionId),
       }
     }),
   )
@@ -130,7 +130,7 @@ export const pickQuizRound = (
   }
   return shuffle(picked, seed)
     .sort((a, b) => RANKS[a.status] - RANKS[b.status])
-    .map(({ source }) => source)
+    .map(({ ref }) => ref)
 }
 
 /** One sitting of a long quiz: up to `QUESTIONS_PER_ROUND` questions. Quizzes of generated questions have no rounds. */

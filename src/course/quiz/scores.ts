@@ -9,6 +9,7 @@ import type { HandWrittenQuestionRef, QuestionRef } from './quiz-topic.ts'
 /** Saved as an answer's `quiz` id when the learner retries their mistakes straight after a quiz. */
 export const RETRY_QUIZ_ID = 'retry'
 
+/** What scoring needs to know about an answer, whether it comes from the journal or was just given. */
 export interface ScoredAnswer {
   readonly source: QuestionRef
   readonly right: boolean
@@ -54,14 +55,11 @@ const latestScoredAnswers = (answers: readonly AnswerEvent[]): readonly ReturnTy
  * A generated question has no page of its own. It borrows the page of a similar hand-written question, which is named
  * by `taughtLike` in `GENERATED_QUESTION_KINDS`.
  */
-export const teachingLessonOf = (
-  course: CourseIndex,
-  source: QuestionRef,
-): Pick<LessonScore, 'id' | 'title' | 'page'> => {
+export const teachingLessonOf = (course: CourseIndex, ref: QuestionRef): Pick<LessonScore, 'id' | 'title' | 'page'> => {
   const { lesson, item } =
-    source.kind === 'hand-written'
-      ? source
-      : (GENERATED_QUESTION_KINDS.find(({ name }) => name === source.generatedKind) ?? GENERATED_QUESTION_KINDS[0])
+    ref.kind === 'hand-written'
+      ? ref
+      : (GENERATED_QUESTION_KINDS.find(({ name }) => name === ref.generatedKind) ?? GENERATED_QUESTION_KINDS[0])
           .taughtLike
   const sets = questionSets(course.tracks)
   const page = lookup(sets.find(({ id }) => id === lesson)?.teachingPageByQuestion ?? {}, item)
@@ -69,7 +67,7 @@ export const teachingLessonOf = (
   // A user's own course may lack the lesson that explains a generated question. The title then comes from the kind of
   // question.
   const generatedKind = GENERATED_QUESTION_KINDS.find(
-    ({ name }) => source.kind === 'generated' && name === source.generatedKind,
+    ({ name }) => ref.kind === 'generated' && name === ref.generatedKind,
   )
   return { id, title: sets.find(set => set.id === id)?.title ?? generatedKind?.title ?? id, page }
 }
@@ -102,7 +100,7 @@ export const weakLessons = (scores: readonly LessonScore[]): readonly LessonScor
     .filter(({ asked, right }) => right < asked)
     .sort((a, b) => a.right / a.asked - b.right / b.asked || b.asked - a.asked)
 
-/** The lesson scores for the whole course, based on the latest answer to each question. */
+/** `lessonScores` for the learner's latest saved answer to each question of the course. */
 export const courseScores = (course: CourseIndex, progress: Progress): readonly LessonScore[] =>
   lessonScores(course, latestScoredAnswers(answersTo(questionSets(course.tracks), progress)))
 

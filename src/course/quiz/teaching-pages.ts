@@ -29,35 +29,36 @@ const teachingPage = ({ id: lesson, pages }: Lesson, name: string | undefined): 
 export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
   const pageOf = (prediction: string): string | undefined =>
     lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction)?.id ??
-    lesson.quiz.find(item => item.kind === 'run' && item.prediction === prediction)?.page
+    lesson.quiz.find(question => question.kind === 'run' && question.prediction === prediction)?.page
   return Object.fromEntries([
-    ...lesson.quiz.map(item => [
-      item.id,
-      teachingPage(lesson, item.page ?? (item.kind === 'run' ? pageOf(item.prediction) : undefined)),
+    ...lesson.quiz.map(question => [
+      question.id,
+      teachingPage(lesson, question.page ?? (question.kind === 'run' ? pageOf(question.prediction) : undefined)),
     ]),
     ...(lesson.lab.predictions ?? []).map(({ id }) => [predictionQuestionId(id), teachingPage(lesson, pageOf(id))]),
   ])
 }
 
+/** Builds the course index's entry for the questions in a track's own `quiz.yaml`. */
 export const summariseTrackQuiz = (
   track: string,
-  items: readonly QuizQuestion[],
+  questions: readonly QuizQuestion[],
   courseLessons: readonly Lesson[],
 ): TrackQuizSummary => {
   const lessons = courseLessons.filter(lesson => lesson.track === track)
-  const linked = items.flatMap(item => {
-    const lesson = lessons.find(candidate => teachingPageIdIn(item, candidate) !== undefined)
-    return lesson === undefined ? [] : { item, lesson }
+  const withLesson = questions.flatMap(question => {
+    const lesson = lessons.find(candidate => teachingPageIdIn(question, candidate) !== undefined)
+    return lesson === undefined ? [] : { question, lesson }
   })
-  const whichLessonQuestions = linked.filter(
-    ({ item, lesson }) =>
-      item.kind === 'single' && item.options.some(({ say, right }) => right && say === lesson.title),
+  const whichLessonQuestions = withLesson.filter(
+    ({ question, lesson }) =>
+      question.kind === 'single' && question.options.some(({ say, right }) => right && say === lesson.title),
   )
   return {
-    questionIds: items.map(({ id }) => id),
-    whichLessonQuestions: whichLessonQuestions.map(({ item }) => item.id),
+    questionIds: questions.map(({ id }) => id),
+    whichLessonQuestions: whichLessonQuestions.map(({ question }) => question.id),
     teachingPageByQuestion: Object.fromEntries(
-      linked.map(({ item, lesson }) => [item.id, teachingPage(lesson, teachingPageIdIn(item, lesson))]),
+      withLesson.map(({ question, lesson }) => [question.id, teachingPage(lesson, teachingPageIdIn(question, lesson))]),
     ),
   }
 }

@@ -21,32 +21,32 @@ export const parseTrackQuiz = (
   misconceptions: Misconceptions,
 ): readonly SelfContainedQuestion[] => {
   const yaml = parseYamlFile(file.file, file.text)
-  const { items } = validateYaml(yaml, quizSchema)
-  validateMisconceptions(file, 'items', items, misconceptions)
-  return items.map((item, at) => {
-    if (items.findIndex(({ id }) => id === item.id) < at)
-      throw new ContentError(yaml.locate(['items', at, 'id']), `two questions have the id "${item.id}"; rename one`)
-    if (item.kind === 'run')
+  const { items: questions } = validateYaml(yaml, quizSchema)
+  validateMisconceptions(file, 'items', questions, misconceptions)
+  return questions.map((question, at) => {
+    if (questions.findIndex(({ id }) => id === question.id) < at)
+      throw new ContentError(yaml.locate(['items', at, 'id']), `two questions have the id "${question.id}"; rename one`)
+    if (question.kind === 'run')
       throw new ContentError(
         yaml.locate(['items', at, 'kind']),
         'a track has no lab to run; move this question to a lesson',
       )
-    if (item.page !== undefined && !lessons.some(name => item.page?.startsWith(`${name}/`)))
+    if (question.page !== undefined && !lessons.some(name => question.page?.startsWith(`${name}/`)))
       throw new ContentError(
         yaml.locate(['items', at, 'page']),
-        `"${item.page}" is in no lesson of this track; write LESSON/PAGE, with one of ${lessons.join(', ')}`,
+        `"${question.page}" is in no lesson of this track; write LESSON/PAGE, with one of ${lessons.join(', ')}`,
       )
-    return item
+    return question
   })
 }
 
-/** Throws ContentError if a question in the track's `quiz.yaml` links to a page that this lesson does not have. */
+/** Throws ContentError if a question in the track's `quiz.yaml` names a page that this lesson does not have. */
 export const validateTrackQuizPages = (lesson: Lesson, trackFolder: string): void => {
   if (!findFile(trackFolder, 'quiz.yaml')) return
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')
   const yaml = parseYamlFile(file, text)
-  for (const [at, item] of validateYaml(yaml, quizSchema).items.entries()) {
-    const page = teachingPageIdIn(item, lesson)
+  for (const [at, question] of validateYaml(yaml, quizSchema).items.entries()) {
+    const page = teachingPageIdIn(question, lesson)
     if (page !== undefined) validateQuestionPage(yaml, at, page, lesson.pages)
   }
 }

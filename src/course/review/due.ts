@@ -2,7 +2,7 @@ import { formatCount } from '../../kernel/plural.ts'
 import { DAY_MS } from '../../kernel/time.ts'
 import type { QuestionRef } from '../quiz/quiz-topic.ts'
 
-/** A question that is scheduled for spaced repetition. `item` is the question's id. */
+/** A question that is scheduled for spaced repetition. Its ids are those of its `QuestionHistory`. */
 export interface ScheduledQuestion {
   readonly lesson: string
   readonly item: string

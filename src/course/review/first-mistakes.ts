@@ -24,22 +24,22 @@ export interface FirstAttemptMistake {
  * The wrong answer and its correction. Null if the question has changed so much that the saved answer does not fit it.
  */
 const describeMistake = (
-  item: SelfContainedQuestion,
+  question: SelfContainedQuestion,
   answer: Answer,
 ): Pick<FirstAttemptMistake, 'wrongAnswer' | 'correction'> | null => {
-  if (item.kind === 'order') {
+  if (question.kind === 'order') {
     const order = answer.kind === 'order' ? answer.order : []
     const at = order.findIndex((step, index) => step !== index)
-    const [chosen, right] = [item.steps[order[at] ?? -1], item.steps[at]]
+    const [chosen, right] = [question.steps[order[at] ?? -1], question.steps[at]]
     return chosen && right
       ? { wrongAnswer: `Step ${at + 1}: ${chosen.say}`, correction: `Step ${at + 1}: ${right.say}` }
       : null
   }
   if (answer.kind === 'choices' && answer.choices.length === 0) return null
-  const { options } = gradeAnswer(item, answer)
+  const { options } = gradeAnswer(question, answer)
   const wrongChoice = options.find(({ chosen, right }) => chosen && !right)
   const missed = options.find(({ chosen, right }) => right && !chosen)
-  if (item.kind !== 'multiple')
+  if (question.kind !== 'multiple')
     return wrongChoice && missed ? { wrongAnswer: wrongChoice.say, correction: withExplanation(missed) } : null
   if (wrongChoice) return { wrongAnswer: wrongChoice.say, correction: wrongChoice.why }
   return missed ? { wrongAnswer: `You left out: ${missed.say}`, correction: missed.why } : null
@@ -56,7 +56,7 @@ export const firstAttemptMistakesIn = (
   course: Course,
   { id, title, questionIds }: LessonSummary,
   progress: Progress,
-  questionOf: (item: string) => SelfContainedQuestion,
+  questionOf: (id: string) => SelfContainedQuestion,
 ): readonly FirstAttemptMistake[] => {
   const { predictions, answers } = lessonProgress(progress, id)
   const predicted = [...predictions].flatMap(([name, { firstChoice, truth }]) => {
@@ -72,9 +72,9 @@ export const firstAttemptMistakesIn = (
   const answered = questionIds.flatMap(name => {
     const first = answers.get(name)?.history[0]
     if (first === undefined || first.right) return []
-    const item = questionOf(name)
-    const found = describeMistake(item, first.answer)
-    return found === null ? [] : { question: item.stem, ...found }
+    const question = questionOf(name)
+    const found = describeMistake(question, first.answer)
+    return found === null ? [] : { question: question.stem, ...found }
   })
   return [...predicted, ...answered].map(mistake => ({ lessonTitle: title, ...mistake }))
 }

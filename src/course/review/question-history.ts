@@ -11,7 +11,9 @@ export interface AnswerAttempt {
 
 /** A question or prediction of a lesson, with every answer to it, oldest first. */
 export interface QuestionHistory {
+  /** The id of the lesson or track that the question belongs to. */
   readonly lesson: string
+  /** For a prediction, this is its `predictionQuestionId`. */
   readonly item: string
   readonly attempts: readonly AnswerAttempt[]
 }
@@ -23,13 +25,13 @@ export interface QuestionHistory {
 export const predictionQuestionId = (prediction: string): string => `prediction:${prediction}`
 
 /**
- * The history of each question and prediction answered in these lessons. It leaves out predictions whose outcome is not
+ * The history of each question and prediction answered in these sets. It leaves out predictions whose outcome is not
  * known yet, and questions that were removed from the course.
  */
-export const questionHistories = (lessons: readonly QuestionSet[], progress: Progress): readonly QuestionHistory[] =>
-  lessons.flatMap(({ id: lesson, predictionIds, questionIds }) => {
+export const questionHistories = (sets: readonly QuestionSet[], progress: Progress): readonly QuestionHistory[] =>
+  sets.flatMap(({ id: lesson, predictionIds, questionIds }) => {
     const saved = lessonProgress(progress, lesson)
-    const answersTo = (item: string): readonly AnswerAttempt[] => saved.answers.get(item)?.history ?? []
+    const answersTo = (id: string): readonly AnswerAttempt[] => saved.answers.get(id)?.history ?? []
     const predicted = predictionIds.flatMap(id => {
       const first = saved.predictions.get(id)
       if (first === undefined || first.truth === null) return []

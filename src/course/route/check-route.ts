@@ -64,11 +64,7 @@ const routeErrors = (
  * Checks the route file `name`. It reports invalid content, a stated duration that is too short, and pages that
  * overflow the screen because of text that the route adds to them.
  */
-export const checkRoute = (
-  name: string,
-  context: RouteContext,
-  uiConstraints: UiConstraints,
-): readonly ContentError[] => {
-  const errors = catchContentError(() => routeErrors(name, context, uiConstraints))
+export const checkRoute = (name: string, context: RouteContext, uiChecks: UiConstraints): readonly ContentError[] => {
+  const errors = catchContentError(() => routeErrors(name, context, uiChecks))
   return errors instanceof ContentError ? [errors] : errors
 }

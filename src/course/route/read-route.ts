@@ -27,8 +27,9 @@ export interface RouteContext {
 /** Creates a ContentError that points at the value at `path` in a route's YAML file. */
 export type RouteErrorFactory = (path: readonly (string | number)[], sentence: string) => ContentError
 
-export const listRouteFiles = (folder: string): readonly string[] =>
-  fileNamesIn(join(folder, 'routes'), ['.yaml', '.yml'])
+/** The names, without their folder, of the files in a course's `routes/`. */
+export const listRouteFiles = (courseFolder: string): readonly string[] =>
+  fileNamesIn(join(courseFolder, 'routes'), ['.yaml', '.yml'])
 
 export const routeIdOfFile = (fileName: string): string => parse(fileName).name
 
@@ -85,7 +86,9 @@ const questionOf = (
   const known = [...listedLessonIds(context), ...context.tracks.map(track => track.id)]
   if (!known.includes(from))
     throw errorAt(['from'], `there is no lesson or track "${from}"; ${formatSuggestion(from, known)}`)
-  const ids = (from.includes('/') ? context.lesson(from).quiz : (context.quizzes[from] ?? [])).map(item => item.id)
+  const ids = (from.includes('/') ? context.lesson(from).quiz : (context.quizzes[from] ?? [])).map(
+    question => question.id,
+  )
   if (ids.includes(id)) return { ownerId: from, questionId: id }
   const advice = ids.length === 0 ? 'name one of its lessons' : formatSuggestion(id, ids)
   throw errorAt(['id'], `${from} has no question "${id}"; ${advice}`)

@@ -9,8 +9,8 @@ export interface RouteStop {
   /** The title that the lesson has on this route, in place of its own. */
   readonly title: string
   /**
-   * The advice that the summary at the end of the route gives for this lesson: how to solve the problem that its pages
-   * demonstrate. An example is "Make fewer round trips, by asking for many things in one call."
+   * How to solve the problem that the stop's pages demonstrate, for the summary at the end of the route: "Make fewer
+   * round trips, by asking for many things in one call." The YAML key is `remedy`.
    */
   readonly remedy?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
@@ -38,11 +38,13 @@ export interface Route {
   readonly next: readonly RouteRecommendation[]
 }
 
+/** A route whose file failed to load, kept so that its error can be shown. */
 export interface BrokenRoute {
   readonly id: string
   readonly error: ContentError
 }
 
+/** The ids of a page on a route and of its lesson, under the same names as in a saved `position` event. */
 export interface RoutePage {
   readonly lesson: string
   readonly page: string
@@ -53,6 +55,7 @@ export const findRoute = (
   id: string | null | undefined,
 ): Route | undefined => routes.find(route => route.id === id)
 
+/** Each page that the route shows, in order. */
 export const pagesOfRoute = ({ stops }: Route): readonly RoutePage[] =>
   stops.flatMap(({ lesson, shownPages }) => shownPages.map(({ pageId }) => ({ lesson, page: pageId })))
 

@@ -67,6 +67,7 @@ const pageWarnings = (page: Page, file: string, glossary: readonly GlossaryEntry
   ...unknownTermMessages(page.more, glossary).map(message => warning({ file, line: page.line }, message)),
 ]
 
+/** Finds likely mistakes in a lesson's pages, lab and puzzle. This can be slow, because it simulates the labs. */
 export const lessonWarnings = (
   { pages, lab, puzzle }: Lesson,
   files: LessonFiles,

@@ -7,7 +7,7 @@ import type { ChosenCourse } from './chosen-course.ts'
 import { type PastWorkshopEvents, pageTimes, type TimedPage } from './page-times.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
-/** A workshop's agenda item for a lesson or its puzzle. `number` is the lesson's 1-based position in the workshop. */
+/** `number` is the lesson's 1-based position in the workshop. */
 export interface PagesActivity {
   readonly kind: 'lesson' | 'puzzle'
   readonly lesson: Lesson
@@ -21,7 +21,7 @@ export interface PagesActivity {
   readonly minutes: number
 }
 
-/** One item on a workshop's agenda. */
+/** One thing that a workshop can spend time on. */
 export type Activity =
   | PagesActivity
   | {
@@ -39,11 +39,8 @@ export type Activity =
 export const totalMinutes = (parts: readonly { readonly minutes: number }[]): number =>
   sum(parts.map(({ minutes }) => minutes))
 
-/**
- * The exercises that are not part of a multi-part project. A project takes hours, so a workshop includes it only if
- * asked to.
- */
-const standaloneExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
+/** A project (a series of exercises) takes hours, so a workshop includes it only if asked to. */
+const nonProjectExercises = ({ index }: ChosenCourse): readonly ExerciseSummary[] =>
   index.exercises.filter(({ project }) => project === undefined)
 
 /** The `candidates` that follow this lesson, as activities with added time for discussing each. */
@@ -66,7 +63,7 @@ const exercisesAfter = (
  * exercises. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
-  const exercises = course.prescribedExercises ?? standaloneExercises(course)
+  const exercises = course.prescribedExercises ?? nonProjectExercises(course)
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
     const lesson = course.lesson(id)
     const timed = pageTimes(lesson, pastWorkshop)
@@ -80,8 +77,8 @@ export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents)
 }
 
 /**
- * The standalone exercises of `lesson` and of the lessons before it. The order of lessons comes from `fullIndex`,
- * because `course` may list only the workshop's lessons.
+ * The exercises of `lesson`, then those of the lesson before it, and so on, except those that belong to a project. The
+ * order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
  */
 export const standaloneExercisesLatestFirst = (
   lesson: string,
@@ -90,7 +87,7 @@ export const standaloneExercisesLatestFirst = (
 ): readonly Activity[] => {
   const ids = allLessons(fullIndex).map(({ id }) => id)
   const coveredIds = ids.slice(0, ids.indexOf(lesson) + 1).reverse()
-  return coveredIds.flatMap(id => exercisesAfter(id, standaloneExercises(course), course))
+  return coveredIds.flatMap(id => exercisesAfter(id, nonProjectExercises(course), course))
 }
 
 /**
@@ -102,13 +99,10 @@ export const incidentsIn = (activity: Activity): readonly number[] =>
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))
     : []
 
-/**
- * The incidents (simulated outages to diagnose) that the agenda's lessons do not already include, as activities. An
- * incident's number is its 1-based position in `INCIDENT_CAUSES`.
- */
-export const incidentsNotOnAgenda = (agenda: readonly Activity[]): readonly Activity[] =>
+/** An activity for each incident that `incidentsIn` finds in none of `activities`. */
+export const incidentsNotOnAgenda = (activities: readonly Activity[]): readonly Activity[] =>
   INCIDENT_CAUSES.flatMap((_, at) =>
-    agenda.flatMap(incidentsIn).includes(at + 1)
+    activities.flatMap(incidentsIn).includes(at + 1)
       ? []
       : { kind: 'incident', number: at + 1, minutes: ACTIVITY_MINUTES.incident },
   )

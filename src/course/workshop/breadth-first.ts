@@ -87,18 +87,22 @@ class WorkshopSelectionBuilder {
   }
 
   /**
-   * Selects the longest prefix of a lesson that the budget allows, plus its core pages if `includesCorePages`. The
+   * Selects the longest prefix of a lesson that the budget allows, plus its core pages if `withCorePages`. The
    * prefix never includes the puzzle, and never ends between a prediction and its answer page.
    *
    * Returns false, and changes nothing, if the lesson would grow by less than `ACTIVITY_MINUTES.minLessonPart` minutes.
    */
-  trySelectFirstPages(entry: NumberedLesson, includesCorePages: boolean): boolean {
+  trySelectFirstPages(entry: NumberedLesson, withCorePages: boolean): boolean {
     return corePageCandidates(entry.lesson.pages)
       .toReversed()
       .some(
         ({ task, number }) =>
           task.kind !== 'predict' &&
-          this.#trySelect(entry, { includesCorePages, upToPage: number }, ACTIVITY_MINUTES.minLessonPart),
+          this.#trySelect(
+            entry,
+            { includesCorePages: withCorePages, upToPage: number },
+            ACTIVITY_MINUTES.minLessonPart,
+          ),
       )
   }
 
@@ -115,7 +119,7 @@ class WorkshopSelectionBuilder {
 }
 
 /**
- * Chooses what to keep of a workshop's activities (`agenda`) if they exceed the time budget. It is "breadth first" in
+ * Chooses what to keep of a workshop's `candidates` if they exceed the time budget. It is "breadth first" in
  * that it prefers a little of every lesson to all of a few. In order of priority:
  * 1. the core pages (the author's short version) of each lesson that is not marked `supplementary`;
  * 2. one exercise;
@@ -124,7 +128,7 @@ class WorkshopSelectionBuilder {
  */
 export const selectBreadthFirst = (
   course: Course,
-  agenda: readonly Activity[],
+  candidates: readonly Activity[],
   budgetMinutes: number,
   pastWorkshop: PastWorkshopEvents,
 ): WorkshopSelection => {
@@ -132,7 +136,9 @@ export const selectBreadthFirst = (
   const lessons = numberedLessons(course)
   const essential = essentialLessons(lessons)
   const exercisesOf = ({ lesson }: NumberedLesson): readonly ExerciseActivity[] =>
-    agenda.flatMap(activity => (activity.kind === 'exercise' && activity.afterLessonId === lesson.id ? activity : []))
+    candidates.flatMap(activity =>
+      activity.kind === 'exercise' && activity.afterLessonId === lesson.id ? activity : [],
+    )
 
   for (const entry of essential) {
     if (builder.trySelectCorePages(entry)) continue

@@ -54,8 +54,8 @@ export interface ChosenCourse extends Course {
    */
   readonly hasFixedContent?: boolean
   /**
-   * The exercises to put on a workshop's agenda (default: the course's standalone exercises). Each one's `after` is the
-   * id of the lesson that it follows in the workshop, or `BEFORE_FIRST_LESSON`.
+   * The exercises that a workshop may use (default: the course's exercises that belong to no project). Each one's
+   * `after` is the id of the lesson that it follows in the workshop, or `NO_PRECEDING_LESSON`.
    */
   readonly prescribedExercises?: readonly ExerciseSummary[]
   /**
@@ -153,8 +153,8 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const yaml = parseYamlFile(file, text)
   rejectRouteFile(path, yaml)
   const { title, lessons } = validateYaml(yaml, workshopSchema)
-  const sources = course.bundled ? [course, course.bundled] : [course]
-  const courseExercises = sources.flatMap(source => source.exercises())
+  const courses = course.bundled ? [course, course.bundled] : [course]
+  const courseExercises = courses.flatMap(owner => owner.exercises())
   const localExercises = readLocalExercises(path, lessons, courseExercises)
   const known = [...courseExercises, ...localExercises]
   // A locked page's code also locks the pages up to the next locked page, even in later lessons, so that nobody can
@@ -170,12 +170,12 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
     if (entry.lesson === undefined) throw errorAt('lesson', 'this entry names nothing; add "lesson" or "exercise"')
     if (entry.minutes !== undefined)
       throw errorAt('minutes', 'only an exercise takes "minutes"; shorten a lesson with "pages"')
-    const source = sources.find(candidate => hasLesson(candidate, entry.lesson))
-    if (source === undefined)
+    const owner = courses.find(candidate => hasLesson(candidate, entry.lesson))
+    if (owner === undefined)
       throw errorAt('lesson', `there is no lesson "${entry.lesson}"; "netsplit list" shows them all`)
     if (lessons.findIndex(other => other.lesson === entry.lesson) < index)
       throw errorAt('lesson', `${entry.lesson} is listed twice; put its pages into one entry`)
-    const lesson = withListedPagesOnMainPath(source.lesson(entry.lesson), entry)
+    const lesson = withListedPagesOnMainPath(owner.lesson(entry.lesson), entry)
     const [wanted, locked] = (['pages', 'locked'] as const).map(key =>
       entry[key]?.map(name => {
         const page = findPage(lesson, name)
@@ -230,8 +230,8 @@ const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
  * The path that a command-line argument refers to, without a suffix that selects lessons, such as `:1-3`. For a
  * lesson.md or course.yaml, this is the folder that contains it.
  */
-export const contentPathOf = (name: string): string => {
-  const { base } = splitSelection(name)
+export const contentPathOf = (argument: string): string => {
+  const { base } = splitSelection(argument)
   return ['lesson.md', 'course.yaml'].includes(basename(base).toLowerCase()) ? dirname(base) : base
 }
 
@@ -272,16 +272,16 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
   title ?? index.tracks.map(track => track.title).join(', ')
 
 /**
- * Narrows a course to the lessons and exercises in `selection`, a dot-separated list: `1.3-5` means lesson 1 and
+ * Narrows a course to the lessons and exercises in `selectionText`, a dot-separated list: `1.3-5` means lesson 1 and
  * lessons 3 to 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
  *
- * Throws ContentError if the selection is invalid or the course `hasFixedContent`. `name` is what the user typed, for
+ * Throws ContentError if the selection is invalid or the course `hasFixedContent`. `argument` is what the user typed, for
  * the error message.
  */
-export const applySelection = (course: ChosenCourse, selection: string, name = selection): ChosenCourse => {
+export const applySelection = (course: ChosenCourse, selectionText: string, argument = selectionText): ChosenCourse => {
   if (course.hasFixedContent)
-    throw new ContentError({ file: name }, `this already says which pages it has; leave out ":${selection}"`)
-  const { lessons, exercises } = parseSelection(selection, course, name)
+    throw new ContentError({ file: argument }, `this already says which pages it has; leave out ":${selectionText}"`)
+  const { lessons, exercises } = parseSelection(selectionText, course, argument)
   const ids = lessons.map(({ id }) => id)
   const prescribedExercises = ids.flatMap(after =>
     exercises.flatMap(exercise =>

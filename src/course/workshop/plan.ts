@@ -43,7 +43,7 @@ export interface WorkshopPlan {
   readonly minutesToCoverAllLessons?: number
 }
 
-interface AgendaSplit {
+interface ActivitySplit {
   readonly taken: readonly Activity[]
   readonly leftOut: readonly Activity[]
 }
@@ -75,17 +75,17 @@ const split = (activity: PagesActivity, budgetMinutes: number): readonly [PagesA
  * Takes the activities that fit, in order. A lesson that is too long ends the list, with as many of its pages as fit,
  * because what follows builds on it. Any other activity that is too long is skipped.
  */
-const takeWhatFits = (agenda: readonly Activity[], budgetMinutes: number): AgendaSplit => {
+const takeWhatFits = (candidates: readonly Activity[], budgetMinutes: number): ActivitySplit => {
   const taken: Activity[] = []
   const leftOut: Activity[] = []
-  for (const [at, activity] of agenda.entries()) {
+  for (const [at, activity] of candidates.entries()) {
     const minutesLeft = budgetMinutes - totalMinutes(taken)
     if (activity.minutes <= minutesLeft) taken.push(activity)
     else if (activity.kind !== 'lesson') leftOut.push(activity)
     else {
       const parts = split(activity, minutesLeft)
       if (parts) taken.push(parts[0])
-      leftOut.push(parts?.[1] ?? activity, ...agenda.slice(at + 1))
+      leftOut.push(parts?.[1] ?? activity, ...candidates.slice(at + 1))
       break
     }
   }
@@ -144,9 +144,9 @@ const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number 
 export const workshopMinutesForWholeCourse = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
   shortestWorkshopFor(totalMinutes(agendaOf(course, pastWorkshop)), 1)
 
-const schedule = (
+const buildPlan = (
   minutes: number,
-  { taken, leftOut }: AgendaSplit,
+  { taken, leftOut }: ActivitySplit,
   fillers: readonly Activity[] = [],
 ): WorkshopPlan => {
   const schedule = withBreaks([...taken, ...fillers], breaksFor(minutes), usableMinutes(minutes)).map(
@@ -190,33 +190,33 @@ export const planWorkshop = (
   minutes: number,
   pastWorkshop: PastWorkshopEvents,
 ): WorkshopPlan => {
-  const agenda = agendaOf(course, pastWorkshop)
+  const candidates = agendaOf(course, pastWorkshop)
   const budgetMinutes = usableMinutes(minutes)
-  const scheduleWithFillers = (agendaSplit: AgendaSplit): WorkshopPlan => {
-    const latest = agendaSplit.taken.findLast((activity): activity is PagesActivity => 'pages' in activity)
-    const exercises = without(standaloneExercisesLatestFirst(latest?.lesson.id ?? '', course, fullIndex), agenda)
-    const minutesLeft = agendaSplit.taken.length > 0 ? budgetMinutes - totalMinutes(agendaSplit.taken) : 0
-    return schedule(
+  const planWithFillers = (activitySplit: ActivitySplit): WorkshopPlan => {
+    const latest = activitySplit.taken.findLast((activity): activity is PagesActivity => 'pages' in activity)
+    const exercises = without(standaloneExercisesLatestFirst(latest?.lesson.id ?? '', course, fullIndex), candidates)
+    const minutesLeft = activitySplit.taken.length > 0 ? budgetMinutes - totalMinutes(activitySplit.taken) : 0
+    return buildPlan(
       minutes,
-      agendaSplit,
-      takeWhatFits([...exercises, ...incidentsNotOnAgenda(agenda)], minutesLeft).taken,
+      activitySplit,
+      takeWhatFits([...exercises, ...incidentsNotOnAgenda(candidates)], minutesLeft).taken,
     )
   }
-  if (course.hasFixedContent || totalMinutes(agenda) <= budgetMinutes)
-    return scheduleWithFillers(takeWhatFits(agenda, budgetMinutes))
+  if (course.hasFixedContent || totalMinutes(candidates) <= budgetMinutes)
+    return planWithFillers(takeWhatFits(candidates, budgetMinutes))
 
-  const chosen = selectBreadthFirst(course, agenda, budgetMinutes, pastWorkshop)
+  const chosen = selectBreadthFirst(course, candidates, budgetMinutes, pastWorkshop)
   const selection = formatSelection(chosen)
   // Participants choose their pages by typing the `selection` string in a command. Build the plan by parsing the same
   // string, so that their pages always match the plan.
   const taken = chosen.lessons.length === 0 ? [] : agendaOf(applySelection(course, selection), pastWorkshop)
-  const leftOut = without(agenda, taken)
-  // If only exercises were dropped, participants need no selection, so the plan keeps the numbering of `agenda`.
-  const keepsAllPages = pageCount(taken) === pageCount(agenda)
-  if (keepsAllPages) return scheduleWithFillers({ taken: without(agenda, leftOut), leftOut })
+  const leftOut = without(candidates, taken)
+  // If only exercises were dropped, participants need no selection, so the plan keeps the numbering of `candidates`.
+  const keepsAllPages = pageCount(taken) === pageCount(candidates)
+  if (keepsAllPages) return planWithFillers({ taken: without(candidates, leftOut), leftOut })
   const corePageMinutes = minutesForCorePages(course, pastWorkshop)
   return {
-    ...schedule(minutes, { taken, leftOut }),
+    ...buildPlan(minutes, { taken, leftOut }),
     selection,
     ...(corePageMinutes > budgetMinutes && { minutesToCoverAllLessons: shortestWorkshopFor(corePageMinutes, minutes) }),
   }

@@ -8,8 +8,8 @@ import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * The pages of a lesson that a workshop includes: the core pages (the author's short version), the pages up to
- * `upToPage`, or both. If neither is specified, the workshop includes the whole lesson and its puzzle.
+ * A lesson in a workshop, which is included whole, with its puzzle, unless an optional field shortens it. With both
+ * fields, it keeps its core pages (the author's short version) and the pages up to `upToPage`.
  */
 export interface LessonSelection {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */

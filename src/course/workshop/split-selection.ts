@@ -5,7 +5,9 @@ import { existsSync } from 'node:fs'
  * lessons and pages (see `formatSelection`). The argument is left whole if no digit follows the colon, or if a file has
  * that exact name.
  */
-export const splitSelection = (name: string): { readonly base: string; readonly selection?: string } => {
-  const [, base, selection] = /^(.+):(\d[\w.-]*)$/.exec(name) ?? []
-  return base === undefined || selection === undefined || existsSync(name) ? { base: name } : { base, selection }
+export const splitSelection = (argument: string): { readonly base: string; readonly selection?: string } => {
+  const [, base, selection] = /^(.+):(\d[\w.-]*)$/.exec(argument) ?? []
+  return base === undefined || selection === undefined || existsSync(argument)
+    ? { base: argument }
+    : { base, selection }
 }

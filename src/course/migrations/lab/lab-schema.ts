@@ -6,7 +6,7 @@ const names = z.array(z.string())
 const config = byName(z.json())
 const links = byName(z.looseObject({}))
 
-const patch = z
+const knobOverrides = z
   .strictObject({
     roles: byName(z.strictObject({ protocol: z.string(), config }).partial()),
     nodes: byName(z.strictObject({ config })),
@@ -17,7 +17,11 @@ const patch = z
   })
   .partial()
 
-const knob = z.looseObject({ key: z.string().optional(), initial: z.string().optional(), values: byName(patch) })
+const knob = z.looseObject({
+  key: z.string().optional(),
+  initial: z.string().optional(),
+  values: byName(knobOverrides),
+})
 const run = z.looseObject({ knobs: byName(z.string()), do: z.string(), over: byName(names) }).partial()
 const option = z.looseObject({
   say: z.string(),
@@ -69,8 +73,9 @@ export const legacyLabSchema = labSchema
     claims: z.array(z.looseObject({ id: z.string(), run, expect: z.json().optional() })).default([]),
   })
 
+/** A parsed lab file in the legacy format, that of netsplit's first release. */
 export type LegacyLab = z.infer<typeof legacyLabSchema>
 /** The overrides that a legacy lab applies while a knob has a certain value. */
-export type LegacyPatch = z.infer<typeof patch>
+export type LegacyPatch = z.infer<typeof knobOverrides>
 /** How a legacy lab file describes a run, such as a goal's solution: knob settings and a script (`do`). */
 export type LegacyRun = z.infer<typeof run>

@@ -102,7 +102,7 @@ const meterBars = (measure: string, max: unknown): readonly object[] => [
 const migrateCharts = (lab: LegacyLab, log: MigrationLog): readonly object[] =>
   log.migrateList(['charts'], lab.charts, ({ scale, meter, most, series, gauges, ...chart }, path): object[] => {
     if (scale === 'log' || series)
-      log.note('display-changed', path, `the chart "${chart.title}" is drawn as plain bars`)
+      log.addNotice('display-changed', path, `the chart "${chart.title}" is drawn as plain bars`)
     if (gauges)
       return gauges.map(gauge => ({
         title: `${chart.title}: ${gauge.say}`,
@@ -117,23 +117,23 @@ const migratePrices = ({ prices }: LegacyLab, log: MigrationLog): object | undef
   if (prices === undefined) return undefined
   log.recordMove(['prices', 'of'], ['prices'])
   const list = Object.values(prices.of).map(({ say, usd, per }) => `${say}, USD ${usd} per ${per}`)
-  log.note('display-changed', ['prices'], `prices as of ${prices.asOf} (${prices.source}): ${list.join('; ')}`)
+  log.addNotice('display-changed', ['prices'], `prices as of ${prices.asOf} (${prices.source}): ${list.join('; ')}`)
   return mapValues(prices.of, ({ say: _, ...price }) => price)
 }
 
 /** Migrates a lab file from the legacy format. Throws ContentError if it is not a valid legacy file. */
-export const migrateLab = (source: YamlFile): MigratedLab => {
-  const lab = validateYaml(source, legacyLabSchema)
-  const log = new MigrationLog(source)
+export const migrateLab = (original: YamlFile): MigratedLab => {
+  const lab = validateYaml(original, legacyLabSchema)
+  const log = new MigrationLog(original)
   const { id: _id, views: _views, factsFirst: _factsFirst, show: _show, lamps, ...rest } = lab
   for (const [at, { say, out }] of lamps.entries())
-    log.note(
+    log.addNotice(
       'display-changed',
       ['lamps', at],
       `the lamp "${say}" is not drawn; it goes out on: ${migrateCondition(out)}`,
     )
   if (lab.cards.length > 0)
-    log.note('display-changed', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
+    log.addNotice('display-changed', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
   const { fields, unsupportedInputs } = migrateNodesAndControls(lab, log)
   const tasks = migrateTasks(lab, log, unsupportedInputs)
   const yaml = log.toMigratedFile({
@@ -148,5 +148,10 @@ export const migrateLab = (source: YamlFile): MigratedLab => {
     charts: migrateCharts(lab, log),
     prices: migratePrices(lab, log),
   })
-  return { yaml, migration: { unsupportedInputs, notes: log.notes }, legacyLab: lab, droppedTasks: tasks.droppedTasks }
+  return {
+    yaml,
+    migration: { unsupportedInputs, notes: log.notices },
+    legacyLab: lab,
+    droppedTasks: tasks.droppedTasks,
+  }
 }

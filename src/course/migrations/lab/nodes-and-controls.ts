@@ -40,11 +40,11 @@ export const legacyNodesOf = (lab: LegacyLab): readonly (LegacyLab['nodes'][stri
 export const migratedRoleName = (lab: LegacyLab, role: string): string =>
   Object.hasOwn(lab.roles, role) && legacyNodesOf(lab).some(({ id }) => id === role) ? `${role}-role` : role
 
-const patchesOf = (lab: LegacyLab): readonly LegacyPatch[] =>
+const knobOverridesOf = (lab: LegacyLab): readonly LegacyPatch[] =>
   Object.values(lab.knobs).flatMap(knob => Object.values(knob.values))
 
 const protocolsOf = (lab: LegacyLab, role: string): readonly string[] =>
-  [lab, ...patchesOf(lab)].flatMap(({ roles }) => roles?.[role]?.protocol ?? [])
+  [lab, ...knobOverridesOf(lab)].flatMap(({ roles }) => roles?.[role]?.protocol ?? [])
 
 const migrateConfig = (
   { lab, log, onRemovedFeature }: Context,
@@ -63,7 +63,7 @@ const migrateConfig = (
     options.flatMap(([option, value]) => {
       const { entry, missingFeature, behaviourChange } = migrateOption(names, option, value)
       if (missingFeature) onRemovedFeature([...path, 'config', option], missingFeature)
-      if (behaviourChange) log.note('behaviour-changed', [...path, 'config', option], behaviourChange)
+      if (behaviourChange) log.addNotice('behaviour-changed', [...path, 'config', option], behaviourChange)
       return entry ? [entry] : []
     }),
   )
@@ -80,12 +80,16 @@ const nodesWithRemovedProtocol = (lab: LegacyLab): readonly { id: string; role: 
     return isRemoved ? { id, role, feature: `the protocol ${protocol}` } : []
   })
 
-const leavesOut = (patch: LegacyPatch | undefined, id: string): boolean =>
-  expandNodePatterns(patch?.without ?? []).includes(id)
+const leavesOut = (overrides: LegacyPatch | undefined, id: string): boolean =>
+  expandNodePatterns(overrides?.without ?? []).includes(id)
 
 const initialOf = (knob: LegacyLab['knobs'][string]): string => knob.initial ?? Object.keys(knob.values)[0] ?? ''
 
-const migratePatch = (context: Context, { roles = {}, nodes = {}, ...rest }: LegacyPatch, path: YamlPath): object => {
+const migrateKnobOverrides = (
+  context: Context,
+  { roles = {}, nodes = {}, ...rest }: LegacyPatch,
+  path: YamlPath,
+): object => {
   const { lab, log, onRemovedFeature } = context
   const set: [string, Json][] = []
   const replaced: [string, object][] = []
@@ -121,18 +125,18 @@ const migratePatch = (context: Context, { roles = {}, nodes = {}, ...rest }: Leg
 const migrateKnobs = (context: Context, removedFeatureByInput: Record<string, string>): object =>
   mapValues(context.lab.knobs, (knob, name) => ({
     ...knob,
-    values: mapValues(knob.values, (patch, value) => {
+    values: mapValues(knob.values, (overrides, value) => {
       const path = ['knobs', name, 'values', value]
       const setting = `${name}=${value}`
       const onRemovedFeature: Context['onRemovedFeature'] = (at, feature) => {
         if (value === initialOf(knob)) context.onRemovedFeature(at, feature)
         if (!removedFeatureByInput[setting])
-          context.log.note('dropped', at, removedFeatureMessage(`the switch ${setting}`, feature))
+          context.log.addNotice('dropped', at, removedFeatureMessage(`the switch ${setting}`, feature))
         removedFeatureByInput[setting] ??= feature
       }
       for (const { id, feature } of nodesWithRemovedProtocol(context.lab))
-        if (leavesOut(knob.values[initialOf(knob)], id) && !leavesOut(patch, id)) onRemovedFeature(path, feature)
-      const migrated = migratePatch({ ...context, onRemovedFeature }, patch, path)
+        if (leavesOut(knob.values[initialOf(knob)], id) && !leavesOut(overrides, id)) onRemovedFeature(path, feature)
+      const migrated = migrateKnobOverrides({ ...context, onRemovedFeature }, overrides, path)
       return removedFeatureByInput[setting] ? undefined : migrated
     }),
   }))
@@ -149,7 +153,7 @@ const migrateKeyBindings = ({ lab, log }: Context, removedFeatureByInput: Record
     )
     if (feature === undefined) return typeof key === 'string' ? text : { ...key, do: text }
     removedFeatureByInput[letter] = feature
-    log.note('dropped', ['keys', letter], removedFeatureMessage(`the key ${letter}`, feature))
+    log.addNotice('dropped', ['keys', letter], removedFeatureMessage(`the key ${letter}`, feature))
     return undefined
   })
 

@@ -38,7 +38,7 @@ export const migrateTasks = (
       whyLegacyRunIsUnsupported(unsupportedInputs, {}, parseLegacyScript(impliedCommands.join(' ')))
     if (why === undefined) return false
     droppedTasks.set(what, why)
-    log.note('dropped', path, `the ${what} cannot be run: ${why}`)
+    log.addNotice('dropped', path, `the ${what} cannot be run: ${why}`)
     return true
   }
   const variant = (run: LegacyRun, name: string, value: string): LegacyRun =>

@@ -10,8 +10,8 @@ export interface OriginalKnob {
 }
 
 /**
- * The knob values and key bindings that the migration dropped from a legacy lab because they need a removed feature.
- * Both are called inputs here, because a learner selects or presses them.
+ * What the migration dropped from a legacy lab because it needs a removed feature. `lessons/first-labs/` stores these
+ * fields, in whose names an "input" is a knob value or a key binding.
  */
 export interface UnsupportedInputs {
   /**

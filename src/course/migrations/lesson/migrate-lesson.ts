@@ -18,27 +18,31 @@ const legacyFrontMatterSchema = frontMatterSchema
   .omit({ teaches: true })
   .extend({ covers: z.array(z.string()).default([]) })
 
-const itemSchema = z.looseObject({
+const legacyQuestionSchema = z.looseObject({
   stem: z.string(),
   prediction: z.string().optional(),
   misconceptions: z.array(z.string()).default([]),
   options: z.array(z.looseObject({ misconception: z.string().optional() })).optional(),
 })
-type Item = z.infer<typeof itemSchema>
+type LegacyQuestion = z.infer<typeof legacyQuestionSchema>
 
-const migrateItems = (items: readonly Item[], log: MigrationLog, { droppedTasks }: MigratedLab): readonly object[] =>
-  log.migrateList(['items'], items, (item, path) => {
-    const why = droppedTasks.get(`prediction ${item.prediction}`)
+const migrateQuestions = (
+  questions: readonly LegacyQuestion[],
+  log: MigrationLog,
+  { droppedTasks }: MigratedLab,
+): readonly object[] =>
+  log.migrateList(['items'], questions, (question, path) => {
+    const why = droppedTasks.get(`prediction ${question.prediction}`)
     if (why !== undefined) {
-      log.note('dropped', path, `the question "${item.stem}" cannot be run: ${why}`)
+      log.addNotice('dropped', path, `the question "${question.stem}" cannot be run: ${why}`)
       return []
     }
-    const options = item.options?.map(({ misconception, ...option }) => ({
+    const options = question.options?.map(({ misconception, ...option }) => ({
       ...option,
       misconception: misconception && migrateMisconceptions([misconception], log, path)[0],
     }))
-    const misconceptions = migrateMisconceptions(item.misconceptions, log, path)
-    return [{ ...item, stem: item.kind === 'run' ? undefined : item.stem, options, misconceptions }]
+    const misconceptions = migrateMisconceptions(question.misconceptions, log, path)
+    return [{ ...question, stem: question.kind === 'run' ? undefined : question.stem, options, misconceptions }]
   })
 
 /**
@@ -49,11 +53,11 @@ const migrateItems = (items: readonly Item[], log: MigrationLog, { droppedTasks 
  *
  * It also clears the misconceptions of the correct option, because only a wrong answer can stem from a misconception.
  */
-const migratePredictionTexts = (lesson: Lesson, items: readonly Item[]): Lesson => {
+const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuestion[]): Lesson => {
   const lab = labOf(lesson.lab)
   const truths = lab.predictions.map(prediction => trueOptionIndex(lab, prediction))
   const predictions = (lesson.lab.predictions ?? []).map((prediction, at) => {
-    const stem = items.find(item => item.prediction === prediction.id)?.stem ?? ''
+    const stem = questions.find(question => question.prediction === prediction.id)?.stem ?? ''
     const options = prediction.options.map((option, index) =>
       index === truths[at] ? { ...option, misconceptions: [] } : option,
     )
@@ -89,8 +93,8 @@ const measureClaimOrPlaceholder =
     }
   }
 
-const remarksOn = (file: string, notes: readonly MigrationNotice[]): readonly string[] =>
-  notes.map(({ line, message }) => `${file}:${line}: ${message}.`)
+const remarksOn = (file: string, notices: readonly MigrationNotice[]): readonly string[] =>
+  notices.map(({ line, message }) => `${file}:${line}: ${message}.`)
 
 const withRemarks = (page: Page, remarks: ReadonlySet<string>): Page => {
   const texts = [
@@ -114,13 +118,13 @@ export const migrateLesson = (
   const { covers, ...written } = validateYaml(frontMatterYaml, legacyFrontMatterSchema)
   const frontMatter: FrontMatter = { ...written, teaches: [] }
   const lab = migrateLab(labFile)
-  const { items } = validateYaml(quiz, z.strictObject({ items: z.array(itemSchema) }))
+  const { items: questions } = validateYaml(quiz, z.strictObject({ items: z.array(legacyQuestionSchema) }))
   const log = new MigrationLog(quiz)
-  const migrated = log.toMigratedFile({ items: migrateItems(items, log, lab) })
+  const migrated = log.toMigratedFile({ items: migrateQuestions(questions, log, lab) })
   const remarks = new Set([
     ...(covers.length === 0 ? [] : [`It covers ${covers.join(', ')} of its source text.`]),
     ...remarksOn('lab.yaml', lab.migration.notes),
-    ...remarksOn('quiz.yaml', log.notes),
+    ...remarksOn('quiz.yaml', log.notices),
   ])
   return {
     frontMatter,
@@ -132,7 +136,7 @@ export const migrateLesson = (
     finishMigration: lesson =>
       migratePredictionTexts(
         { ...lesson, pages: lesson.pages.map((page, at) => (at === 0 ? withRemarks(page, remarks) : page)) },
-        items,
+        questions,
       ),
   }
 }

@@ -69,7 +69,7 @@ export const migrateMisconceptions = (
 ): readonly string[] =>
   numbers.flatMap(number => {
     if (Object.hasOwn(NAMES, number)) return NAMES[number] ?? []
-    log.note(
+    log.addNotice(
       'display-changed',
       path,
       `the misconception ${number} has no name today, so the review does not explain it`,

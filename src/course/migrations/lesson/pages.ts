@@ -182,7 +182,7 @@ const keyboardKeysToOffer = (
   return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, 5) : wanted
 }
 
-const viewsOf = ({ views, charts }: LegacyLab, { legacyView = views?.[0] }: MigratedTask): readonly ShowEntry[] =>
+const showListOf = ({ views, charts }: LegacyLab, { legacyView = views?.[0] }: MigratedTask): readonly ShowEntry[] =>
   legacyView === 'numbers' && charts.length > 0 ? ['map', 'bars'] : ['map', 'story']
 
 const isWide = (block: Block): boolean =>
@@ -207,7 +207,7 @@ const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'n
       id: at === main ? idOf(page) : `${idOf(page)}-part-${at + 1}`,
       title: page.title,
       task: at === main ? migrated.task : READ,
-      showList: viewsOf(lab.legacyLab, migrated),
+      showList: showListOf(lab.legacyLab, migrated),
       offeredKeys,
       startScript: at === 0 && why === undefined ? setup : null,
       jumpToCondition: null,
