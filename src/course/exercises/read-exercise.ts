@@ -1,4 +1,5 @@
 import { basename, join, resolve } from 'node:path'
+import type * as z from 'zod'
 import { fileNamesIn, findFile, listFolder } from '../../files/list-files.ts'
 import { nodeId } from '../../kernel/ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
@@ -13,7 +14,7 @@ import { parseContinuingExercise } from './continuing-exercise.ts'
 import { CODE_ERROR_RULE, type Exercise, LEARNER_PROGRAM, type SampleSolution } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
-type ExerciseDefinition = Omit<Exercise, 'id' | 'mapPositions' | 'files' | 'earlierProjectStages'>
+type ExerciseDefinition = z.infer<typeof exerciseSchema>
 
 const validateNames = (
   { machines, links, rules, ruleTips, outline, starter, keys }: ExerciseDefinition,

@@ -121,7 +121,7 @@ const questionsInAskingOrder = (
   shuffle(questionIds, ownerId)
     .map(questionId => ({ questionId, rank: ASKING_ORDER.indexOf(answerStatusOf(progress, ownerId, questionId)) }))
     .sort((a, b) => a.rank - b.rank)
-    .map(({ questionId }) => ({ kind: 'hand-written', lesson: ownerId, item: questionId }))
+    .map(({ questionId }): QuestionRef => ({ kind: 'hand-written', lesson: ownerId, item: questionId }))
 
 /**
  * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. The lessons are

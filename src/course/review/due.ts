@@ -59,7 +59,7 @@ export const pickReviewQuestions = (schedule: readonly ScheduledQuestion[], nowM
   const byLesson = interleaveBy(due, ({ lesson }) => lesson)
   return interleaveBy(byLesson, ({ lesson }) => lesson.split('/')[0])
     .slice(0, QUESTIONS_PER_REVIEW)
-    .map(({ lesson, item }) => ({ kind: 'hand-written', lesson, item }))
+    .map(({ lesson, item }): QuestionRef => ({ kind: 'hand-written', lesson, item }))
 }
 
 /** A sentence that says how many questions are due, or when the next one will be. */

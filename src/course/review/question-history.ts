@@ -32,13 +32,13 @@ export const questionHistories = (sets: readonly QuestionSet[], progress: Progre
   sets.flatMap(({ id: lesson, predictionIds, questionIds }) => {
     const saved = lessonProgress(progress, lesson)
     const answersTo = (id: string): readonly AnswerAttempt[] => saved.answers.get(id)?.history ?? []
-    const predicted = predictionIds.flatMap(id => {
+    const predicted = predictionIds.flatMap((id): QuestionHistory | [] => {
       const first = saved.predictions.get(id)
       if (first === undefined || first.truth === null) return []
       const item = predictionQuestionId(id)
       return { lesson, item, attempts: [{ ...first, right: first.firstChoice === first.truth }, ...answersTo(item)] }
     })
-    const questions = questionIds.map(item => ({ lesson, item, attempts: answersTo(item) }))
+    const questions = questionIds.map((item): QuestionHistory => ({ lesson, item, attempts: answersTo(item) }))
     return [...predicted, ...questions.filter(({ attempts }) => attempts.length > 0)]
   })
 
