@@ -9,7 +9,7 @@ export interface AnswerAttempt {
   readonly certainty: Certainty
 }
 
-/** A question or prediction of a lesson, with every answer to it, oldest first. */
+/** A question or prediction, with every answer to it, oldest first. */
 export interface QuestionHistory {
   /** The id of the lesson or track that the question belongs to. */
   readonly lesson: string
@@ -29,16 +29,20 @@ export const predictionQuestionId = (prediction: string): string => `prediction:
  * known yet, and questions that were removed from the course.
  */
 export const questionHistories = (sets: readonly QuestionSet[], progress: Progress): readonly QuestionHistory[] =>
-  sets.flatMap(({ id: lesson, predictionIds, questionIds }) => {
-    const saved = lessonProgress(progress, lesson)
+  sets.flatMap(({ id: ownerId, predictionIds, questionIds }) => {
+    const saved = lessonProgress(progress, ownerId)
     const answersTo = (id: string): readonly AnswerAttempt[] => saved.answers.get(id)?.history ?? []
     const predicted = predictionIds.flatMap((id): QuestionHistory | [] => {
       const first = saved.predictions.get(id)
       if (first === undefined || first.truth === null) return []
       const item = predictionQuestionId(id)
-      return { lesson, item, attempts: [{ ...first, right: first.firstChoice === first.truth }, ...answersTo(item)] }
+      return {
+        lesson: ownerId,
+        item,
+        attempts: [{ ...first, right: first.firstChoice === first.truth }, ...answersTo(item)],
+      }
     })
-    const questions = questionIds.map((item): QuestionHistory => ({ lesson, item, attempts: answersTo(item) }))
+    const questions = questionIds.map((item): QuestionHistory => ({ lesson: ownerId, item, attempts: answersTo(item) }))
     return [...predicted, ...questions.filter(({ attempts }) => attempts.length > 0)]
   })
 
