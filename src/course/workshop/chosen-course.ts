@@ -275,8 +275,8 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
  * Narrows a course to the lessons and exercises in `selectionText`, a dot-separated list: `1.3-5` means lesson 1 and
  * lessons 3 to 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
  *
- * Throws ContentError if the selection is invalid or the course `hasFixedContent`. `argument` is what the user typed, for
- * the error message.
+ * Throws ContentError if the selection is invalid or the course `hasFixedContent`. `argument` is what the user typed,
+ * for the error message.
  */
 export const applySelection = (course: ChosenCourse, selectionText: string, argument = selectionText): ChosenCourse => {
   if (course.hasFixedContent)

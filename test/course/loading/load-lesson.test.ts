@@ -318,5 +318,5 @@ test.each([
 
 test('takes the last of a page setting that is given twice, and keeps both out of the prose', () => {
   const [page] = parseTiny({ lesson: tinyLesson.lesson.replace('keys: w', 'keys: i\nkeys: w') }).pages
-  expect(page).toMatchObject({ keys: ['w'], blocks: parseTiny().pages[0]?.blocks })
+  expect(page).toMatchObject({ offeredKeys: ['w'], blocks: parseTiny().pages[0]?.blocks })
 })
