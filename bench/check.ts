@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { checkHistory } from '../src/check/check-history.ts'
-import { BadHistory } from '../src/check/history/bad-history.ts'
+import { checkHistoryFile } from '../src/check/check-history.ts'
+import { HistoryFileError } from '../src/check/history/history-file-error.ts'
 import { decodeTextOrThrow } from '../src/files/read-file.ts'
 import { longHistories } from '../test/check/jepsen-forms.ts'
 
@@ -32,9 +32,9 @@ const samplesIn = (folder: string): readonly Sample[] =>
 
 const answerTo = (text: string, file: string): string => {
   try {
-    return checkHistory({ text, file }).verdicts[0]?.answer ?? 'unknown'
+    return checkHistoryFile({ text, file }).verdicts[0]?.answer ?? 'unknown'
   } catch (error) {
-    if (error instanceof BadHistory) return `refused (${error.reason})`
+    if (error instanceof HistoryFileError) return `refused (${error.reason})`
     throw error
   }
 }

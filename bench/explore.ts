@@ -4,8 +4,8 @@ import { resolveLab } from '../src/lab/definition/resolve-lab.ts'
 import { createSearchOrigin } from '../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../src/lab/explore/state-space-search.ts'
-import type { StateTable } from '../src/lab/explore/state-table.ts'
 import type { StateSpaceOptions } from '../src/lab/explore/transitions.ts'
+import type { VisitedStates } from '../src/lab/explore/visited-states.ts'
 import { protocolsByName } from '../src/protocols/registry.ts'
 
 interface Case {
@@ -57,10 +57,10 @@ const measure = ({ name, atLeast, lab, rounds }: Case): boolean => {
   const from = createSearchOrigin(resolveLab({ id: name, title: name, ...lab }, protocolsByName), {}, 0)
   const runs = new StateSpace(from, bounds)
   // A small lab is searched again and again. The first time is not counted, and with it what the compiler does.
-  const search = (): StateTable => {
+  const search = (): VisitedStates => {
     const made = new StateSpaceSearch(runs, { depth: 1000, states }, 'exhaustive')
     for (const found of made.counterexamples()) if (found !== null) break
-    return made.table
+    return made.visited
   }
   const { size, bytes } = search()
   const start = process.cpuUsage()

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
-import { warsModelOfProfile } from '../src/lab/staleness/published-latencies.ts'
+import { warsModelOfProfile } from '../src/lab/staleness/latency-profiles.ts'
 import { runStalenessTrials } from '../src/lab/staleness/wars.ts'
 import { sweepStalenessInParallel } from '../src/tutor/parallel-sweep.ts'
 

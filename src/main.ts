@@ -2,9 +2,9 @@ import { isMainThread, workerData } from 'node:worker_threads'
 import type { CliDependencies } from './cli/context.ts'
 import { createProcessIo } from './cli/process-io.ts'
 import { version } from './cli/version.ts'
-import { contentFolder } from './course/loading/content-folder.ts'
+import { compiledCourseFolder } from './course/loading/compiled-course-folder.ts'
 import { openCompiledCourse } from './course/loading/load.ts'
-import { capabilitiesOfProcess } from './tui/terminal/capabilities.ts'
+import { capabilitiesOfOwnTerminal } from './tui/terminal/capabilities.ts'
 
 /**
  * The entry point of the full-screen UI, the CLI, the worker threads, and the process that writes to the clipboard. A
@@ -19,10 +19,10 @@ const main = async (): Promise<void> => {
   if (process.argv[2] === '--write-clipboard') return (await import('./tutor/clipboard.ts')).runClipboardWriter()
   const openTutor: CliDependencies['openTutor'] = async (...args) =>
     (await import('./tutor/tutor.ts')).openTutor(...args)
-  const capabilities = capabilitiesOfProcess()
+  const capabilities = capabilitiesOfOwnTerminal()
   // Loading yargs and the commands would delay the home screen, which needs neither.
   if (process.argv.length === 2 && capabilities.interactive)
-    return openTutor(openCompiledCourse(contentFolder), capabilities, { kind: 'home' })
+    return openTutor(openCompiledCourse(compiledCourseFolder), capabilities, { kind: 'home' })
   const { runCli } = await import('./cli/run-cli.ts')
   process.exitCode = await runCli(process.argv.slice(2), { version, openTutor }, createProcessIo(capabilities))
 }

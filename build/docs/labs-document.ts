@@ -3,7 +3,7 @@ import { allDetectors } from '../../src/check/findings/detectors.ts'
 import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
 import { PAGE_SETTINGS } from '../../src/course/lesson/page.ts'
-import { createLabValidator, labOf } from '../../src/course/loading/lab-validator.ts'
+import { createLabValidator, toRunnableLab } from '../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../src/course/loading/load-lab.ts'
 import { quizQuestionSchema } from '../../src/course/quiz/quiz-question.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
@@ -21,8 +21,8 @@ import { MEASURES } from '../../src/lab/language/measure-selector.ts'
 import { MESSAGE_PURPOSES } from '../../src/lab/language/message-selector.ts'
 import type { SyntaxExamples } from '../../src/lab/language/scanner.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { DEFAULT_SENTENCES, FINDING_SENTENCES } from '../../src/lab/story/default-sentences.ts'
-import type { ProtocolOption } from '../../src/protocols/options.ts'
+import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../src/lab/story/default-sentences.ts'
+import type { OptionDeclaration } from '../../src/protocols/options.ts'
 import { protocolsByName, type RegisteredProtocol } from '../../src/protocols/registry.ts'
 import { genericStrategies } from '../../src/sim/strategies.ts'
 import { reservedKeys } from '../../src/tui/keymap.ts'
@@ -42,7 +42,7 @@ const exampleList = (examples: readonly SyntaxExamples[]): string =>
     .map(([text, means]) => `- ${code(text)}: ${means}`)
     .join('\n')
 
-const optionTable = (declared: { readonly [name: string]: ProtocolOption<Json> }): string =>
+const optionTable = (declared: { readonly [name: string]: OptionDeclaration<Json> }): string =>
   table(
     ['option', 'what it does', 'value', 'default'],
     Object.entries(declared).map(([name, { doc, expects, default: usual }]) => [
@@ -132,7 +132,7 @@ const protocolSection = ({ protocol, summary, kind, options }: RegisteredProtoco
 /** What happens when the first goal of the document's lab is solved. */
 const storyOfLab = (document: string): string => {
   const text = /^```yaml.*?\n(.*?)^```/ms.exec(document)?.[1] ?? ''
-  const lab = labOf(loadLab({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabValidator()))
+  const lab = toRunnableLab(loadLab({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabValidator()))
   const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { collectsDisplayData: true })
   return `\`\`\`\n${formatRunStory({ story }, true)}\`\`\``
 }
@@ -174,10 +174,10 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
     ),
   findings: () =>
     allDetectors
-      .map(({ name, definition }) => `- ${code(name)}: ${definition} *${FINDING_SENTENCES[name]}.*`)
+      .map(({ name, definition }) => `- ${code(name)}: ${definition} *${FINDING_SENTENCE_TEMPLATES[name]}.*`)
       .join('\n'),
   sentences: () =>
-    Object.entries(DEFAULT_SENTENCES)
+    Object.entries(DEFAULT_SENTENCE_TEMPLATES)
       .map(([key, sentence]) => `- ${code(key)}: ${sentence || 'not told, unless the lab has words for it'}`)
       .join('\n'),
   protocols: () =>

@@ -13,7 +13,7 @@ import {
 import { resolveReadsFrom } from './causality/reads-from.ts'
 import { transitiveClosureOf } from './causality/transitive-closure.ts'
 import { formatValue, sanitizeAndElide, toDisplayName } from './format.ts'
-import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
+import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import type { ConsistencyModel, Verdict, ViolationEvidence } from './verdict.ts'
 
@@ -162,7 +162,7 @@ export function* checkCausalInterruptibly(
     }
   }
   const partialVerdict = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
-  const pattern = yield* runSubtask(findBadPattern(variant, causality), partialVerdict)
+  const pattern = yield* runNestedWork(findBadPattern(variant, causality), partialVerdict)
   if (pattern === undefined) return { answer: 'holds', consistency, steps }
   return { answer: 'violated', consistency, steps, evidence: evidenceInHistory(history, pattern) }
 }

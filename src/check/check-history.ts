@@ -2,7 +2,7 @@ import type { Json } from '../kernel/json.ts'
 import type { Operation } from '../kernel/operation.ts'
 import { type CausalVariant, checkCausalInterruptibly } from './causal.ts'
 import { formatValue } from './format.ts'
-import { BadHistory } from './history/bad-history.ts'
+import { HistoryFileError } from './history/history-file-error.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './history/parsed-history.ts'
 import { readHistory } from './history/read-history.ts'
 import { countIgnoredEntries } from './ignored-counts.ts'
@@ -50,28 +50,28 @@ const chooseModel = (parsed: ParsedHistory, requested: ObjectModelName | undefin
     const kinds = [...new Set(parsed.history.map(op => op.kind))].join(', ')
     const known = Object.values(objectModels).map(candidate => `${candidate.name} (${formatKinds(candidate)})`)
     const reason = `no model has all of these operations: ${kinds}. The models are ${known.join('; ')}`
-    throw new BadHistory(file, undefined, reason)
+    throw new HistoryFileError(file, undefined, reason)
   }
   if (parsed.model === 'mutex' && model.name !== 'mutex') {
     const reason = `acquire and release are a mutex's operations, not a ${model.name}'s; leave --model out`
-    throw new BadHistory(file, undefined, reason)
+    throw new HistoryFileError(file, undefined, reason)
   }
   const unsupported = parsed.history.find(
     op => !model.kinds.includes(op.kind) || (model.name === 'mutex' && mutexOperationOf(op) === undefined),
   )
   if (unsupported !== undefined) {
     const reason = `a ${model.name} has no ${unsupported.kind}: its operations are ${formatKinds(model)}`
-    throw new BadHistory(file, lineOf(unsupported, parsed), reason)
+    throw new HistoryFileError(file, lineOf(unsupported, parsed), reason)
   }
   const nonNumeric = model.name === 'counter' ? parsed.history.find(hasNonNumericValue) : undefined
   if (nonNumeric !== undefined) {
     const value = formatValue(nonNumeric.kind === 'add' ? nonNumeric.input : nonNumeric.output)
-    throw new BadHistory(file, lineOf(nonNumeric, parsed), `a counter counts numbers, and this is ${value}`)
+    throw new HistoryFileError(file, lineOf(nonNumeric, parsed), `a counter counts numbers, and this is ${value}`)
   }
   const scalar = model.name === 'set' ? parsed.history.find(readsNonList) : undefined
   if (scalar !== undefined) {
     const reason = `a read of a set returns a list of its elements, and this is ${formatValue(scalar.output)}`
-    throw new BadHistory(file, lineOf(scalar, parsed), reason)
+    throw new HistoryFileError(file, lineOf(scalar, parsed), reason)
   }
   return model
 }
@@ -94,7 +94,7 @@ const INITIAL_VALUE_RULES: { readonly [model in ObjectModelName]?: readonly [str
 const validateInitialValue = ({ name }: ObjectModel, { initial, file }: CheckRequest): void => {
   const [hint = '', isValid] = INITIAL_VALUE_RULES[name] ?? []
   if (initial === undefined || isValid === undefined || isValid(initial)) return
-  throw new BadHistory(file, undefined, `a ${name} cannot start with ${formatValue(initial)}; give ${hint}`)
+  throw new HistoryFileError(file, undefined, `a ${name} cannot start with ${formatValue(initial)}; give ${hint}`)
 }
 
 /**
@@ -174,7 +174,7 @@ const createReport = (
 }
 
 /** Parses a history file in one go, then checks it. @throws HistoryFileError if the file is not a valid history. */
-export function* checkHistoryInterruptibly(request: CheckRequest): InterruptibleWork<CheckReport> {
+export function* checkHistoryFileInterruptibly(request: CheckRequest): InterruptibleWork<CheckReport> {
   const parsed = readHistory(request.text, request.file, request)
   const model = chooseModel(parsed, request.model, request.file)
   validateInitialValue(model, request)
@@ -197,4 +197,5 @@ export function* checkHistoryInterruptibly(request: CheckRequest): Interruptible
 }
 
 /** Runs `checkHistoryFileInterruptibly` to its end. */
-export const checkHistory = (request: CheckRequest): CheckReport => runToCompletion(checkHistoryInterruptibly(request))
+export const checkHistoryFile = (request: CheckRequest): CheckReport =>
+  runToCompletion(checkHistoryFileInterruptibly(request))

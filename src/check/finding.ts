@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../kernel/ids.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
-import type { RunContext } from './run-context.ts'
+import type { DetectorContext } from './detector-context.ts'
 
 /** The kinds of finding: anomalies and other notable things in a run. Each is defined by its detector. */
 export type FindingName =
@@ -48,7 +48,7 @@ export interface Detector<State = unknown> {
   /** A definition of one or two sentences, for the glossary. */
   readonly definition: string
   readonly initial: State
-  observe(state: State, event: TraceEvent, context: RunContext): State
+  observe(state: State, event: TraceEvent, context: DetectorContext): State
   /** All findings so far, earliest first. */
-  report(state: State, context: RunContext): readonly Finding[]
+  report(state: State, context: DetectorContext): readonly Finding[]
 }

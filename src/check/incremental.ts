@@ -1,5 +1,6 @@
-import { type History, hasResponse, isOpen, type Operation } from '../kernel/operation.ts'
+import { type History, hasResponse, isAwaitingReply, type Operation } from '../kernel/operation.ts'
 import type { TraceEvent } from '../kernel/trace.ts'
+import type { DetectorContext } from './detector-context.ts'
 import { invokedRequestOf } from './findings/run-notes.ts'
 import { checkLinearizable } from './linearizable.ts'
 import { type IndexedHistory, indexHistory } from './linearization/indexed-history.ts'
@@ -7,7 +8,6 @@ import type { PartialLinearization } from './linearization/partial-linearization
 import { rankOperations } from './linearization/ranked-operation.ts'
 import { WingGongSearch } from './linearization/wing-gong-search.ts'
 import type { ObjectModel, ObjectState } from './model.ts'
-import type { RunContext } from './run-context.ts'
 import type { Verdict } from './verdict.ts'
 
 /**
@@ -146,7 +146,7 @@ const advanceCheckpoint = (
   // Only operations that completed strictly before the checkpoint are forgotten (see `isBeforeCheckpoint`). Another
   // operation may yet be invoked exactly at the checkpoint, and would be concurrent with one that completed then.
   const checkpointUs = check.operations.reduce(
-    (earliestUs, op) => (isOpen(op) ? Math.min(earliestUs, op.invokedUs) : earliestUs),
+    (earliestUs, op) => (isAwaitingReply(op) ? Math.min(earliestUs, op.invokedUs) : earliestUs),
     nowUs,
   )
   const isBeforeCheckpoint = (op: Operation) =>
@@ -170,9 +170,11 @@ const advanceCheckpoint = (
   const kept = check.operations.filter(
     op => !isBeforeCheckpoint(op) && !(op.outcome === 'fail' && model.transitionOf(op) === undefined),
   )
-  const abandoned = kept.filter(op => op.outcome === 'unknown' && !isOpen(op))
+  const abandoned = kept.filter(op => op.outcome === 'unknown' && !isAwaitingReply(op))
   const dropped = new Set(abandoned.slice(0, Math.max(0, abandoned.length - MAX_INDETERMINATE_OPS)))
-  const operations = kept.filter(op => !dropped.has(op) && (isOpen(op) || model.transitionOf(op) !== undefined))
+  const operations = kept.filter(
+    op => !dropped.has(op) && (isAwaitingReply(op) || model.transitionOf(op) !== undefined),
+  )
   return {
     object: {
       ...check,
@@ -240,7 +242,7 @@ const withOperation = (
 export const updateIncrementalCheck = (
   state: IncrementalCheckState,
   event: TraceEvent,
-  context: Pick<RunContext, 'history'>,
+  context: Pick<DetectorContext, 'history'>,
   model: ObjectModel,
 ): IncrementalCheckState => {
   const find = (id: string) => context.history.findLast(op => op.id === id)
@@ -280,7 +282,7 @@ const verdictCache = new WeakMap<ObjectCheck, Verdict>()
  * function searches the run's full `history` for a counterexample. If that search gives up, the verdict is `unknown`,
  * because a `violated` verdict must carry a counterexample.
  */
-export const verdictWithCounterexample = (
+export const verdictOfIncrementalCheck = (
   state: IncrementalCheckState,
   history: History,
   model: ObjectModel,

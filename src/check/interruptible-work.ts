@@ -20,7 +20,7 @@ export const runToCompletion = <Result>(work: Generator<unknown, Result, void>):
  * Runs `work` as one part of a larger interruptible computation, and returns the result of `work`. Whenever `work`
  * yields, this yields `partialResult` instead, which builds the larger computation's result so far.
  */
-export function* runSubtask<Result, OuterResult>(
+export function* runNestedWork<Result, OuterResult>(
   work: Generator<unknown, Result, void>,
   partialResult: PartialResult<OuterResult>,
 ): Generator<PartialResult<OuterResult>, Result, void> {

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../kernel/json.ts'
-import { canonicalJson, type Json, kvText } from '../kernel/json.ts'
+import { canonicalJson, type Json, toKvModelValue } from '../kernel/json.ts'
 import type { Operation, OperationKind } from '../kernel/operation.ts'
 
 /**
@@ -163,13 +163,13 @@ const kvTransition = (op: Operation): ObjectTransition | undefined => {
   switch (op.kind) {
     case 'get': {
       if (op.outcome !== 'ok') return undefined
-      const observedState = kvText(op.output)
+      const observedState = toKvModelValue(op.output)
       return readOnlyTransition(state => state === observedState, `r${observedState}`, observedState)
     }
     case 'put':
-      return blindWrite(kvText(op.input))
+      return blindWrite(toKvModelValue(op.input))
     case 'append': {
-      const tail = kvText(op.input)
+      const tail = toKvModelValue(op.input)
       return { apply: state => state + tail, isReadOnly: tail === '', isWriteOnly: true, effectId: `a${tail}` }
     }
     default:
@@ -244,7 +244,7 @@ export const objectModels: { readonly [name in ObjectModelName]: ObjectModel } =
   kv: {
     name: 'kv',
     kinds: ['get', 'put', 'append'],
-    init: (initial = '') => kvText(initial),
+    init: (initial = '') => toKvModelValue(initial),
     transitionOf: kvTransition,
     cannotGrowInto: (state, observedState) => !observedState.startsWith(state),
   },

@@ -126,7 +126,7 @@ const verdictLines = (verdict: Verdict, { times }: CheckReport): readonly string
 }
 
 /** The report as `netsplit check` prints it by default. */
-export const formatReportText = (report: CheckReport): readonly string[] => {
+export const formatCheckReportLines = (report: CheckReport): readonly string[] => {
   const { file, operations, keys, model, verdicts, variants } = report
   const count = `${formatCount(operations, 'operation')}${keys === 1 ? '' : `, ${keys} keys`}`
   const heading = `${replaceUnprintable(file)}: ${count}, model ${model}`
@@ -151,5 +151,5 @@ const escapeCharacter = (character: string): string => `\\u${character.charCodeA
  * The report as JSON. Strings from the file are not shortened or altered, but control characters are escaped, so that
  * it is safe to print.
  */
-export const formatReportJson = (report: CheckReport): string =>
+export const formatCheckReportJson = (report: CheckReport): string =>
   `${JSON.stringify(report, null, 2).replace(UNSAFE_CHARACTERS, escapeCharacter)}\n`

@@ -3,7 +3,7 @@ import type { History, Operation } from '../kernel/operation.ts'
 import { explainAbortedRead } from './aborted-read.ts'
 import { checkCausalInterruptibly } from './causal.ts'
 import { describeOperation, sanitizeAndElide, toDisplayName } from './format.ts'
-import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
+import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import {
   checkLinearizableInterruptibly,
   defaultLinearizabilityBudget,
@@ -337,7 +337,7 @@ export function* checkSequentialInterruptibly(
   let steps = 0
   const unknown = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
   const quickOptions = { ...options, budget: Math.min(budget, defaultLinearizabilityBudget(history)), evidence: false }
-  const linearizable = yield* runSubtask(
+  const linearizable = yield* runNestedWork(
     checkLinearizableInterruptibly(withTiesInProgramOrder(history), model, quickOptions),
     unknown,
   )
@@ -355,12 +355,15 @@ export function* checkSequentialInterruptibly(
   if (programOrderOf(history).programs.some(program => program.some(group => group.length > MAX_OVERLAP_GROUP_SIZE)))
     return unknown(`one client has more than ${MAX_OVERLAP_GROUP_SIZE} operations open at once`)
   const search = searchFor(history)
-  let result = yield* runSubtask(search.runUntil(Math.min(budget, STEPS_BEFORE_CAUSAL_CHECK), yieldEvery), unknown)
+  let result = yield* runNestedWork(search.runUntil(Math.min(budget, STEPS_BEFORE_CAUSAL_CHECK), yieldEvery), unknown)
   if (result === 'unfinished') {
     // A history that is not even causally consistent cannot be sequentially consistent, and that is quick to check.
-    const causal = yield* runSubtask(checkCausalInterruptibly(history, model, { ...options, variant: 'CM' }), unknown)
+    const causal = yield* runNestedWork(
+      checkCausalInterruptibly(history, model, { ...options, variant: 'CM' }),
+      unknown,
+    )
     if (causal.answer === 'violated') return { ...causal, consistency, steps: steps + search.steps }
-    result = yield* runSubtask(search.runUntil(budget, yieldEvery), unknown)
+    result = yield* runNestedWork(search.runUntil(budget, yieldEvery), unknown)
   }
   steps += search.steps
   if (result === 'found') return { answer: 'holds', consistency, steps }
@@ -379,7 +382,7 @@ export function* checkSequentialInterruptibly(
       explanation: `${NO_ORDER_SENTENCE} It is not known which of them conflict: ${why}.`,
     })
   return violated(
-    yield* runSubtask(
+    yield* runNestedWork(
       findCounterexample(history, createViolationTest(searchFor, Math.min(budget, MAX_SHRINKING_STEPS))),
       partialVerdict,
     ),

@@ -5,7 +5,7 @@ import { badPatternEvidence, deriveCausality } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
 import { formatValue, sanitizeAndElide, toDisplayName } from './format.ts'
-import { type InterruptibleWork, runSubtask, runToCompletion } from './interruptible-work.ts'
+import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import type { ObjectModel } from './model.ts'
 import type { ConsistencyModel, Verdict } from './verdict.ts'
 
@@ -146,7 +146,7 @@ export function* checkSessionGuaranteeInterruptibly(
     }
   }
   const partialVerdict = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
-  const violation = yield* runSubtask(findViolation(guarantee, causality), partialVerdict)
+  const violation = yield* runNestedWork(findViolation(guarantee, causality), partialVerdict)
   if (violation === undefined) return { answer: 'holds', consistency, steps }
   const { read, missedWrite, requiredBy } = violation
   const evidence = badPatternEvidence(

@@ -1,5 +1,5 @@
 import type { Options } from 'yargs'
-import { contentFolder } from '../course/loading/content-folder.ts'
+import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
 import { openCompiledCourse } from '../course/loading/load.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import { cliCommands, findCommand, operandsOf } from './command-list.ts'
@@ -29,5 +29,5 @@ const candidatesFor = async (precedingWords: readonly string[], last: string): P
   if (!command) return cliCommands.map(({ name }) => name)
   if (operands.length > 1) return []
   const [first] = Object.values(command.positionals ?? {})
-  return first?.choices?.map(String) ?? command.complete?.(openCompiledCourse(contentFolder)) ?? []
+  return first?.choices?.map(String) ?? command.complete?.(openCompiledCourse(compiledCourseFolder)) ?? []
 }

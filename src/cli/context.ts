@@ -1,11 +1,11 @@
 import { statSync } from 'node:fs'
 import type { Arguments, InferredOptionTypes } from 'yargs'
-import { contentFolder } from '../course/loading/content-folder.ts'
+import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
 import type { CourseWatcher } from '../course/loading/course-watcher.ts'
 import { type Course, openCompiledCourse } from '../course/loading/load.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
-import { capabilitiesOfProcess } from '../tui/terminal/capabilities.ts'
-import type { AppStart } from '../tutor/start-app.ts'
+import { capabilitiesOfOwnTerminal } from '../tui/terminal/capabilities.ts'
+import type { AppStartOptions } from '../tutor/start-app.ts'
 import type { openTutor } from '../tutor/tutor.ts'
 import type { Io } from './io.ts'
 import type { globalOptions } from './options.ts'
@@ -37,7 +37,10 @@ export interface CommandContext extends Io {
    * By default the tutor shows the whole course, and reloads it when a file in the `--lessons` folder changes.
    * `selection.course` replaces that course, and `selection.watcher` replaces the watcher that triggers the reloads.
    */
-  showTutor(start: AppStart, selection?: { readonly course: Course; readonly watcher?: CourseWatcher }): Promise<void>
+  showTutor(
+    start: AppStartOptions,
+    selection?: { readonly course: Course; readonly watcher?: CourseWatcher },
+  ): Promise<void>
 }
 
 /** Builds a handler's context from the parsed global options. Throws UsageError if `--lessons` is not a folder. */
@@ -58,7 +61,7 @@ export const createCommandContext = (
     course,
     warn: notice => io.stderr.write(`netsplit: ${sanitizeLine(notice)}\n`),
     showTutor: async (start, selection) => {
-      const detected = capabilitiesOfProcess(ascii)
+      const detected = capabilitiesOfOwnTerminal(ascii)
       const capabilities = { ...detected, colour: detected.colour && !options['no-color'] }
       const activeCourse = selection?.course ?? (await course())
       await dependencies.openTutor(
@@ -96,7 +99,7 @@ const requireFolder = (path: string): void => {
 }
 
 const openCourse = async (folder: string | null, onProgress: (text: string) => void): Promise<Course> => {
-  const bundled = openCompiledCourse(contentFolder)
+  const bundled = openCompiledCourse(compiledCourseFolder)
   if (folder === null) return bundled
   const { readUserCourse } = await import('../course/loading/read-lessons.ts')
   return readUserCourse(folder, bundled, onProgress)
@@ -112,5 +115,5 @@ const createCourseWatcher = async (folder: string | null, course: Course): Promi
     import('../course/loading/read-lessons.ts'),
     import('../course/loading/course-watcher.ts'),
   ])
-  return watchLessons(folder, course, () => readUserCourse(folder, openCompiledCourse(contentFolder)))
+  return watchLessons(folder, course, () => readUserCourse(folder, openCompiledCourse(compiledCourseFolder)))
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { puzzleLabId } from '../course/lesson/lesson.ts'
 import { type Course, isLabFile } from '../course/loading/load.ts'
 import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../course/migrations/retired-lesson.ts'
-import { splitSelection } from '../course/workshop/split-selection.ts'
+import { splitOffSelectionSuffix } from '../course/workshop/split-selection.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import { quoted, quotedPath, UsageError } from './usage-error.ts'
@@ -54,7 +54,7 @@ export const throwIfBrokenRoute = (name: string | null, { index }: Course): void
  * expected, such as "track or lesson".
  */
 export const requireLearnTarget = (noun: string, argument: string, course: Course): void => {
-  const { base: name } = splitSelection(argument)
+  const { base: name } = splitOffSelectionSuffix(argument)
   throwIfBrokenRoute(name, course)
   if (existsSync(name)) return
   if (/\.(md|ya?ml)$/i.test(name)) throw new UsageError(`there is no file ${quotedPath(name)}; check the path`)

@@ -1,5 +1,5 @@
-import { expandPath, isGlobPattern } from '../files/expand-path.ts'
-import { decodeTextOrThrow, fileTooLargeError, readUserFile, UnreadableFile } from '../files/read-file.ts'
+import { expandFolderOrGlob, isGlobPattern } from '../files/expand-folder-or-glob.ts'
+import { decodeTextOrThrow, fileTooLargeError, readUserFile, UnreadableFileError } from '../files/read-file.ts'
 import type { Io } from './io.ts'
 import { quotedPath, UsageError } from './usage-error.ts'
 
@@ -27,14 +27,14 @@ export const readSingleInput = async (
 }
 
 /**
- * Like `expandPath`, but returns null for `-` too, and throws UsageError if a glob pattern matches nothing. A folder
- * with no file that has one of `extensions` gives an empty list.
+ * Like `expandFolderOrGlob`, but returns null for `-` too, and throws UsageError if a glob pattern matches nothing. A
+ * folder with no file that has one of `extensions` gives an empty list.
  */
 export const expandFolderOrGlobArgument = (
   argument: string,
   extensions: readonly string[],
 ): readonly string[] | null => {
-  const files = argument === '-' ? null : expandPath(argument, extensions)
+  const files = argument === '-' ? null : expandFolderOrGlob(argument, extensions)
   if (files?.length === 0 && isGlobPattern(argument))
     throw new UsageError(`no file matches ${describeInput(argument)}; check the path`)
   return files
@@ -52,7 +52,7 @@ export const readInput = async (file: string, maxBytes: number, io: Pick<Io, 'st
     if (bytes.length > maxBytes) throw fileTooLargeError(maxBytes)
     return decodeTextOrThrow(bytes)
   } catch (error) {
-    throw error instanceof UnreadableFile ? new UsageError(`${name} ${error.message}`) : error
+    throw error instanceof UnreadableFileError ? new UsageError(`${name} ${error.message}`) : error
   }
 }
 

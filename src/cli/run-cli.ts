@@ -16,7 +16,7 @@ const USER_ERROR_NAMES = new Set([
   'ContentError',
   'LabError',
   'ScriptError',
-  'BadHistory',
+  'HistoryFileError',
   'RunCodeError',
 ])
 

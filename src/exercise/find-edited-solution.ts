@@ -2,7 +2,7 @@ import { realpathSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { Exercise } from '../course/exercises/exercise.ts'
 import { isUntouchedStarter } from './task-comment.ts'
-import { solutionFile, tryReadSolutionText } from './workspace.ts'
+import { learnerSolutionPath, tryReadSolutionText } from './workspace.ts'
 
 export interface EditedSolution {
   readonly file: string
@@ -29,7 +29,7 @@ const statFile = (file: string): { readonly mtimeMs: number } | null => {
 
 /** The learner's solution in this folder. Null if the file is missing, empty or still the unedited starter code. */
 export const findEditedSolution = (exercise: Exercise, folder: string): EditedSolution | null => {
-  const file = solutionFile(exercise, folder)
+  const file = learnerSolutionPath(exercise, folder)
   const stats = statFile(file)
   if (stats === null) return null
   // An unreadable file (in a wrong encoding, for example) cannot be our starter code, so it counts as edited.

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { protectCodeSpaces, restoreCodeSpaces } from '../course/exercises/code-marks.ts'
 import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts'
+import { makeInlineCodeUnbreakable, restoreInlineCodeSpaces } from '../course/exercises/inline-code.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { LEGACY_STARTER_VERSIONS } from '../course/migrations/starter-versions.ts'
 
@@ -12,9 +12,9 @@ const VERSION_MARK = /^\/\/ .*\(version (\w{6}\.\w{6})\)/
 
 /** Wraps a paragraph into line comments of up to 75 characters of text, never breaking inside a code span. */
 const wrapAsComment = (paragraph: string): string =>
-  (protectCodeSpaces(paragraph).match(/\S.{0,74}(?=\s|$)|\S+/g) ?? [''])
+  (makeInlineCodeUnbreakable(paragraph).match(/\S.{0,74}(?=\s|$)|\S+/g) ?? [''])
     .map((line, index) =>
-      `// ${index > 0 && paragraph.startsWith('- ') ? '  ' : ''}${restoreCodeSpaces(line)}`.trimEnd(),
+      `// ${index > 0 && paragraph.startsWith('- ') ? '  ' : ''}${restoreInlineCodeSpaces(line)}`.trimEnd(),
     )
     .join('\n')
 

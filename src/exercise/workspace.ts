@@ -4,7 +4,7 @@ import { type Exercise, exerciseFileStem } from '../course/exercises/exercise.ts
 import { ContentError } from '../course/loading/content-error.ts'
 import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeText } from '../files/decode-text.ts'
-import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFile } from '../files/read-file.ts'
+import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 import { UnusableCodeError } from './code/code-error.ts'
 import { detectNonPlainTextFormat } from './code/non-plain-text.ts'
 import { taskFileOf, withTaskComment } from './task-comment.ts'
@@ -22,7 +22,7 @@ export const starterText = (exercise: Exercise): string =>
  * The path of the learner's file in a folder, whether or not it exists yet. It is the `.ts` file, unless only a `.js`
  * file exists.
  */
-export const solutionFile = (exercise: Exercise, folder: string): string => {
+export const learnerSolutionPath = (exercise: Exercise, folder: string): string => {
   const base = join(folder, exerciseFileStem(exercise))
   const defaultFile = `${base}.ts`
   return [defaultFile, `${base}.js`].find(existsSync) ?? defaultFile
@@ -51,12 +51,12 @@ const whyMissing = (file: string): string => {
 export const readSolution = (file: string): TextFile => {
   try {
     const bytes = readUserFile(file, MAX_FILE_BYTES)
-    if (bytes === null) throw new UnreadableFile(whyMissing(file))
+    if (bytes === null) throw new UnreadableFileError(whyMissing(file))
     const format = detectNonPlainTextFormat(bytes)
-    if (format !== undefined) throw new UnreadableFile(`is ${format}, not code; save it as plain text`)
+    if (format !== undefined) throw new UnreadableFileError(`is ${format}, not code; save it as plain text`)
     return { file, text: decodeTextOrThrow(bytes) }
   } catch (error) {
-    if (!(error instanceof UnreadableFile)) throw error
+    if (!(error instanceof UnreadableFileError)) throw error
     throw new UnusableCodeError({ file, line: null, text: `The file ${error.message}.` })
   }
 }
@@ -103,7 +103,7 @@ const explainingWriteErrors = <Result>(file: string, write: () => Result): Resul
 export const prepareWorkspace = (exercise: Exercise, folder: string): string => {
   const { files } = exercise
   const name = exerciseFileStem(exercise)
-  const file = solutionFile(exercise, folder)
+  const file = learnerSolutionPath(exercise, folder)
   return explainingWriteErrors(folder, () => {
     mkdirSync(folder, { recursive: true })
     createIfMissing(file, starterText(exercise))

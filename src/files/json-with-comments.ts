@@ -1,5 +1,5 @@
 import { getNodeValue, type ParseError, parseTree, printParseErrorCode, visit } from 'jsonc-parser'
-import { UnreadableFile } from './read-file.ts'
+import { UnreadableFileError } from './read-file.ts'
 
 export const hasJsonComments = (text: string): boolean => {
   let found = false
@@ -25,11 +25,12 @@ export const parseJsonWithComments = (text: string): unknown => {
     value = tree && getNodeValue(tree)
   } catch (error) {
     // The parser is recursive, so deep nesting overflows the stack.
-    if (error instanceof RangeError) throw new UnreadableFile('is nested too deeply; correct it or delete the file')
+    if (error instanceof RangeError)
+      throw new UnreadableFileError('is nested too deeply; correct it or delete the file')
     throw error
   }
   const first = errors.find(({ error }) => printParseErrorCode(error) !== 'UnexpectedEndOfComment')
   if (first === undefined) return value
   const line = text.slice(0, first.offset).split('\n').length
-  throw new UnreadableFile(`is not valid JSON at line ${line}; correct it or delete the file`)
+  throw new UnreadableFileError(`is not valid JSON at line ${line}; correct it or delete the file`)
 }

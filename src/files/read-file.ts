@@ -5,7 +5,7 @@ import { decodeText } from './decode-text.ts'
  * Thrown for a file that cannot be used. The message is meant to follow the file's name: `is a folder; a regular file
  * is needed`.
  */
-export class UnreadableFile extends Error {
+export class UnreadableFileError extends Error {
   override readonly name = 'UnreadableFileError'
 }
 
@@ -25,10 +25,10 @@ export const readUserFile = (path: string, maxBytes: number): Buffer | null => {
     file = openSync(path, 'r')
     return readUpTo(file, maxBytes)
   } catch (error) {
-    if (error instanceof UnreadableFile) throw error
+    if (error instanceof UnreadableFileError) throw error
     const code = systemErrorCode(error)
     if (code === 'ENOENT' || code === 'ENOTDIR') return null
-    throw new UnreadableFile(
+    throw new UnreadableFileError(
       code === 'EACCES' || code === 'EPERM'
         ? 'is not readable; change its permissions'
         : `cannot be read (${code || String(error)})`,
@@ -40,8 +40,8 @@ export const readUserFile = (path: string, maxBytes: number): Buffer | null => {
 
 /** Throws UnreadableFileError unless this is a regular file of at most `maxBytes` bytes. */
 export const requireRegularFile = (stats: Stats, maxBytes: number): void => {
-  if (stats.isDirectory()) throw new UnreadableFile('is a folder; a regular file is needed')
-  if (!stats.isFile()) throw new UnreadableFile('is a device or a pipe; a regular file is needed')
+  if (stats.isDirectory()) throw new UnreadableFileError('is a folder; a regular file is needed')
+  if (!stats.isFile()) throw new UnreadableFileError('is a device or a pipe; a regular file is needed')
   if (stats.size > maxBytes) throw fileTooLargeError(maxBytes)
 }
 
@@ -51,7 +51,7 @@ export const requireRegularFile = (stats: Stats, maxBytes: number): void => {
  */
 export const decodeTextOrThrow = (bytes: Buffer): string => {
   const { text, isValidText } = decodeText(bytes)
-  if (!isValidText) throw new UnreadableFile('is not UTF-8 text; save it as UTF-8')
+  if (!isValidText) throw new UnreadableFileError('is not UTF-8 text; save it as UTF-8')
   return text
 }
 
@@ -59,8 +59,8 @@ export const decodeTextOrThrow = (bytes: Buffer): string => {
 export const systemErrorCode = (error: unknown): string =>
   error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : ''
 
-export const fileTooLargeError = (maxBytes: number): UnreadableFile =>
-  new UnreadableFile(`is larger than ${Math.floor(maxBytes / 2 ** 20)} MB; a smaller file is needed`)
+export const fileTooLargeError = (maxBytes: number): UnreadableFileError =>
+  new UnreadableFileError(`is larger than ${Math.floor(maxBytes / 2 ** 20)} MB; a smaller file is needed`)
 
 const CHUNK_BYTES = 1 << 16
 

@@ -9,7 +9,7 @@ export interface LogEntryDetails {
 }
 
 /** A node's replicated log and election state, as panels see them. Indexes start at 1. */
-export interface LogDetails {
+export interface ReplicatedLogDetails {
   /** The node's current term. */
   readonly term: number
   readonly votedFor: NodeId | null
@@ -45,7 +45,7 @@ export interface NodeDetails {
   readonly blockchain?: BlockchainDetails
   readonly breakers?: readonly BreakerDetails[]
   readonly workerPool?: WorkerPoolDetails
-  readonly log?: LogDetails
+  readonly log?: ReplicatedLogDetails
   readonly quorum?: QuorumDetails
   readonly ttlEntries?: readonly ExpiringEntry[]
   /**

@@ -49,5 +49,5 @@ export const copyJson = <T>(value: T): T => {
 }
 
 /** Converts a value to a string, the only type that the checker's `kv` model holds. Null (unset) becomes `''`. */
-export const kvText = (value: Json): string =>
+export const toKvModelValue = (value: Json): string =>
   typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)

@@ -52,7 +52,8 @@ export interface Operation {
 export const isRead = ({ kind }: Pick<Operation, 'kind'>): boolean => kind === 'read' || kind === 'get'
 
 /** False once the client has given up, although the operation may still take effect. */
-export const isOpen = ({ returnedUs, gaveUpUs = null }: Operation): boolean => returnedUs === null && gaveUpUs === null
+export const isAwaitingReply = ({ returnedUs, gaveUpUs = null }: Operation): boolean =>
+  returnedUs === null && gaveUpUs === null
 
 /** Operations in the order of their invocation. */
 export type History = readonly Operation[]
@@ -66,7 +67,7 @@ export interface ClientRequest {
 }
 
 /** The result with which a client's protocol completes an operation. */
-export type Completion =
+export type OperationCompletion =
   | { readonly outcome: 'ok'; readonly output: Json; readonly servedBy?: NodeId }
   | { readonly outcome: 'fail'; readonly reason: string; readonly servedBy?: NodeId }
   | { readonly outcome: 'unknown'; readonly reason: string }

@@ -1,7 +1,7 @@
 import type { NodeDetails } from './details.ts'
 import type { NodeId, RequestId } from './ids.ts'
 import type { Json } from './json.ts'
-import type { ClientRequest, Completion } from './operation.ts'
+import type { ClientRequest, OperationCompletion } from './operation.ts'
 import type { Sealed, Signed } from './signature.ts'
 import type { NOTE_TEXTS } from './trace-texts.ts'
 import type { NodeView } from './view.ts'
@@ -52,7 +52,7 @@ export interface TimerRange {
 export interface Outbox<Message, Timer extends string> {
   send(to: NodeId, message: Message): void
   /** Completes a client operation. A second call for the same operation is ignored. */
-  complete(request: RequestId, result: Completion): void
+  complete(request: RequestId, result: OperationCompletion): void
   /** Sets or resets the one-shot timer of this name, to fire after a random delay within `range`. */
   setTimer(timer: Timer, range: TimerRange): void
   cancelTimer(timer: Timer): void

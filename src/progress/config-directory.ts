@@ -1,14 +1,14 @@
 import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 
-export type Environment = { readonly [name: string]: string | undefined }
+export type EnvironmentVariables = { readonly [name: string]: string | undefined }
 
 /**
  * The folder for progress and settings: `NETSPLIT_CONFIG_DIR` if set, otherwise `netsplit` under the first of
  * `XDG_CONFIG_HOME` (only if absolute, as the XDG Base Directory Specification 0.8 requires), `%APPDATA%` (on Windows)
  * and `~/.config`.
  */
-export const configDirectory = (env: Environment, platform: NodeJS.Platform = process.platform): string => {
+export const configDirectory = (env: EnvironmentVariables, platform: NodeJS.Platform = process.platform): string => {
   const chosen = env.NETSPLIT_CONFIG_DIR
   if (chosen) return chosen
   const xdg = env.XDG_CONFIG_HOME

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { mkdir, rm } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
 import { parseJsonWithComments } from '../files/json-with-comments.ts'
-import { decodeTextOrThrow, readUserFile, UnreadableFile } from '../files/read-file.ts'
+import { decodeTextOrThrow, readUserFile, UnreadableFileError } from '../files/read-file.ts'
 import { withFileLock } from './file-lock.ts'
 import { makeFolder } from './journal-file.ts'
 import { writeFileDurably } from './write-file-durably.ts'
@@ -25,7 +25,7 @@ export const readRecentExerciseFolders = (directory: string): readonly string[] 
     const list = parseJsonWithComments(decodeTextOrThrow(readUserFile(pathOf(directory), MAX_BYTES) ?? Buffer.alloc(0)))
     return Array.isArray(list) ? list.filter(folder => typeof folder === 'string' && isAbsolute(folder)) : []
   } catch (error) {
-    if (error instanceof UnreadableFile) return []
+    if (error instanceof UnreadableFileError) return []
     throw error
   }
 }

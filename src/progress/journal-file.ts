@@ -3,14 +3,14 @@ import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
-import { requireRegularFile, systemErrorCode, UnreadableFile } from '../files/read-file.ts'
+import { requireRegularFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 import {
   discardedWriterIds,
   formatJournal,
   type Journal,
-  liveEvents,
   MAX_JOURNAL_BYTES,
   parseJournal,
+  undiscardedEvents,
   withoutDiscardedEvents,
   withWriterId,
   writerIdOf,
@@ -94,7 +94,7 @@ export class JournalFile {
    * Events of other writers survive, such as those imported later from another computer.
    */
   async reset(): Promise<void> {
-    const writerIds = [...new Set(liveEvents(this.records).map(writerIdOf))]
+    const writerIds = [...new Set(undiscardedEvents(this.records).map(writerIdOf))]
     this.#addRecords([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs: writerIds }])
     await this.append([])
   }
@@ -152,7 +152,7 @@ export class JournalFile {
     const bytes = Buffer.from(`\n${formatJournal([...damageMarker, ...records])}`)
     // A journal past the limit could never be read again.
     if (this.#readOffset + bytes.length > MAX_JOURNAL_BYTES)
-      throw new UnreadableFile(
+      throw new UnreadableFileError(
         `would grow past ${MAX_JOURNAL_BYTES / 2 ** 20} MB; set NETSPLIT_CONFIG_DIR to another folder`,
       )
     const { bytesWritten } = await file.write(bytes)

@@ -1,9 +1,9 @@
 import { rename } from 'node:fs/promises'
 import { join } from 'node:path'
-import { CLOCK_TOLERANCE_MS } from '../course/learner/plausible-times.ts'
+import { MAX_FUTURE_DATING_MS } from '../course/learner/plausible-times.ts'
 import { foldProgress, type Progress } from '../course/learner/progress.ts'
-import { EVENT_VERSION, type NewProgressEvent, type StoredEvent } from '../course/learner/progress-event.ts'
-import { formatJournal, liveEvents } from './journal.ts'
+import { type NewProgressEvent, PROGRESS_EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
+import { formatJournal, undiscardedEvents } from './journal.ts'
 import { JournalFile, type JournalFileSystem, randomId } from './journal-file.ts'
 import {
   journalPath,
@@ -69,7 +69,7 @@ export class ProgressStore {
 
   /** The events that no reset has discarded, including those that are not saved yet. */
   get events(): readonly StoredEvent[] {
-    return liveEvents(this.#journal.records, this.#unsaved)
+    return undiscardedEvents(this.#journal.records, this.#unsaved)
   }
 
   get progress(): Progress {
@@ -82,7 +82,9 @@ export class ProgressStore {
    * that failed.
    */
   append(newEvents: readonly NewProgressEvent[]): Promise<SaveStatus> {
-    return this.appendStamped(newEvents.map(event => ({ id: randomId(), at: this.#now(), v: EVENT_VERSION, ...event })))
+    return this.appendStamped(
+      newEvents.map(event => ({ id: randomId(), at: this.#now(), v: PROGRESS_EVENT_VERSION, ...event })),
+    )
   }
 
   /** Saves events that already have an id, a time and a format version, such as imported events. */
@@ -124,12 +126,12 @@ export class ProgressStore {
 
   /**
    * The timestamp for a new event. It is later than the previous timestamp, so that events keep their order. The
-   * exception is a clock that goes back by more than `CLOCK_TOLERANCE_MS`: it is assumed to have been corrected, so
+   * exception is a clock that goes back by more than `MAX_FUTURE_DATING_MS`: it is assumed to have been corrected, so
    * timestamps go back too.
    */
   #now(): string {
     const nowMs = Date.now()
-    this.#lastMs = this.#lastMs > nowMs + CLOCK_TOLERANCE_MS ? nowMs : Math.max(nowMs, this.#lastMs + 1)
+    this.#lastMs = this.#lastMs > nowMs + MAX_FUTURE_DATING_MS ? nowMs : Math.max(nowMs, this.#lastMs + 1)
     return new Date(this.#lastMs).toISOString()
   }
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
-import { readUserFile, UnreadableFile } from '../files/read-file.ts'
-import { type Journal, liveEvents, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile } from './journal.ts'
+import { readUserFile, UnreadableFileError } from '../files/read-file.ts'
+import { type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile, undiscardedEvents } from './journal.ts'
 
 /** The progress as read from disk, with any warning about its files. */
 export interface StoredProgress extends Journal {
@@ -37,7 +37,7 @@ export const readProgress = (directory: string): StoredProgress => {
   return {
     records,
     unreportedDamagedLineCount: old.unreportedDamagedLineCount + journal.unreportedDamagedLineCount,
-    events: liveEvents(records),
+    events: undiscardedEvents(records),
     notice: journal.notice ?? old.notice,
     hasLegacyFile: old.exists,
   }
@@ -60,7 +60,7 @@ const readRecords = (path: string, parse: (text: string) => Journal): ReadResult
       journal.unreportedDamagedLineCount === 0 ? null : `${path} has ${skipped}; everything else in it is used.`
     return { ...journal, notice, exists: bytes !== null }
   } catch (error) {
-    if (!(error instanceof UnreadableFile)) throw error
+    if (!(error instanceof UnreadableFileError)) throw error
     return { records: [], unreportedDamagedLineCount: 0, notice: `${path} ${error.message}.`, exists: false }
   }
 }

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path'
-import { systemErrorCode, UnreadableFile } from '../files/read-file.ts'
+import { systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 
 /** Whether all events so far are on disk. If not, `message` gives the reason and the remedy in one sentence. */
 export type SaveStatus = { readonly saved: true } | { readonly saved: false; readonly message: string }
@@ -8,7 +8,7 @@ export type SaveStatus = { readonly saved: true } | { readonly saved: false; rea
 export const describeSaveError = (error: unknown, path: string): string => `Nothing is saved: ${reason(error, path)}`
 
 const reason = (error: unknown, path: string): string => {
-  if (error instanceof UnreadableFile) return `${path} ${error.message}.`
+  if (error instanceof UnreadableFileError) return `${path} ${error.message}.`
   const directory = dirname(path)
   const code = systemErrorCode(error)
   switch (code) {

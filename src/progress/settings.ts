@@ -2,35 +2,35 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type Conf from 'conf'
 import { hasJsonComments, parseJsonWithComments } from '../files/json-with-comments.ts'
-import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFile } from '../files/read-file.ts'
+import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 
 /** The settings that persist between sessions. `settings.json` has the same fields, and may be edited by hand. */
-export interface Settings {
+export interface UserSettings {
   /** The playback speed, as a multiple of the speed at which a lab plays by default. */
   readonly speed: number
   /** Set a flag to false to turn that feature off even if the terminal supports it. */
   readonly theme: { readonly colour: boolean; readonly unicode: boolean }
 }
 
-export const DEFAULT_SETTINGS: Settings = { speed: 1, theme: { colour: true, unicode: true } }
+export const DEFAULT_USER_SETTINGS: UserSettings = { speed: 1, theme: { colour: true, unicode: true } }
 
 /**
  * Reads the settings from the config folder, and uses the default for whatever is missing or invalid. If anything is
  * ignored, `report` is called with one sentence that says so.
  */
-export const readSettings = async (directory: string, report?: (notice: string) => void): Promise<Settings> => {
+export const readSettings = async (directory: string, report?: (notice: string) => void): Promise<UserSettings> => {
   const path = pathOf(directory)
   try {
     // Look at the file first, because the `conf` package would create the folder of a missing file, and wait for ever
     // on a named pipe.
-    if (readUserFile(path, MAX_FILE_BYTES) === null) return DEFAULT_SETTINGS
+    if (readUserFile(path, MAX_FILE_BYTES) === null) return DEFAULT_USER_SETTINGS
     const { settings, mistakes } = parseSettings(await openConf(directory))
     if (mistakes.length > 0) report?.(`In ${path}, ${mistakes.join(' and ')}; the default is used instead.`)
     return settings
   } catch (error) {
-    if (!(error instanceof UnreadableFile)) throw error
+    if (!(error instanceof UnreadableFileError)) throw error
     report?.(`The default settings are used: ${path} ${error.message}.`)
-    return DEFAULT_SETTINGS
+    return DEFAULT_USER_SETTINGS
   }
 }
 
@@ -41,14 +41,14 @@ export const readSettings = async (directory: string, report?: (notice: string) 
  * Call this only after progress was saved, which shows that the folder is writable. Without write permission, the
  * `conf` package blocks the process for a whole second while it retries.
  */
-export const saveSettings = async (directory: string, settings: Settings): Promise<string | null> => {
+export const saveSettings = async (directory: string, settings: UserSettings): Promise<string | null> => {
   const path = pathOf(directory)
   try {
     const text = readText(path)
     // Parse only to throw on invalid JSON. That error is more urgent than the warning about comments below.
     parseJsonObject(text)
     if (hasJsonComments(text)) return `This setting is not saved: ${path} would lose its comments; change it there.`
-    const conf = await openConf(directory, DEFAULT_SETTINGS)
+    const conf = await openConf(directory, DEFAULT_USER_SETTINGS)
     conf.set('speed', settings.speed)
     // An invalid theme in the file is read as the default theme. Write the theme only if it has changed, so that saving
     // the speed does not overwrite what the user typed.
@@ -59,7 +59,9 @@ export const saveSettings = async (directory: string, settings: Settings): Promi
     return null
   } catch (error) {
     const problem =
-      error instanceof UnreadableFile ? error.message : `cannot be written (${systemErrorCode(error) || String(error)})`
+      error instanceof UnreadableFileError
+        ? error.message
+        : `cannot be written (${systemErrorCode(error) || String(error)})`
     return `This setting is not saved: ${path} ${problem}.`
   }
 }
@@ -77,7 +79,7 @@ const readText = (path: string): string => decodeTextOrThrow(readUserFile(path, 
  * Opens `settings.json` with the `conf` package. The package writes any missing `defaults` into the file at once, so a
  * caller that only reads must not pass any.
  */
-const openConf = async (directory: string, defaults?: Settings): Promise<Conf<UncheckedObject>> => {
+const openConf = async (directory: string, defaults?: UserSettings): Promise<Conf<UncheckedObject>> => {
   const { default: Conf } = await import('conf')
   return new Conf<UncheckedObject>({
     cwd: directory,
@@ -92,13 +94,13 @@ const openConf = async (directory: string, defaults?: Settings): Promise<Conf<Un
 
 const parseJsonObject = (text: string): UncheckedObject => {
   const value = parseJsonWithComments(text) ?? {}
-  if (!isRecord(value)) throw new UnreadableFile('is not a JSON object; correct it or delete the file')
+  if (!isRecord(value)) throw new UnreadableFileError('is not a JSON object; correct it or delete the file')
   return value
 }
 
 const parseSettings = (
   conf: Conf<UncheckedObject>,
-): { readonly settings: Settings; readonly mistakes: readonly string[] } => {
+): { readonly settings: UserSettings; readonly mistakes: readonly string[] } => {
   const mistakes: string[] = []
   const get = <T>(key: string, fallback: T, isValid: (value: unknown) => value is T, rule: string): T => {
     const value = conf.get(key, fallback)
@@ -106,12 +108,12 @@ const parseSettings = (
     mistakes.push(rule)
     return fallback
   }
-  const speed = get('speed', DEFAULT_SETTINGS.speed, isSpeed, '"speed" must be a number above 0')
+  const speed = get('speed', DEFAULT_USER_SETTINGS.speed, isSpeed, '"speed" must be a number above 0')
   get('theme', {}, isRecord, '"theme" must be an object')
-  const flag = (name: keyof Settings['theme']): boolean =>
+  const flag = (name: keyof UserSettings['theme']): boolean =>
     get(
       `theme.${name}`,
-      DEFAULT_SETTINGS.theme[name],
+      DEFAULT_USER_SETTINGS.theme[name],
       value => typeof value === 'boolean',
       `"${name}" must be true or false`,
     )

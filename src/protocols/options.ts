@@ -9,7 +9,7 @@ import type { AnyProtocol } from '../kernel/protocol.ts'
  * Declares one option of a protocol, or one property of a link. An option that holds a duration has the unit in its
  * name, as in `heartbeatMs`. A protocol measures durations on its node's own clock.
  */
-export interface ProtocolOption<Value extends Json> {
+export interface OptionDeclaration<Value extends Json> {
   readonly default: Value
   /** What it does, in one line. */
   readonly doc: string
@@ -23,7 +23,7 @@ export interface ProtocolOption<Value extends Json> {
   nodeIn?(text: string): string
 }
 
-type OptionTable = { readonly [name: string]: ProtocolOption<Json> }
+type OptionTable = { readonly [name: string]: OptionDeclaration<Json> }
 
 /** The config that a protocol works with, in which every option has a value: `ConfigOf<typeof raftOptions>`. */
 export type ConfigOf<Of extends { readonly defaults: unknown }> = Of['defaults']
@@ -107,7 +107,7 @@ const describeLimits = ({ min, max, integer }: Limits): string => {
 
 export const numberOption = (
   spec: Limits & { readonly default: number; readonly doc: string },
-): ProtocolOption<number> => ({
+): OptionDeclaration<number> => ({
   default: spec.default,
   doc: spec.doc,
   expects: describeLimits(spec),
@@ -117,7 +117,7 @@ export const numberOption = (
 /** Declares a numeric option that may also be null. `doc` says what null means. */
 export const numberOrNullOption = (
   spec: Limits & { readonly default: number | null; readonly doc: string },
-): ProtocolOption<number | null> => ({
+): OptionDeclaration<number | null> => ({
   default: spec.default,
   doc: spec.doc,
   expects: `${describeLimits(spec)}, or null`,
@@ -132,7 +132,7 @@ export const durationRangeOption = (spec: {
   readonly min?: number
   readonly default: readonly [number, number]
   readonly doc: string
-}): ProtocolOption<readonly [number, number]> => ({
+}): OptionDeclaration<readonly [number, number]> => ({
   default: spec.default,
   doc: spec.doc,
   expects: `a list of two numbers${spec.min === undefined ? '' : ` of at least ${spec.min}`}, the smaller one first`,
@@ -142,7 +142,10 @@ export const durationRangeOption = (spec: {
   },
 })
 
-export const booleanOption = (spec: { readonly default: boolean; readonly doc: string }): ProtocolOption<boolean> => ({
+export const booleanOption = (spec: {
+  readonly default: boolean
+  readonly doc: string
+}): OptionDeclaration<boolean> => ({
   ...spec,
   expects: 'true or false',
   accepts: value => typeof value === 'boolean',
@@ -152,7 +155,7 @@ export const booleanOption = (spec: { readonly default: boolean; readonly doc: s
 export const enumOption = <const Word extends string>(
   words: readonly Word[],
   spec: { readonly default?: Word; readonly doc: string },
-): ProtocolOption<Word> => ({
+): OptionDeclaration<Word> => ({
   default: spec.default ?? (words[0] as Word),
   doc: spec.doc,
   expects: joinWithOr(words),
@@ -162,7 +165,7 @@ export const enumOption = <const Word extends string>(
 export const textOption = <Text extends string = string>(spec: {
   readonly default: Text
   readonly doc: string
-}): ProtocolOption<Text> => ({
+}): OptionDeclaration<Text> => ({
   ...spec,
   expects: 'a string',
   accepts: value => typeof value === 'string',
@@ -172,7 +175,7 @@ export const textOption = <Text extends string = string>(spec: {
 export const textListOption = <Text extends string = string>(spec: {
   readonly default?: readonly Text[]
   readonly doc: string
-}): ProtocolOption<readonly Text[]> => ({
+}): OptionDeclaration<readonly Text[]> => ({
   default: spec.default ?? [],
   doc: spec.doc,
   expects: 'a list of strings',
@@ -186,15 +189,15 @@ export const textListOption = <Text extends string = string>(spec: {
 export const nodeOption = <Name extends string = NodeId | ''>(spec: {
   readonly default: NoInfer<Name>
   readonly doc: string
-}): ProtocolOption<NoInfer<Name>> => ({ ...textOption<Name>(spec), nodeIn: text => text })
+}): OptionDeclaration<NoInfer<Name>> => ({ ...textOption<Name>(spec), nodeIn: text => text })
 
 /** Declares an option that is a list of nodes or addresses. It is empty by default. */
 export const nodeListOption = <Name extends string = NodeId>(spec: {
   readonly doc: string
-}): ProtocolOption<readonly NoInfer<Name>[]> => ({ ...textListOption<Name>(spec), nodeIn: text => text })
+}): OptionDeclaration<readonly NoInfer<Name>[]> => ({ ...textListOption<Name>(spec), nodeIn: text => text })
 
 /** Declares an option that maps names to nodes or addresses, as a list of strings such as `pay=n1`. */
-export const nodeMappingOption = (spec: { readonly doc: string }): ProtocolOption<readonly string[]> => ({
+export const nodeMappingOption = (spec: { readonly doc: string }): OptionDeclaration<readonly string[]> => ({
   ...textListOption(spec),
   nodeIn: text => text.split('=')[1] ?? '',
 })

@@ -1,5 +1,5 @@
 import type { AnyProtocol } from '../kernel/protocol.ts'
-import { apiOptions, apiServer } from './api/api.ts'
+import { apiServer, apiServerOptions } from './api/api.ts'
 import { apiClient, apiClientOptions } from './api/api-client.ts'
 import { bulkTransfer, bulkTransferOptions } from './api/bulk.ts'
 import { edgeCache, edgeOptions } from './api/edge.ts'
@@ -11,8 +11,8 @@ import { client, clientOptions } from './clients/client.ts'
 import { timeServer, timeServerOptions } from './clocks/clock-sync.ts'
 import { lastWriterWinsStore, lastWriterWinsStoreOptions } from './clocks/last-writer-wins-store.ts'
 import { logicalClocks, logicalClocksOptions } from './clocks/logical-clocks.ts'
-import { commitCoordinator, commitCoordinatorOptions } from './commit/coordinator.ts'
-import { commitParticipant, commitParticipantOptions } from './commit/participant.ts'
+import { twoPhaseCommitCoordinator, twoPhaseCommitCoordinatorOptions } from './commit/coordinator.ts'
+import { twoPhaseCommitParticipant, twoPhaseCommitParticipantOptions } from './commit/participant.ts'
 import { sagaCoordinator, sagaOptions } from './commit/saga.ts'
 import { crdt, crdtOptions } from './crdt/crdt.ts'
 import { database, databaseOptions } from './database/database.ts'
@@ -27,8 +27,8 @@ import { discoveryClient } from './naming/discovery-client.ts'
 import { discoveryClientOptions } from './naming/discovery-client-options.ts'
 import { serviceInstance, serviceInstanceOptions } from './naming/instance.ts'
 import { nameRegistry, nameRegistryOptions } from './naming/name-registry.ts'
-import { companyService } from './operations/company-service.ts'
-import { companyServiceOptions } from './operations/company-service-config.ts'
+import { adminDomain } from './operations/admin-domain.ts'
+import { adminDomainOptions } from './operations/admin-domain-config.ts'
 import { onCallTeam, onCallTeamOptions } from './operations/on-call.ts'
 import type { AnyProtocolOptions, ProtocolWithOptions } from './options.ts'
 import { pbftClient, pbftClientOptions } from './pbft/client.ts'
@@ -97,10 +97,10 @@ const PROTOCOLS = {
     logShippingOptions,
   ),
   domain: entry(
-    companyService,
+    adminDomain,
     'server',
     "One owner's part of a path, with its own clock and certificate.",
-    companyServiceOptions,
+    adminDomainOptions,
   ),
   'on-call': entry(onCallTeam, 'client', 'Those on call for a service, with a probe.', onCallTeamOptions),
   'time-server': entry(timeServer, 'server', 'Tells whoever asks what its clock shows.', timeServerOptions),
@@ -114,16 +114,16 @@ const PROTOCOLS = {
   'lease-holder': entry(leaseHolder, 'server', 'Works on a store under a lease.', leaseHolderOptions),
   'fenced-store': entry(fencedStore, 'server', 'A store under a lock; it can refuse old tokens.', fencedStoreOptions),
   'commit-coordinator': entry(
-    commitCoordinator,
+    twoPhaseCommitCoordinator,
     'server',
     'Decides for several machines: all commit, or none.',
-    commitCoordinatorOptions,
+    twoPhaseCommitCoordinatorOptions,
   ),
   'commit-participant': entry(
-    commitParticipant,
+    twoPhaseCommitParticipant,
     'server',
     'Does its part of a transaction when the coordinator says so.',
-    commitParticipantOptions,
+    twoPhaseCommitParticipantOptions,
   ),
   saga: entry(
     sagaCoordinator,
@@ -175,7 +175,7 @@ const PROTOCOLS = {
   ),
   'secure-server': entry(secureServer, 'server', 'A service with a lock against each attack.', secureServerOptions),
   interceptor: entry(interceptor, 'client', 'An attacker between a client and a service.', interceptorOptions),
-  api: entry(apiServer, 'server', 'An API whose answers have sizes and take processor time.', apiOptions),
+  api: entry(apiServer, 'server', 'An API whose answers have sizes and take processor time.', apiServerOptions),
   'api-client': entry(apiClient, 'client', 'Fetches a page of many items, in many calls or few.', apiClientOptions),
   edge: entry(edgeCache, 'server', 'A cache between clients and an API.', edgeOptions),
   bulk: entry(bulkTransfer, 'client', 'A bulk transfer over a window, with a rate limit.', bulkTransferOptions),

@@ -1,6 +1,6 @@
 import { msToUs } from '../kernel/time.ts'
 import { normalQuantile } from './normal.ts'
-import type { Distribution } from './spec.ts'
+import type { DurationDistributionMs } from './spec.ts'
 
 /**
  * Turns a uniform random number `u` (0 < u < 1) into one sample of a distribution, in milliseconds. A larger `u` need
@@ -8,7 +8,7 @@ import type { Distribution } from './spec.ts'
  *
  * Powers are computed as `exp(a * log(b))`, because the last bit of `**` differs between versions of V8.
  */
-export const sampleDistributionMs = (distribution: Distribution, u: number): number => {
+export const sampleDistributionMs = (distribution: DurationDistributionMs, u: number): number => {
   if (typeof distribution === 'number') return distribution
   if ('constant' in distribution) return distribution.constant
   if ('uniform' in distribution) {
@@ -34,7 +34,7 @@ const MIXTURE_QUANTILE_SAMPLES = 1000
  * The quantile of a distribution at `p` (0 < p < 1), in milliseconds: 0.5 gives the median. For a mixture, the result
  * is an estimate from evenly spaced samples.
  */
-export const distributionQuantileMs = (distribution: Distribution, p: number): number => {
+export const distributionQuantileMs = (distribution: DurationDistributionMs, p: number): number => {
   if (typeof distribution === 'number') return distribution
   if ('exponential' in distribution || 'pareto' in distribution) return sampleDistributionMs(distribution, 1 - p)
   if ('empirical' in distribution)
@@ -51,7 +51,7 @@ export const distributionQuantileMs = (distribution: Distribution, p: number): n
  * interval that holds `u` selects the component, and the position of `u` within that interval selects the value.
  */
 const sampleMixtureMs = (
-  parts: readonly { readonly weight: number; readonly of: Distribution }[],
+  parts: readonly { readonly weight: number; readonly of: DurationDistributionMs }[],
   u: number,
 ): number => {
   const total = parts.reduce((sum, part) => sum + part.weight, 0)
@@ -70,7 +70,7 @@ const sampleMixtureMs = (
  * Samples a duration in integer microseconds. A sample below `minMs` is raised to `minMs`. `drawUniform` is not called
  * if the distribution is a plain number.
  */
-export const sampleUs = (distribution: Distribution, minMs: number, drawUniform: () => number): number =>
+export const sampleUs = (distribution: DurationDistributionMs, minMs: number, drawUniform: () => number): number =>
   msToUs(
     Math.max(
       minMs,

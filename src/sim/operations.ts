@@ -1,6 +1,6 @@
 import { type NodeId, type RequestId, requestId } from '../kernel/ids.ts'
 import { copyJson } from '../kernel/json.ts'
-import { type ClientRequest, type Completion, isOpen, type Operation } from '../kernel/operation.ts'
+import { type ClientRequest, isAwaitingReply, type Operation, type OperationCompletion } from '../kernel/operation.ts'
 import { heapRemoveAt } from './queue.ts'
 import { nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 
@@ -33,11 +33,11 @@ export const openOperation = (step: StepContext, client: NodeId, request: Omit<C
  * Records the result of a client's operation, and cancels its deadline. It does nothing if the operation is another
  * client's, or if the client already has its reply or has given up.
  */
-export const closeOperation = (step: StepContext, client: NodeId, id: RequestId, result: Completion): void => {
+export const closeOperation = (step: StepContext, client: NodeId, id: RequestId, result: OperationCompletion): void => {
   const { world } = step
   const at = world.history.findLastIndex(operation => operation.id === id)
   const open = world.history[at]
-  if (open === undefined || open.client !== client || !isOpen(open)) return
+  if (open === undefined || open.client !== client || !isAwaitingReply(open)) return
   const operation = withResult(open, copyJson(result), world.nowUs)
   world.history[at] = operation
   const deadline = world.queue.findIndex(({ event }) => event.type === 'deadline' && event.op === id)
@@ -53,7 +53,7 @@ export const closeOperation = (step: StepContext, client: NodeId, id: RequestId,
   })
 }
 
-const withResult = (open: Operation, result: Completion, nowUs: number): Operation => {
+const withResult = (open: Operation, result: OperationCompletion, nowUs: number): Operation => {
   const { id, client, kind, key, input, output, outcome, invokedUs } = open
   const operation = { id, client, kind, key, input, output, outcome, invokedUs, returnedUs: null }
   return Object.assign(operation, result, result.outcome === 'unknown' ? { gaveUpUs: nowUs } : { returnedUs: nowUs })

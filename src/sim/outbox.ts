@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../kernel/ids.ts'
 import { copyJson, type Json } from '../kernel/json.ts'
-import type { Completion } from '../kernel/operation.ts'
+import type { OperationCompletion } from '../kernel/operation.ts'
 import type { Outbox, TimerRange } from '../kernel/protocol.ts'
 import type { Sealed, Signed } from '../kernel/signature.ts'
 import { transmit } from './network.ts'
@@ -48,7 +48,7 @@ export class NodeOutbox implements Outbox<Json, string> {
     transmit(this.#step, this.#self, outgoing.to, copyJson(outgoing.message), this.#costUs + delayUs)
   }
 
-  complete(request: RequestId, result: Completion): void {
+  complete(request: RequestId, result: OperationCompletion): void {
     closeOperation(this.#step, this.#self, request, result)
   }
 

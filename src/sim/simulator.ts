@@ -123,7 +123,7 @@ export const canGarble = (world: World, id: MessageId): boolean => {
 }
 
 /** Counts the matching messages that are in flight or held. */
-export const countMessages = (world: World, matches: (message: MessageRecord) => boolean): number => {
+export const countUndeliveredMessages = (world: World, matches: (message: MessageRecord) => boolean): number => {
   let count = 0
   for (const { event } of world.queue) if (event.type === 'deliver' && matches(event.envelope.message)) count++
   for (const { envelope } of world.held) if (matches(envelope.message)) count++
@@ -131,7 +131,7 @@ export const countMessages = (world: World, matches: (message: MessageRecord) =>
 }
 
 /** Only the direction from `from` to `to` counts. */
-export const isCut = (world: World, from: NodeId, to: NodeId): boolean => world.links[from]?.[to]?.cut === true
+export const isLinkCut = (world: World, from: NodeId, to: NodeId): boolean => world.links[from]?.[to]?.cut === true
 
 /**
  * Whether any fault is active. The faults are:

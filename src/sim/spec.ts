@@ -5,20 +5,20 @@ import type { AnyProtocol } from '../kernel/protocol.ts'
 import type { ByzantineStrategy } from './strategy.ts'
 
 /** A distribution of durations in milliseconds; a plain number is a constant. Samples are rounded to microseconds. */
-export type Distribution =
+export type DurationDistributionMs =
   | number
   | { readonly constant: number }
   | { readonly uniform: { readonly min: number; readonly max: number } }
   | { readonly normal: { readonly mean: number; readonly sd: number } }
   | { readonly exponential: { readonly mean: number } }
   | { readonly pareto: { readonly scale: number; readonly shape: number } }
-  | { readonly mixture: readonly { readonly weight: number; readonly of: Distribution }[] }
+  | { readonly mixture: readonly { readonly weight: number; readonly of: DurationDistributionMs }[] }
   /** Picks one of the samples, each with equal probability. */
   | { readonly empirical: readonly number[] }
 
 /** One direction of a link. */
 export interface LinkSpec {
-  readonly latencyMs: Distribution
+  readonly latencyMs: DurationDistributionMs
   /** The lower bound of the latency: smaller samples are raised to it. */
   readonly minMs: number
   /** Probability that a message is lost, 0 to 1. */
@@ -72,7 +72,7 @@ export interface NodeSpec {
    * How long an fsync takes. With 0, the usual idealised model, all of the node's disk is durable at the end of every
    * event.
    */
-  readonly syncMs: Distribution
+  readonly syncMs: DurationDistributionMs
   /** How many messages may wait while the node is paused or busy. Further ones are lost. */
   readonly inboxLimit: number
 }

@@ -96,7 +96,7 @@ const spaceBetween = (before: TextSpan | undefined, after: TextSpan | undefined)
   before?.style !== undefined && before.style === after?.style ? { text: ' ', style: before.style } : { text: ' ' }
 
 /** Wraps text after `prefix`, which keeps its own styles. Later rows are indented by the prefix's width. */
-export const wrapHanging = (prefix: Line, text: Line, columns: number): Line[] => {
+export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line[] => {
   const indent = lineWidth(prefix)
   return wrapText(text, columns - indent, columns).map((row, index) => [
     ...(index === 0 ? prefix : line(' '.repeat(indent))),

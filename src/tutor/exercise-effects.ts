@@ -7,9 +7,9 @@ import { runJudgeJob } from '../exercise/process/run-job.ts'
 import { hasOutdatedTask, isUntouchedStarter } from '../exercise/task-comment.ts'
 import {
   ignoredJsFileNotice,
+  learnerSolutionPath,
   prepareWorkspace,
   resetToStarter,
-  solutionFile,
   tryReadSolutionText,
 } from '../exercise/workspace.ts'
 import { recordRecentExerciseFolders } from '../progress/exercise-folders.ts'
@@ -56,7 +56,10 @@ const openExercise = async (
     hasExplicitPath: options.id === id && file === options.file,
     notice: sanitizeLine([changedTaskNotice(exercise, file), ...notices].filter(Boolean).join(' ')),
   })
-  if (options.file && [exercise, ...exercise.earlierProjectStages].some(projectStage => projectStage.id === options.id))
+  if (
+    options.file &&
+    [exercise, ...exercise.earlierExercisesInProject].some(projectStage => projectStage.id === options.id)
+  )
     return openedMessage(options.file)
   const chosen = pickedFolder ?? options.folder
   const {
@@ -67,7 +70,7 @@ const openExercise = async (
   if (needsChoice && existingPath !== null)
     return {
       type: 'existing-solution-found',
-      state: { id, title, existingPath, freshPath: solutionFile(exercise, folder) },
+      state: { id, title, existingPath, freshPath: learnerSolutionPath(exercise, folder) },
     }
   const file = prepareWorkspace(exercise, folder)
   if (configDir !== null) await recordRecentExerciseFolders(configDir, [canonicalFolderPath(folder)])

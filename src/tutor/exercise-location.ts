@@ -6,8 +6,8 @@ import {
   findEditedSolution,
   findNewerSolutionElsewhere,
 } from '../exercise/find-edited-solution.ts'
-import { EXERCISE_FOLDER } from '../exercise/judging-setup.ts'
-import { solutionFile } from '../exercise/workspace.ts'
+import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../exercise/judging-setup.ts'
+import { learnerSolutionPath } from '../exercise/workspace.ts'
 import { readRecentExerciseFolders } from '../progress/exercise-folders.ts'
 
 /** The folder for an exercise's files, and whether the learner last worked on the exercise somewhere else. */
@@ -39,7 +39,7 @@ interface LocationOptions {
 
 /** The nearest folder named `netsplit-exercises`, searching upwards from `folder` itself. */
 const findEnclosingWorkspace = (folder: string): string | null => {
-  if (basename(folder) === EXERCISE_FOLDER) return folder
+  if (basename(folder) === DEFAULT_SOLUTIONS_FOLDER_NAME) return folder
   return dirname(folder) === folder ? null : findEnclosingWorkspace(dirname(folder))
 }
 
@@ -61,15 +61,17 @@ export const resolveExerciseLocation = (
   const enclosingWorkspace = findEnclosingWorkspace(resolve())
   // A non-interactive caller, such as a shell script, expects the files below its current folder. So a
   // `netsplit-exercises` folder further up is used only for an interactive user.
-  const folder = interactive && enclosingWorkspace !== null ? shortPath(enclosingWorkspace) : EXERCISE_FOLDER
+  const folder =
+    interactive && enclosingWorkspace !== null ? shortPath(enclosingWorkspace) : DEFAULT_SOLUTIONS_FOLDER_NAME
   const recentFolders = configDir === null ? [] : readRecentExerciseFolders(configDir)
   const newerFileElsewhere = findNewerSolutionElsewhere(exercise, folder, [
     ...recentFolders,
-    EXERCISE_FOLDER,
+    DEFAULT_SOLUTIONS_FOLDER_NAME,
     ...(enclosingWorkspace === null ? [] : [enclosingWorkspace]),
   ])
   if (newerFileElsewhere === null) return { folder, newerFileElsewhere, needsChoice: false }
-  const hasChosenHere = recentFolders[0] === canonicalFolderPath(folder) && existsSync(solutionFile(exercise, folder))
+  const hasChosenHere =
+    recentFolders[0] === canonicalFolderPath(folder) && existsSync(learnerSolutionPath(exercise, folder))
   const needsChoice = interactive && !hasChosenHere && findEditedSolution(exercise, folder) === null
   return { folder, newerFileElsewhere: shortPath(newerFileElsewhere), needsChoice }
 }

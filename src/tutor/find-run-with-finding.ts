@@ -3,7 +3,7 @@ import type { FindingName } from '../check/finding.ts'
 import { formatWithCommas } from '../kernel/format-number.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { explore } from '../lab/explore/explore.ts'
-import { requestsToInterleave, searchStartUs } from '../lab/explore/requests.ts'
+import { explorationStartUs, requestsToInterleave } from '../lab/explore/requests.ts'
 import type { ScheduledCommand } from '../lab/language/command.ts'
 import { runLab } from '../lab/run/run-lab.ts'
 import type { RunInputs } from '../lab/run/run-state.ts'
@@ -108,7 +108,7 @@ async function* searchExhaustively(
   const work = explore({
     lab,
     inputs: { seed: inputs.seed, settings },
-    atUs: searchStartUs(lab),
+    atUs: explorationStartUs(lab),
     finding,
     requests: requestsToInterleave(lab, requests) ?? [],
     faults: ['cut', 'crash', 'drop'],

@@ -1,7 +1,7 @@
 import { generateQuizQuestion } from '../course/generated/generators.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
-import { labOf } from '../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../course/loading/lab-validator.ts'
 import type { Course } from '../course/loading/load.ts'
 import type { QuizQuestion } from '../course/quiz/quiz-question.ts'
 import type { QuestionRef } from '../course/quiz/quiz-topic.ts'
@@ -9,7 +9,7 @@ import { firstAttemptMistakesIn } from '../course/review/first-mistakes.ts'
 import { predictionQuestionId } from '../course/review/question-history.ts'
 import type { AppMessage } from '../tui/app/app-message.ts'
 import { openPage, pageAt } from '../tui/lesson/lesson-state.ts'
-import { resolveQuizQuestion } from '../tui/quiz/resolved-questions.ts'
+import { toGradableQuestion } from '../tui/quiz/gradable-question.ts'
 import type { LoadedQuestion } from '../tui/quiz/topic-quiz.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 
@@ -21,7 +21,7 @@ import type { AppEffect } from '../tui/screen/effect.ts'
 const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion => {
   if (question.kind !== 'run') return question
   const { prediction } = question
-  const lab = labOf(lesson.lab)
+  const lab = toRunnableLab(lesson.lab)
   const page = lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction) ?? {
     ...pageAt(lesson, 0),
     task: { kind: 'predict', prediction },
@@ -29,7 +29,7 @@ const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion
   }
   const pages = [...lesson.pages, page]
   const predictionPage = openPage({ ...lesson, pages }, lab, pages.indexOf(page), foldProgress([]), null)
-  return { ...resolveQuizQuestion(lesson, lab, question), isCompact: true, predictionPage }
+  return { ...toGradableQuestion(lesson, lab, question), isCompact: true, predictionPage }
 }
 
 /**
@@ -39,14 +39,14 @@ const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion
  */
 export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion => {
   if (ref.kind === 'generated') return generateQuizQuestion(ref.generatedKind, ref.seed)
-  const standalone = course.trackQuizzes()[ref.lesson]?.find(({ id }) => id === ref.item)
+  const standalone = course.trackQuizzes()[ref.ownerId]?.find(({ id }) => id === ref.questionId)
   if (standalone) return standalone
-  const lesson = course.lesson(ref.lesson)
-  const prediction = labOf(lesson.lab).predictions.find(({ id }) => predictionQuestionId(id) === ref.item)
+  const lesson = course.lesson(ref.ownerId)
+  const prediction = toRunnableLab(lesson.lab).predictions.find(({ id }) => predictionQuestionId(id) === ref.questionId)
   if (prediction)
-    return prepareQuestion(lesson, { kind: 'run', id: ref.item, prediction: prediction.id, misconceptions: [] })
-  const question = lesson.quiz.find(({ id }) => id === ref.item)
-  if (!question) throw new Error(`the lesson ${ref.lesson} has no question ${ref.item}`)
+    return prepareQuestion(lesson, { kind: 'run', id: ref.questionId, prediction: prediction.id, misconceptions: [] })
+  const question = lesson.quiz.find(({ id }) => id === ref.questionId)
+  if (!question) throw new Error(`the lesson ${ref.ownerId} has no question ${ref.questionId}`)
   return prepareQuestion(lesson, question)
 }
 
@@ -60,7 +60,7 @@ export const loadTrackRecap = (
 ): AppMessage => {
   const mistakes = track.lessons.flatMap(lesson =>
     firstAttemptMistakesIn(course, lesson, progress, id =>
-      loadQuestion(course, { kind: 'hand-written', lesson: lesson.id, item: id }),
+      loadQuestion(course, { kind: 'hand-written', ownerId: lesson.id, questionId: id }),
     ),
   )
   return { type: 'track-recap-ready', state: { track, mistakes, mistakeIndex: 0, next } }

@@ -2,7 +2,7 @@ import type { CourseIndex } from '../course/catalogue/course.ts'
 import { ContentError } from '../course/loading/content-error.ts'
 import { findTopic, topicIds } from '../course/quiz/quiz-topic.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
-import type { UpdateResult } from '../tui/app/app-message.ts'
+import type { AppUpdateResult } from '../tui/app/app-message.ts'
 import type { AppModel } from '../tui/app/model.ts'
 import { openFullQuiz, openQuiz } from '../tui/app/open.ts'
 
@@ -15,7 +15,7 @@ export const openQuizByTopicId = (
   course: CourseIndex,
   id: string | null,
   all = false,
-): UpdateResult => {
+): AppUpdateResult => {
   const topic = findTopic(course, id ?? 'everything')
   if (!topic)
     throw new ContentError(

@@ -2,7 +2,7 @@ import { EventEmitter, on } from 'node:events'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { parentPort, Worker, workerData } from 'node:worker_threads'
-import { mergeStalenessTrials, type StalenessTrials } from '../lab/staleness/trials.ts'
+import { mergeStalenessTrialResults, type StalenessTrialResults } from '../lab/staleness/trials.ts'
 import type { WarsModel } from '../lab/staleness/wars.ts'
 import { createBatchRunner, type SweepJob } from '../lab/sweep/job.ts'
 import { mergeSeedSweepResults, type SeedSweep, type SeedSweepResults } from '../lab/sweep/lab-runs.ts'
@@ -33,7 +33,7 @@ export interface WorkerPoolOptions {
 }
 
 /** One thread for each core, each running netsplit's own executable. */
-export const defaultPoolOptions = (): WorkerPoolOptions => ({
+export const defaultWorkerPoolOptions = (): WorkerPoolOptions => ({
   threads: availableParallelism(),
   program: fileURLToPath(new URL('../bin/netsplit.js', import.meta.url)),
 })
@@ -94,10 +94,10 @@ export const sweepStalenessInParallel = (
   model: WarsModel,
   { seed, count }: { readonly seed: number; readonly count: number },
   signal: AbortSignal,
-  pool = defaultPoolOptions(),
-): AsyncGenerator<StalenessTrials> =>
+  pool = defaultWorkerPoolOptions(),
+): AsyncGenerator<StalenessTrialResults> =>
   runBatches(
-    { job: { kind: 'trials', model, seed }, count, batchSize: 100_000, merge: mergeStalenessTrials },
+    { job: { kind: 'trials', model, seed }, count, batchSize: 100_000, merge: mergeStalenessTrialResults },
     signal,
     pool,
   )
@@ -109,7 +109,7 @@ export const sweepStalenessInParallel = (
 export const sweepLabInParallel = (
   { lab, inputs, count }: SeedSweep,
   signal: AbortSignal,
-  pool = defaultPoolOptions(),
+  pool = defaultWorkerPoolOptions(),
 ): AsyncGenerator<SeedSweepResults> =>
   runBatches(
     { job: { kind: 'runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeSeedSweepResults },

@@ -1,5 +1,5 @@
 import { foldProgress } from '../course/learner/progress.ts'
-import { EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
+import { PROGRESS_EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
 import type { SaveStatus } from '../progress/save-status.ts'
 import { saveSettings } from '../progress/settings.ts'
@@ -45,7 +45,7 @@ export const inMemoryPersistence = (): Persistence => {
       const at = new Date().toISOString()
       // Events with the same timestamp are sorted by id as strings, so zero-padding keeps them in order.
       for (const event of newEvents)
-        events.push({ ...event, id: `${events.length}`.padStart(9, '0'), at, v: EVENT_VERSION })
+        events.push({ ...event, id: `${events.length}`.padStart(9, '0'), at, v: PROGRESS_EVENT_VERSION })
       return { progress: foldProgress(events, Date.now()), notice: null }
     },
     saveSettings: async () => {},

@@ -4,22 +4,22 @@ import { findLab } from '../course/labs/labs.ts'
 import { foldProgress } from '../course/learner/progress.ts'
 import type { Lesson } from '../course/lesson/lesson.ts'
 import type { CourseWatcher } from '../course/loading/course-watcher.ts'
-import { labOf } from '../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../course/loading/lab-validator.ts'
 import type { Course } from '../course/loading/load.ts'
-import type { RoutePage } from '../course/route/route.ts'
+import type { RoutePageRef } from '../course/route/route.ts'
 import type { Lab } from '../lab/definition/lab.ts'
 import { configDirectory } from '../progress/config-directory.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
 import { readProgress } from '../progress/read-progress.ts'
 import { readSettings } from '../progress/settings.ts'
-import type { AppMessage, UpdateResult } from '../tui/app/app-message.ts'
-import { loadContinuePage } from '../tui/app/load-continue-page.ts'
+import type { AppMessage, AppUpdateResult } from '../tui/app/app-message.ts'
+import { loadPageToResume } from '../tui/app/load-page-to-resume.ts'
 import { type AppModel, createAppModel, withWorkshopRole } from '../tui/app/model.ts'
 import { openIncident } from '../tui/app/open.ts'
 import { openRoute } from '../tui/app/route-transitions.ts'
 import { type AppPorts, type RunningApp, runApp } from '../tui/app/run-app.tsx'
 import { update } from '../tui/app/update.ts'
-import { reviewSchedulingEffects } from '../tui/review/review.ts'
+import { effectsToScheduleReview } from '../tui/review/review.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import type { SandboxLabSummary } from '../tui/screen/context.ts'
 import type { Terminal } from '../tui/terminal/open-terminal.ts'
@@ -35,7 +35,7 @@ import { diskPersistence, inMemoryPersistence } from './persistence.ts'
  * The screen on which the app opens, with the flags that apply to every screen. A lab is passed already loaded, because
  * only the CLI can read run codes and lab files.
  */
-export type AppStart = {
+export type AppStartOptions = {
   /**
    * True with `--fresh` or `--projector`. Saved progress is then ignored, and neither progress nor the user's settings
    * are saved.
@@ -46,7 +46,7 @@ export type AppStart = {
   | { readonly kind: 'home' }
   /** `page` is a position in the lesson, from 1. Pages that a route or a workshop leaves out count too. */
   | { readonly kind: 'lesson'; readonly lesson: string; readonly page?: number }
-  | { readonly kind: 'route'; readonly id: string; readonly from?: RoutePage }
+  | { readonly kind: 'route'; readonly id: string; readonly from?: RoutePageRef }
   | ({ readonly kind: 'exercise' } & ExerciseLaunchOptions)
   /** `id` is the date of a daily incident (`netsplit today`) or the number of a fixed one (`netsplit incident`). */
   | { readonly kind: 'incident'; readonly id: string }
@@ -63,7 +63,7 @@ export type AppStart = {
 export const startApp = async (
   terminal: Terminal,
   course: Course,
-  start: AppStart,
+  start: AppStartOptions,
   watchCourse?: CourseWatcher,
 ): Promise<RunningApp> => {
   const directory = configDirectory(process.env)
@@ -100,7 +100,8 @@ export const startApp = async (
   const [model, effects] = openStartScreen(withWorkshopRole(home, start.role ?? 'alone'), start)
   terminal.onClose(() => void flushProgress(store))
   const copy: AppPorts['copy'] = async text => (await import('./clipboard.ts')).copyToClipboard(text, terminal)
-  const exportRun: AppPorts['exportRun'] = async effect => (await import('./save-run.ts')).saveRun(effect, copy)
+  const exportRun: AppPorts['exportRun'] = async effect =>
+    (await import('./export-run-to-file.ts')).exportRunToFile(effect, copy)
   const send = (message: AppMessage): void => app.send(message)
   const { perform, switchCourse } = createCourseHandlers(course, {
     terminal,
@@ -108,7 +109,7 @@ export const startApp = async (
     configDir: isFresh ? null : directory,
     send,
   })
-  const app = runApp(terminal, model, [...effects, ...reviewSchedulingEffects(model)], {
+  const app = runApp(terminal, model, [...effects, ...effectsToScheduleReview(model)], {
     ...(isFresh ? inMemoryPersistence() : diskPersistence(openStore, directory)),
     copy,
     exportRun,
@@ -149,7 +150,7 @@ const flushProgress = async (store: ProgressStore | undefined): Promise<void> =>
   setTimeout(() => process.stderr.write('netsplit is waiting for the disk; press ctrl+c to give up.\n'), 1000).unref()
 }
 
-const openStartScreen = (home: AppModel, start: AppStart): UpdateResult => {
+const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResult => {
   switch (start.kind) {
     case 'lesson':
       return [home, [{ type: 'open-lesson', id: start.lesson, page: start.page }]]
@@ -172,7 +173,7 @@ const openStartScreen = (home: AppModel, start: AppStart): UpdateResult => {
       return start.name === null ? [list, []] : update(list, { type: 'chosen', value: start.name })
     }
     case 'home':
-      return loadContinuePage(home)
+      return loadPageToResume(home)
   }
 }
 
@@ -195,13 +196,17 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
         return { type: 'lesson-loaded', ...lessonWithLab(course, id), shouldShow, page, route }
       }
       case 'open-gallery-run':
-        return { type: 'gallery-run-opened', entry: effect.entry, ...galleryDemoInputs(course, effect.entry) }
+        return { type: 'gallery-run-opened', demo: effect.demo, ...galleryDemoInputs(course, effect.demo) }
       case 'open-lab': {
         const lab = findLab(course, effect.name)
         return { type: 'lab-opened', lab, run: { seed: lab.seed } }
       }
       case 'load-question':
-        return { type: 'question-loaded', source: effect.source, item: loadQuestion(course, effect.source) }
+        return {
+          type: 'question-loaded',
+          questionRef: effect.questionRef,
+          question: loadQuestion(course, effect.questionRef),
+        }
       case 'schedule-review': {
         const { reviewScheduleOf } = await import('../course/review/schedule.ts')
         return {
@@ -232,5 +237,5 @@ const createCourseHandlers = (initialCourse: Course, exerciseContext: ExerciseEf
 
 const lessonWithLab = (course: Course, id: string): { readonly lesson: Lesson; readonly lab: Lab } => {
   const lesson = course.lesson(id)
-  return { lesson, lab: labOf(lesson.lab) }
+  return { lesson, lab: toRunnableLab(lesson.lab) }
 }

@@ -3,9 +3,9 @@ import type { Course } from '../course/loading/load.ts'
 import type { RunningApp } from '../tui/app/run-app.tsx'
 import { keyActionOf } from '../tui/keymap.ts'
 import type { TerminalCapabilities } from '../tui/terminal/capabilities.ts'
-import type { Key } from '../tui/terminal/key.ts'
+import type { TerminalKey } from '../tui/terminal/key.ts'
 import { openTerminal } from '../tui/terminal/open-terminal.ts'
-import { type AppStart, startApp } from './start-app.ts'
+import { type AppStartOptions, startApp } from './start-app.ts'
 
 /**
  * Opens the tutor (the full-screen UI), and resolves when it closes. The terminal is taken over first, so that the quit
@@ -14,13 +14,13 @@ import { type AppStart, startApp } from './start-app.ts'
 export const openTutor = (
   course: Course,
   capabilities: TerminalCapabilities,
-  start: AppStart,
+  start: AppStartOptions,
   watchCourse?: CourseWatcher,
 ): Promise<void> =>
   new Promise(resolve => {
     let app: RunningApp | undefined
     // Keys that are pressed before the first screen exists are ignored, except for quit.
-    const onEarlyKey = ({ id }: Key): void => {
+    const onEarlyKey = ({ id }: TerminalKey): void => {
       if (keyActionOf(id, ['everywhere']) === 'quit') terminal.close()
     }
     const terminal = openTerminal({

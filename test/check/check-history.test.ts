@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { CheckRequest } from '../../src/check/check-history.ts'
 import { historySizeError, MAX_HISTORY_BYTES } from '../../src/check/history/read-history.ts'
 import { formatNetsplitHistory } from '../../src/check/history/read-netsplit.ts'
-import { formatReportJson } from '../../src/check/report.ts'
+import { formatCheckReportJson } from '../../src/check/report.ts'
 import { check, told } from './check.ts'
 import { op } from './histories.ts'
 
@@ -177,7 +177,7 @@ describe('what is no history', () => {
       const report = check(text, { file: `h${evil}.edn` })
       expect(report.exit).toBeGreaterThan(0)
       expect(told(report).replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Cf}]/u)
-      if (report.exit !== 2) expect(formatReportJson(report).replaceAll('\n', '')).not.toMatch(/\p{Cc}/u)
+      if (report.exit !== 2) expect(formatCheckReportJson(report).replaceAll('\n', '')).not.toMatch(/\p{Cc}/u)
     }
   })
 })

@@ -1,6 +1,6 @@
-import { type CheckRequest, checkHistory } from '../../src/check/check-history.ts'
-import { BadHistory } from '../../src/check/history/bad-history.ts'
-import { type CheckReport, formatReportText } from '../../src/check/report.ts'
+import { type CheckRequest, checkHistoryFile } from '../../src/check/check-history.ts'
+import { HistoryFileError } from '../../src/check/history/history-file-error.ts'
+import { type CheckReport, formatCheckReportLines } from '../../src/check/report.ts'
 
 /** What the command line makes of a file that is no history. */
 interface Refusal {
@@ -14,9 +14,9 @@ interface Refusal {
 /** Checks the text of a file as `netsplit check` does, with its exit code. */
 export const check = (text: string, more: Partial<CheckRequest> = {}): CheckReport | Refusal => {
   try {
-    return checkHistory({ text, file: 'h.edn', ...more })
+    return checkHistoryFile({ text, file: 'h.edn', ...more })
   } catch (error) {
-    if (!(error instanceof BadHistory)) throw error
+    if (!(error instanceof HistoryFileError)) throw error
     const { file, line, reason, message } = error
     return { exit: 2, file, line, reason, message }
   }
@@ -24,4 +24,4 @@ export const check = (text: string, more: Partial<CheckRequest> = {}): CheckRepo
 
 /** What the command line prints about it, as one text. */
 export const told = (report: ReturnType<typeof check>): string =>
-  report.exit === 2 ? report.message : formatReportText(report).join('\n')
+  report.exit === 2 ? report.message : formatCheckReportLines(report).join('\n')

@@ -5,7 +5,7 @@ import {
   type IncrementalCheckState,
   linearizabilitySoFar,
   updateIncrementalCheck,
-  verdictWithCounterexample,
+  verdictOfIncrementalCheck,
 } from '../../src/check/incremental.ts'
 import { checkLinearizable } from '../../src/check/linearizable.ts'
 import { type ObjectModel, type ObjectModelName, objectModels } from '../../src/check/model.ts'
@@ -138,7 +138,7 @@ test('an old state is the verdict of an old moment, and stays as it was', () => 
     )
   }
   expect(states.map(linearizabilitySoFar)).toEqual(['holds', 'holds', 'holds', 'holds', 'holds', 'violated'])
-  const verdict = verdictWithCounterexample(states.at(-1) as IncrementalCheckState, history, objectModels.register)
+  const verdict = verdictOfIncrementalCheck(states.at(-1) as IncrementalCheckState, history, objectModels.register)
   expect(verdict).toMatchObject({ answer: 'violated', evidence: { key: 'x', clash: ['b#40', 'a#0'] } })
 })
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { allDetectors } from '../../src/check/findings/detectors.ts'
-import { explanationOf } from '../../src/cli/commands/explain/explanation.ts'
+import { explanationOfTerm } from '../../src/cli/commands/explain/explanation.ts'
 import { findGlossaryEntries, glossaryCompletions } from '../../src/cli/commands/explain/find-entries.ts'
 import { allPagesOf } from '../../src/cli/commands/explain/teaching-page.ts'
 import { builtCourse } from '../compatibility/built-course.ts'
@@ -18,7 +18,7 @@ describe('every entry', () => {
     const shelves = [{ pages: allPagesOf(builtCourse), folder: null }]
     const opening = new Map<string, { lesson: string; page: string }>()
     for (const entry of glossary) {
-      const { taught } = explanationOf(entry, glossary, shelves)
+      const { taught } = explanationOfTerm(entry, glossary, shelves)
       expect(entry.example, entry.id).toBeDefined()
       expect(taught, entry.id).not.toBeNull()
       if (entry.page !== undefined) expect(`${taught!.lesson}#${taught!.page}`).toBe(entry.page)

@@ -4,7 +4,7 @@ import { playGoalSolution } from '../../src/cli/commands/notes/demo-runs.ts'
 import { renderLessonNotes } from '../../src/cli/commands/notes/lesson-notes.ts'
 import { renderMarkdown } from '../../src/cli/commands/notes/render-markdown.ts'
 import { findPage, type Lesson } from '../../src/course/lesson/lesson.ts'
-import { labOf } from '../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../src/course/loading/lab-validator.ts'
 import { isGoalReached } from '../../src/lab/tasks/goal-parts.ts'
 import { createStageRun } from '../../src/tui/stage/stage-run.ts'
 import { builtCourse } from '../compatibility/built-course.ts'
@@ -46,11 +46,12 @@ describe.each(['start/one-click', 'challenges/debugging'])('the full notes of %s
       if (item.kind === 'estimate') return { ...item, answer: -1, why: 'changed', low: 'changed', high: 'changed' }
       return { ...item, options: item.options.map(one => ({ ...one, right: !one.right, why: 'changed' })) }
     })
-    const { tips, why, description } = labOf(lesson.puzzle!).puzzle!
+    const { tips, explanation, description } = toRunnableLab(lesson.puzzle!).puzzle!
     expect(notesOf({ ...lesson, quiz } as Lesson)).toBe(notes)
     for (const item of lesson.quiz) if (item.kind !== 'run') expect(notes).toContain(printed(item.stem))
     expect(notes).toContain(printed(description))
-    for (const secret of [...tips, why!.works, why!.tempting]) expect(notes).not.toContain(printed(secret))
+    for (const secret of [...tips, explanation!.works, explanation!.tempting])
+      expect(notes).not.toContain(printed(secret))
   })
 })
 
@@ -79,15 +80,15 @@ test('a page that turns a switch and tries again shows both runs', () => {
 
 test('a solution that begins at time 0 reaches its goal', () => {
   const lesson = builtCourse.lesson('fallacies/latency')
-  const lab = labOf(lesson.lab)
+  const lab = toRunnableLab(lesson.lab)
   const goal = lab.goals.find(({ id }) => id === 'one-fetch')!
-  const { running, actionPhrases } = playGoalSolution(
+  const { run, actionPhrases } = playGoalSolution(
     goal,
     findPage(lesson, 'request-coalescing')!,
     lab,
     createStageRun(lab),
   )
-  expect(isGoalReached(goal, running.session)).toBe(true)
+  expect(isGoalReached(goal, run.session)).toBe(true)
   expect(actionPhrases).toContain('press b (Alice loads) and d (Dave loads) at 0.00 s')
 })
 

@@ -1,7 +1,7 @@
 import type { CliDependencies } from '../../src/cli/context.ts'
 import type { Io } from '../../src/cli/io.ts'
 import { runCli } from '../../src/cli/run-cli.ts'
-import type { AppStart } from '../../src/tutor/start-app.ts'
+import type { AppStartOptions } from '../../src/tutor/start-app.ts'
 
 export interface Setup {
   readonly terminal?: boolean
@@ -23,12 +23,12 @@ export interface Outcome {
   readonly exit: number
   readonly out: string
   readonly err: string
-  readonly opened: readonly AppStart[]
+  readonly opened: readonly AppStartOptions[]
 }
 
 /** Runs netsplit in this process on the built course. Instead of opening the screen, it records where it would open. */
 export const netsplit = async (argv: readonly string[], setup: Setup = {}): Promise<Outcome> => {
-  const opened: AppStart[] = []
+  const opened: AppStartOptions[] = []
   const printed: string[] = []
   const complained: string[] = []
   const isTerminal = setup.terminal ?? false

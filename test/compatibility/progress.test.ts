@@ -111,7 +111,7 @@ describe('an event of f186573', () => {
 
   it('follows a question into the lesson that was split off', () => {
     const schedule = reviewScheduleOf(builtCourse.index, foldProgress([answered('fallacies/secure', 'words')]))
-    expect(schedule).toMatchObject([{ lesson: 'fallacies/behind-the-firewall', item: 'words' }])
+    expect(schedule).toMatchObject([{ ownerId: 'fallacies/behind-the-firewall', questionId: 'words' }])
   })
 
   it('names no option of a question whose options have changed', () => {

@@ -1,22 +1,25 @@
 import { describe, expect, it } from 'vitest'
 import { checkLinearizable } from '../../src/check/linearizable.ts'
 import { objectModels } from '../../src/check/model.ts'
+import {
+  expectedSurvivingValues,
+  generateConflictingWritesSetup,
+  simulateConflictingWrites,
+  survivingValuesOf,
+} from '../../src/course/generated/conflicting-writes-question.ts'
 import { findLinearization } from '../../src/course/generated/find-linearization.ts'
 import { QUESTION_GENERATORS } from '../../src/course/generated/generators.ts'
 import { linearizabilityQuestionGenerator } from '../../src/course/generated/linearizable-question.ts'
+import {
+  generatePartitionedWriteSetup,
+  simulatePartitionedWrite,
+} from '../../src/course/generated/partitioned-write-question.ts'
 import { phoneLogQuestionGenerator } from '../../src/course/generated/phone-log-question.ts'
 import {
   expectedReadValue,
-  generateWhatReadsSetup,
-  simulateWhatReads,
-} from '../../src/course/generated/what-reads-question.ts'
-import {
-  expectedSurvivingValues,
-  generateWhatSurvivesSetup,
-  simulateWhatSurvives,
-  survivingValuesOf,
-} from '../../src/course/generated/what-survives-question.ts'
-import { generateWhoAcceptsSetup, simulateWhoAccepts } from '../../src/course/generated/who-accepts-question.ts'
+  generateQuorumReadSetup,
+  simulateQuorumRead,
+} from '../../src/course/generated/quorum-read-question.ts'
 import { validateMisconceptions } from '../../src/course/quiz/misconceptions.ts'
 import { quizQuestionSchema } from '../../src/course/quiz/quiz-question.ts'
 import type { History, Operation } from '../../src/kernel/operation.ts'
@@ -78,25 +81,25 @@ describe('the answers', () => {
 
   it('of who accepts agree with counting, over many clusters', () => {
     for (const seed of seeds(150)) {
-      const situation = generateWhoAcceptsSetup(seed)
+      const situation = generatePartitionedWriteSetup(seed)
       const { coordinatorSide, nodes, scheme } = situation
-      const got = simulateWhoAccepts(situation, seed).history[0]?.outcome === 'ok'
+      const got = simulatePartitionedWrite(situation, seed).history[0]?.outcome === 'ok'
       expect({ seed, ok: got }).toEqual({ seed, ok: scheme.canAcceptWrite(coordinatorSide, nodes.length) })
     }
   })
 
   it('of what survives agree with the time stamps, and with what was read', () => {
     for (const seed of seeds(150)) {
-      const conflict = generateWhatSurvivesSetup(seed)
-      const left = survivingValuesOf(simulateWhatSurvives(conflict, seed))
+      const conflict = generateConflictingWritesSetup(seed)
+      const left = survivingValuesOf(simulateConflictingWrites(conflict, seed))
       expect({ seed, left: new Set(left) }).toEqual({ seed, left: new Set(expectedSurvivingValues(conflict)) })
     }
   })
 
   it('of what is read agree with arithmetic, over many distances', () => {
     for (const seed of seeds(150)) {
-      const distances = generateWhatReadsSetup(seed)
-      const read = simulateWhatReads(distances, seed).history.find(op => op.client === 'bob')
+      const distances = generateQuorumReadSetup(seed)
+      const read = simulateQuorumRead(distances, seed).history.find(op => op.client === 'bob')
       expect({ seed, read: read?.output }).toEqual({ seed, read: expectedReadValue(distances) })
     }
   })

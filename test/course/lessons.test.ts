@@ -3,8 +3,8 @@ import { partsToCheckWithUiRules } from '../../src/cli/commands/lesson/check-les
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
-import { blockTexts } from '../../src/course/lesson/prose.ts'
-import { shownNames } from '../../src/course/lesson/show-list.ts'
+import { inlinesOfBlock } from '../../src/course/lesson/prose.ts'
+import { namesInShowList } from '../../src/course/lesson/show-list.ts'
 import { takesWholeWidth } from '../../src/course/lesson/summary-page.ts'
 import { misconceptionReferences } from '../../src/course/quiz/misconceptions.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -73,7 +73,7 @@ describe('the course', () => {
   it('draws the idea of at least 35 lessons in a panel that follows the run', () => {
     const drawn = lessons.filter(({ pages, lab }) =>
       mainPath(pages).some(({ showList }) =>
-        shownNames(showList, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
+        namesInShowList(showList, 'panel').some(name => (lab.panels?.[name]?.kind ?? 'still') !== 'still'),
       ),
     )
     expect(drawn.length).toBeGreaterThanOrEqual(35)
@@ -90,7 +90,7 @@ describe('the course', () => {
         .slice(1)
         .flatMap(({ title, blocks, offeredKeys }) =>
           blocks
-            .flatMap(blockTexts)
+            .flatMap(inlinesOfBlock)
             .flat()
             .filter(({ style, text }) => style !== undefined && offeredKeys.includes(text))
             .map(({ text }) => `${id}, "${title}": ${text}`),
@@ -102,7 +102,7 @@ describe('the course', () => {
   it('cites lessons by their present titles', () => {
     const cited = lessons
       .flatMap(({ pages }) => pages.flatMap(({ blocks, more }) => [...blocks, ...more]))
-      .flatMap(blockTexts)
+      .flatMap(inlinesOfBlock)
       .map(inlines => inlines.map(({ text }) => text).join(''))
       .flatMap(text => [...text.matchAll(/lesson "([^"]+)"/g)].map(([, title]) => title))
     expect(cited.filter(title => !lessons.some(lesson => lesson.title === title))).toEqual([])

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { createLabValidator, labOf } from '../../src/course/loading/lab-validator.ts'
+import { createLabValidator, toRunnableLab } from '../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../src/course/loading/load-lab.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
 import type { Lab } from '../../src/lab/definition/lab.ts'
@@ -17,7 +17,9 @@ const names = readdirSync(folder).map(file => basename(file, '.yaml'))
 
 const open = (name: string): Lab => {
   const file = join(folder, `${name}.yaml`)
-  return labOf(loadLab({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabValidator()))
+  return toRunnableLab(
+    loadLab({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabValidator()),
+  )
 }
 
 interface Played {

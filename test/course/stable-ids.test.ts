@@ -98,7 +98,7 @@ describe('a lesson that was reworded and got a page', () => {
     const pages = resolveChosenCourse(file, changed)
       .lesson(id)
       .pages.filter(({ skipped }) => !skipped)
-    expect(pages.map(page => [page.id, 'code' in page])).toEqual([
+    expect(pages.map(page => [page.id, 'unlockCode' in page])).toEqual([
       ['what-will-she-hear', false],
       ['what-did-she-hear', false],
       ['an-answer', true],

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
 import { corePagesOf } from '../../src/course/lesson/core-pages.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
-import { agendaOf, totalMinutes } from '../../src/course/workshop/activities.ts'
+import { candidateActivitiesOf, totalMinutes } from '../../src/course/workshop/activities.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
-import { pageTimes } from '../../src/course/workshop/page-times.ts'
+import { timedPagesOf } from '../../src/course/workshop/page-times.ts'
 import { planWorkshop } from '../../src/course/workshop/plan.ts'
 import { shortenLesson } from '../../src/course/workshop/selection.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -16,7 +16,7 @@ const plan = (name, minutes) => planWorkshop(resolveChosenCourse(name, bundledCo
 const LENGTHS = [30, 45, 60, 90, 120, 240, ...Array.from({ length: 36 }, (_, at) => 20 + 13 * at)]
 const ofKind = (activities, kind) => activities.filter(one => one.kind === kind)
 const idsOf = ({ pages }) => pages.map(({ page }) => page.id)
-const coreTimes = lesson => pageTimes(shortenLesson(lesson, { number: 1, includesCorePages: true }), [])
+const coreTimes = lesson => timedPagesOf(shortenLesson(lesson, { number: 1, isShortenedToCorePages: true }), [])
 
 describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
   const main = lessons.map(one => bundledCourse.lesson(one.id)).filter(({ supplementary }) => !supplementary)
@@ -83,7 +83,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
     const { schedule, selection } = plan(id, 600)
     expect(selection).toBeUndefined()
     expect(schedule.filter(({ kind, isOptional }) => kind !== 'break' && !isOptional)).toMatchObject(
-      agendaOf(resolveChosenCourse(id, bundledCourse), []).map(({ kind, number, minutes }) => ({
+      candidateActivitiesOf(resolveChosenCourse(id, bundledCourse), []).map(({ kind, number, minutes }) => ({
         kind,
         number,
         minutes,

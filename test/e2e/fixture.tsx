@@ -1,8 +1,8 @@
 // A small program on the terminal layer: shows the keys it is given, and dies in every way when told to.
-import { capabilitiesOfProcess } from '../../src/tui/terminal/capabilities.ts'
+import { capabilitiesOfOwnTerminal } from '../../src/tui/terminal/capabilities.ts'
 import { createInkRenderer, type TerminalRenderer } from '../../src/tui/terminal/ink-renderer.ts'
 import { openTerminal } from '../../src/tui/terminal/open-terminal.ts'
-import { Rows } from '../../src/tui/terminal/rows.tsx'
+import { PaintedRows } from '../../src/tui/terminal/rows.tsx'
 
 let typed = ''
 let resumed = 0
@@ -13,7 +13,7 @@ const Broken = (): never => {
 }
 
 const terminal = openTerminal({
-  capabilities: capabilitiesOfProcess(),
+  capabilities: capabilitiesOfOwnTerminal(),
   onKey: ({ id }) => {
     typed += `[${id}]`
     if (id === 'q') terminal.close()
@@ -62,7 +62,7 @@ const lines = (): string[] => {
 
 const show = (): void => {
   const { columns, rows } = terminal.size()
-  renderer?.render(<Rows rows={lines()} width={columns} height={rows} />)
+  renderer?.render(<PaintedRows rows={lines()} width={columns} height={rows} />)
 }
 
 renderer = createInkRenderer(terminal)

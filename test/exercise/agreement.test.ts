@@ -1,13 +1,17 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { CODE_ERROR_RULE } from '../../src/course/exercises/exercise.ts'
-import { exerciseFolders, readExercise, readSampleSolutions } from '../../src/course/exercises/read-exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE } from '../../src/course/exercises/exercise.ts'
+import {
+  exerciseDefinitionFolders,
+  readExercise,
+  readSampleSolutions,
+} from '../../src/course/exercises/read-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
 import { judge } from '../../src/exercise/judge/judge.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { PENDING_VERDICT } from '../../src/exercise/judge/verdict.ts'
-import { startExercise, withAttempt } from '../../src/tui/exercise/exercise-state.ts'
+import { startExercise, withJudgedVersion } from '../../src/tui/exercise/exercise-state.ts'
 import { netsplit } from '../cli/session.ts'
 import { launch, temporary } from '../e2e/tutor.ts'
 
@@ -20,7 +24,7 @@ const judged = async (runner, options) => {
   let state = startExercise({ exercise: runner.exercise, file: 'mine.ts', seed: 1, runs: options.runs })
   for await (const change of judge(runner, { seed: 1, ...options })) {
     verdict = { ...verdict, ...change }
-    state = withAttempt(state, { version: 1, text: '', isStarter: false, verdict })
+    state = withJudgedVersion(state, { version: 1, text: '', isStarter: false, verdict })
   }
   const shown = [state.playback.replay, ...verdict.replays]
   if (verdict.status === 'failed') for (const { rule } of shown) expect(Object.keys(verdict.broken)).toContain(rule)
@@ -41,22 +45,25 @@ const TYPOS = [
   [/\.(call|send)\(/, '.$1s('],
 ]
 
-it.each(exerciseFolders('lessons'))('in %s, every wrong solution and typo has a run that fails', async folder => {
-  const exercise = readExercise(folder)
-  const realm = new Realm(new Int32Array(2))
-  for (const { text } of readSampleSolutions(folder, exercise).filter(({ breaks }) => breaks !== null)) {
-    const runner = runnerOf(exercise, text, realm)
-    expect(await judged(runner, { runs: 1, lastFailedScenario: await firstFailure(runner) })).toMatchObject({
-      status: 'failed',
-    })
-  }
-  const { text } = exercise.files.solution
-  for (const mutant of TYPOS.map(typo => text.replace(...typo)).filter(mutant => mutant !== text)) {
-    const { status, replays } = await judged(runnerOf(exercise, mutant, realm), { runs: 2 })
-    if (status === 'failed')
-      expect(`${replays[0].swallowedError?.text} ${replays[0].codeError?.text}`).toMatch(/undeclared|s is not/)
-  }
-})
+it.each(exerciseDefinitionFolders('lessons'))(
+  'in %s, every wrong solution and typo has a run that fails',
+  async folder => {
+    const exercise = readExercise(folder)
+    const realm = new Realm(new Int32Array(2))
+    for (const { text } of readSampleSolutions(folder, exercise).filter(({ breaks }) => breaks !== null)) {
+      const runner = runnerOf(exercise, text, realm)
+      expect(await judged(runner, { runs: 1, lastFailedScenario: await firstFailure(runner) })).toMatchObject({
+        status: 'failed',
+      })
+    }
+    const { text } = exercise.files.solution
+    for (const mutant of TYPOS.map(typo => text.replace(...typo)).filter(mutant => mutant !== text)) {
+      const { status, replays } = await judged(runnerOf(exercise, mutant, realm), { runs: 2 })
+      if (status === 'failed')
+        expect(`${replays[0].swallowedError?.text} ${replays[0].codeError?.text}`).toMatch(/undeclared|s is not/)
+    }
+  },
+)
 
 const breaker = readExercise('lessons/exercises/breaker')
 
@@ -114,7 +121,7 @@ it('shows the run of an error that only turns up after a rule was broken', async
   const runner = runnerOf({ ...breaker, rules: { stars: '' }, files }, shopWith("if (product === 'odd') await typo()"))
   expect(await judged(runner, { runs: 50 })).toMatchObject({
     broken: { stars: 40 },
-    replays: [{ rule: CODE_ERROR_RULE }],
+    replays: [{ rule: CODE_ERROR_PSEUDO_RULE }],
   })
 })
 

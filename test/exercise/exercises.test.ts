@@ -1,12 +1,16 @@
 import { basename } from 'node:path'
 import { expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
-import { exerciseFolders, readExercise, readSampleSolutions } from '../../src/course/exercises/read-exercise.ts'
+import {
+  exerciseDefinitionFolders,
+  readExercise,
+  readSampleSolutions,
+} from '../../src/course/exercises/read-exercise.ts'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import { findExerciseProblems } from '../../src/exercise/exercise-problems.ts'
 import { DEFAULT_JUDGE_SEED } from '../../src/exercise/judge/verdict.ts'
 
-const folders = exerciseFolders('lessons')
+const folders = exerciseDefinitionFolders('lessons')
 
 // The stages of the Raft project have their right and wrong solutions in raft/.
 it.each(folders.filter(folder => readExercise(folder).project === undefined))(

@@ -4,12 +4,12 @@ import { Realm } from '../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { runJudgeJob } from '../../src/exercise/process/run-job.ts'
 import {
-  abbreviateSnapshot,
   describeVariableChanges,
-  formatSnapshot,
+  formatValueSnapshot,
+  formatValueSnapshotToFit,
 } from '../../src/exercise/replay/format-snapshot.ts'
 import { summaryRowsOf } from '../../src/exercise/replay/summary-rows.ts'
-import { toExerciseScenario, withKeyPressFault } from '../../src/exercise/run/scenario.ts'
+import { toExerciseScenario, withLearnerInjectedFault } from '../../src/exercise/run/scenario.ts'
 
 const register = readExercise('lessons/exercises/register')
 const exercise = { ...register, settleMs: 2000, links: [], latencyMs: [10, 10], story: {} }
@@ -60,7 +60,7 @@ describe('variables', () => {
     ['"\\x1b[2J\\u202e"', '"\\u001b[2J·"'],
   ])('show %s as %s', async (code, text) => {
     const { replay } = await recorded(`m.inspect(() => ({ x: ${code} }))`)
-    expect(formatSnapshot(stateAt(replay, 'Every rule').variables.x)).toBe(text)
+    expect(formatValueSnapshot(stateAt(replay, 'Every rule').variables.x)).toBe(text)
     expect(replay.inspectProblem).toBeNull()
   })
 
@@ -76,8 +76,8 @@ describe('variables', () => {
   })
 
   it('are abbreviated to their latest members', () => {
-    expect(abbreviateSnapshot([10, 20, 30, 40, 50, 60, 70], 18)).toBe('[5 more, 60, 70]')
-    expect(abbreviateSnapshot(new Set(['3f2a9c1e-0000-4000-8000-000000000000']), 18)).toBe('{3f2a..}')
+    expect(formatValueSnapshotToFit([10, 20, 30, 40, 50, 60, 70], 18)).toBe('[5 more, 60, 70]')
+    expect(formatValueSnapshotToFit(new Set(['3f2a9c1e-0000-4000-8000-000000000000']), 18)).toBe('{3f2a..}')
   })
 })
 
@@ -127,7 +127,7 @@ it("the run after a pass, and one with a key's fault, come from the judge's proc
     .replace('amount }) => {', '$& seen.set(order, 1n)')
   const job = { exercise: payOnce, source: { file: 'mine.ts', text } }
   const passed = await runJudgeJob({ ...job, kind: 'judge', seed: 1, runs: 1 })
-  const scenario = withKeyPressFault(passed.replays[0].scenario, payOnce.keys[0], 0)
+  const scenario = withLearnerInjectedFault(passed.replays[0].scenario, payOnce.keys[0], 0)
   for (const { status, replays } of [passed, await runJudgeJob({ ...job, kind: 'replay', scenario })]) {
     expect(status).toBe('passed')
     expect([...stateAt(replays[0], 'shop: seen', 'shop').variables.seen.values()]).toEqual([1n])

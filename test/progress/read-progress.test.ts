@@ -2,7 +2,13 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { formatJournal, type Journal, liveEvents, parseJournal, parseProgressFile } from '../../src/progress/journal.ts'
+import {
+  formatJournal,
+  type Journal,
+  parseJournal,
+  parseProgressFile,
+  undiscardedEvents,
+} from '../../src/progress/journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
 import { readProgress } from '../../src/progress/read-progress.ts'
 import { storedEvents } from '../course/stored-events.ts'
@@ -97,8 +103,8 @@ test('the same lines in any order, and more than once, say the same', () => {
     .chain(lines =>
       fc.tuple(fc.constant(lines), fc.shuffledSubarray([...lines, ...lines], { minLength: 2 * lines.length })),
     )
-  const saidBy = (lines: Parameters<typeof liveEvents>[0]): readonly string[] =>
-    liveEvents(parseJournal(formatJournal(lines)).records)
+  const saidBy = (lines: Parameters<typeof undiscardedEvents>[0]): readonly string[] =>
+    undiscardedEvents(parseJournal(formatJournal(lines)).records)
       .map(event => event.id)
       .sort()
   fc.assert(

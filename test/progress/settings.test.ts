@@ -1,29 +1,33 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { DEFAULT_SETTINGS, readSettings, type Settings, saveSettings } from '../../src/progress/settings.ts'
+import { DEFAULT_USER_SETTINGS, readSettings, saveSettings, type UserSettings } from '../../src/progress/settings.ts'
 import { savedForms } from '../files/saved-forms.ts'
 import { makePipe } from '../support/named-pipe.ts'
 import { skipWithout } from '../support/platform.ts'
 import { freshHome } from './home.ts'
 
-const chosen: Settings = {
+const chosen: UserSettings = {
   speed: 4,
   theme: { colour: true, unicode: false },
 }
 
 test('what is kept comes back', async () => {
   const directory = freshHome()
-  expect(await readSettings(directory)).toEqual(DEFAULT_SETTINGS)
+  expect(await readSettings(directory)).toEqual(DEFAULT_USER_SETTINGS)
   expect(readdirSync(directory)).toEqual([])
   await saveSettings(directory, chosen)
   expect(await readSettings(directory)).toEqual(chosen)
 })
 
-test.each<[string, string, Settings]>([
-  ['empty', '', DEFAULT_SETTINGS],
-  ['that makes no sense in part', '{"speed":"fast","theme":7}', DEFAULT_SETTINGS],
-  ['edited by hand', '{"theme":{"colour":false}}', { ...DEFAULT_SETTINGS, theme: { colour: false, unicode: true } }],
+test.each<[string, string, UserSettings]>([
+  ['empty', '', DEFAULT_USER_SETTINGS],
+  ['that makes no sense in part', '{"speed":"fast","theme":7}', DEFAULT_USER_SETTINGS],
+  [
+    'edited by hand',
+    '{"theme":{"colour":false}}',
+    { ...DEFAULT_USER_SETTINGS, theme: { colour: false, unicode: true } },
+  ],
 ])('a file that is %s costs a setting, never the start', async (_, text, expected) => {
   const directory = freshHome()
   writeFileSync(join(directory, 'settings.json'), text)
@@ -58,7 +62,7 @@ test('a file with comments is read, and never loses them', async () => {
   const text = '// my "own\n{"speed": 4, /* for\nSSH */ "theme": {"unicode": false}, // last\n}'
   const { directory, path, settings, notices } = await homeWith(text)
   expect({ settings, notices }).toEqual({ settings: chosen, notices: [] })
-  expect(await saveSettings(directory, DEFAULT_SETTINGS)).toContain('would lose its comments')
+  expect(await saveSettings(directory, DEFAULT_USER_SETTINGS)).toContain('would lose its comments')
   expect(readFileSync(path, 'utf8')).toBe(text)
 })
 
@@ -71,7 +75,7 @@ test.each([
 ])('%j is reported and never overwritten', async (text, reason) => {
   const { directory, path, settings, notices } = await homeWith(text)
   expect({ settings, notices }).toEqual({
-    settings: DEFAULT_SETTINGS,
+    settings: DEFAULT_USER_SETTINGS,
     notices: [expect.stringContaining(`${path} ${reason}`)],
   })
   expect(await saveSettings(directory, chosen)).toContain(reason)
@@ -108,7 +112,7 @@ test('a named pipe in the place of the file is left alone', async () => {
   skipWithout('named pipes in the file system')
   const directory = freshHome()
   makePipe(join(directory, 'settings.json'))
-  expect(await readSettings(directory)).toEqual(DEFAULT_SETTINGS)
+  expect(await readSettings(directory)).toEqual(DEFAULT_USER_SETTINGS)
   await saveSettings(directory, chosen)
   expect(readdirSync(directory)).toEqual(['settings.json'])
 })
@@ -120,14 +124,14 @@ test.each(['{"speed": 4}', '// mine\n{}', '{} /* never closed', ''])('reading %j
 
 test('reading creates no folder', async () => {
   const home = freshHome()
-  expect(await readSettings(join(home, 'netsplit'))).toEqual(DEFAULT_SETTINGS)
+  expect(await readSettings(join(home, 'netsplit'))).toEqual(DEFAULT_USER_SETTINGS)
   expect(readdirSync(home)).toEqual([])
 })
 
 test.each(['"dark"', '[]', 'null', '7'])('the theme %s is one mistake, and a chosen theme replaces it', async theme => {
   const { directory, path, settings, notices } = await homeWith(`{"theme": ${theme}}`)
   expect({ settings, notices }).toEqual({
-    settings: DEFAULT_SETTINGS,
+    settings: DEFAULT_USER_SETTINGS,
     notices: [`In ${path}, "theme" must be an object; the default is used instead.`],
   })
   await saveSettings(directory, chosen)
@@ -137,11 +141,11 @@ test.each(['"dark"', '[]', 'null', '7'])('the theme %s is one mistake, and a cho
 test('nesting that would overflow the stack is reported', async () => {
   const { settings, notices } = await homeWith('['.repeat(500_000))
   expect({ settings, notices }).toEqual({
-    settings: DEFAULT_SETTINGS,
+    settings: DEFAULT_USER_SETTINGS,
     notices: [expect.stringContaining('too deeply')],
   })
 })
 
 test('"__proto__" is an unknown member like any other', async () => {
-  expect((await homeWith('{"__proto__": {"speed": 4}}')).settings).toEqual(DEFAULT_SETTINGS)
+  expect((await homeWith('{"__proto__": {"speed": 4}}')).settings).toEqual(DEFAULT_USER_SETTINGS)
 })

@@ -10,14 +10,18 @@ import {
   messagesInFlight,
   runNextEvent,
 } from '../../src/sim/simulator.ts'
-import type { Distribution, SimAction } from '../../src/sim/spec.ts'
+import type { DurationDistributionMs, SimAction } from '../../src/sim/spec.ts'
 import type { World } from '../../src/sim/world.ts'
 import { traceHash, worldHash } from '../support/trace-hash.ts'
 import { n, type PingLab, pingLab } from './lab.ts'
 
 const node = fc.integer({ min: 1, max: 4 }).map(n)
 const link = fc.tuple(node, node).filter(([a, b]) => a !== b)
-const latency = fc.constantFrom<Distribution>(5, { uniform: { min: 1, max: 30 } }, { exponential: { mean: 9 } })
+const latency = fc.constantFrom<DurationDistributionMs>(
+  5,
+  { uniform: { min: 1, max: 30 } },
+  { exponential: { mean: 9 } },
+)
 
 const act = fc.oneof(
   fc.record({ act: fc.constant('cut' as const), from: fc.tuple(node), to: fc.tuple(node), oneWay: fc.boolean() }),
@@ -78,7 +82,7 @@ const act = fc.oneof(
 const script = fc.array(fc.tuple(fc.nat(25), act, fc.nat(9)), { maxLength: 14 })
 const lab = fc.record({
   seed: fc.nat(),
-  syncMs: fc.constantFrom<Distribution>(0, 4, { uniform: { min: 0, max: 20 } }),
+  syncMs: fc.constantFrom<DurationDistributionMs>(0, 4, { uniform: { min: 0, max: 20 } }),
   inboxLimit: fc.constantFrom(2, 100),
   bandwidth: fc.constantFrom(null, 20_000),
   latencyMs: latency,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { distributionQuantileMs, sampleDistributionMs, sampleUs } from '../../src/sim/distribution.ts'
 import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from '../../src/sim/random.ts'
-import type { Distribution } from '../../src/sim/spec.ts'
+import type { DurationDistributionMs } from '../../src/sim/spec.ts'
 
-const samples = (distribution: Distribution, count = 40_000): number[] => {
+const samples = (distribution: DurationDistributionMs, count = 40_000): number[] => {
   const subject = randomSubstreamOf('n1>n2')
   const drawn: number[] = []
   for (let k = 1; k <= count; k++)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { MessageId } from '../../src/kernel/ids.ts'
-import { applyAction, createWorld, hasActiveFault, isCut, messagesInFlight } from '../../src/sim/simulator.ts'
+import { applyAction, createWorld, hasActiveFault, isLinkCut, messagesInFlight } from '../../src/sim/simulator.ts'
 import { n, pingLab, runTo } from './lab.ts'
 import { id, Theatre } from './puppet.ts'
 
@@ -125,17 +125,17 @@ describe('a cut', () => {
 
   it('can be one way, and heals', () => {
     const stage = new Theatre().act({ act: 'cut', from: [n1], to: [n2], oneWay: true })
-    expect([isCut(stage.world, n1, n2), isCut(stage.world, n2, n1)]).toEqual([true, false])
+    expect([isLinkCut(stage.world, n1, n2), isLinkCut(stage.world, n2, n1)]).toEqual([true, false])
     expect(hasActiveFault(stage.spec, stage.world)).toBe(true)
     stage.act({ act: 'heal' })
-    expect([isCut(stage.world, n1, n2), hasActiveFault(stage.spec, stage.world)]).toEqual([false, false])
+    expect([isLinkCut(stage.world, n1, n2), hasActiveFault(stage.spec, stage.world)]).toEqual([false, false])
     expect(stage.refusal({ act: 'heal' })).toBe('No link is cut.')
   })
 
   it('heals link by link', () => {
     const stage = new Theatre().act({ act: 'cut', from: [n1], to: [n2, n3], oneWay: false })
     stage.act({ act: 'heal', links: [[n1, n2]] })
-    expect([isCut(stage.world, n1, n2), isCut(stage.world, n2, n1), isCut(stage.world, n1, n3)]).toEqual([
+    expect([isLinkCut(stage.world, n1, n2), isLinkCut(stage.world, n2, n1), isLinkCut(stage.world, n1, n3)]).toEqual([
       false,
       true,
       true,

@@ -1,12 +1,12 @@
 import type { NodeId, RequestId } from '../../src/kernel/ids.ts'
 import type { Json } from '../../src/kernel/json.ts'
-import type { Completion } from '../../src/kernel/operation.ts'
+import type { OperationCompletion } from '../../src/kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState, TimerRange } from '../../src/kernel/protocol.ts'
 
 /** What a node asked for in one event. */
 export interface Asked<Message> {
   readonly sent: { readonly to: NodeId; readonly message: Message }[]
-  readonly completed: { readonly op: RequestId; readonly result: Completion }[]
+  readonly completed: { readonly op: RequestId; readonly result: OperationCompletion }[]
   readonly notes: { readonly text: string; readonly data: Json | undefined }[]
   readonly timers: Record<string, TimerRange | 'cancelled'>
   syncs: number

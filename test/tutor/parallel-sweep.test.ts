@@ -2,9 +2,9 @@ import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { findLab } from '../../src/course/labs/labs.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
-import { warsModelOfProfile } from '../../src/lab/staleness/published-latencies.ts'
+import { warsModelOfProfile } from '../../src/lab/staleness/latency-profiles.ts'
 import { stalenessReport } from '../../src/lab/staleness/trials.ts'
-import { findingProportions, latencyPercentilesOf, runSeedBatch } from '../../src/lab/sweep/lab-runs.ts'
+import { latencyPercentilesOf, proportionsOfFindings, runSeedBatch } from '../../src/lab/sweep/lab-runs.ts'
 import { sweepLabInParallel, sweepStalenessInParallel, type WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 // The threads run what is in dist/.
@@ -51,7 +51,7 @@ describe('a sweep', () => {
     }
     const sums = await allOf(sweepLabInParallel({ lab, inputs, count: 12 }, never, crewOf(2)))
     const [last, byHand] = [sums.at(-1), runSeedBatch(lab, inputs, 0, 12)]
-    expect(last && findingProportions(last)).toEqual(findingProportions(byHand))
+    expect(last && proportionsOfFindings(last)).toEqual(proportionsOfFindings(byHand))
     expect(last && latencyPercentilesOf(last.writeMs)).toEqual(latencyPercentilesOf(byHand.writeMs))
   })
 })

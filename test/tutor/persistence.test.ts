@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
-import { DEFAULT_SETTINGS } from '../../src/progress/settings.ts'
+import { DEFAULT_USER_SETTINGS } from '../../src/progress/settings.ts'
 import { diskPersistence } from '../../src/tutor/persistence.ts'
 import { freshHome, happened } from '../progress/home.ts'
 
@@ -11,7 +11,7 @@ test('an unwritable config folder is reported once, even if a setting is the fir
   writeFileSync(directory, '')
   const store = new ProgressStore({ directory })
   const { record, saveSettings } = diskPersistence(async () => store, directory)
-  await expect(saveSettings(DEFAULT_SETTINGS)).rejects.toThrow('Nothing is saved')
-  await expect(saveSettings(DEFAULT_SETTINGS)).resolves.toBeUndefined()
+  await expect(saveSettings(DEFAULT_USER_SETTINGS)).rejects.toThrow('Nothing is saved')
+  await expect(saveSettings(DEFAULT_USER_SETTINGS)).resolves.toBeUndefined()
   expect((await record([happened('one')])).notice).toBeNull()
 })

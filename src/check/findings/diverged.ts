@@ -1,8 +1,8 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import type { FindingName } from '../finding.ts'
 import { sanitizeAndElide, secondsFormat } from '../format.ts'
-import type { RunContext } from '../run-context.ts'
 import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
@@ -11,8 +11,8 @@ import { appliedWritesOf } from './run-notes.ts'
 
 /**
  * How the copies of a key differ. They are `lagging` while a replica may still catch up. They have `diverged` if they
- * hold concurrent writes, or if they still differ after a quiet period of `RunContext.settlingUs`. A period is quiet if
- * it has no faults and no messages in flight.
+ * hold concurrent writes, or if they still differ after a quiet period of `DetectorContext.settlingUs`. A period is
+ * quiet if it has no faults and no messages in flight.
  *
  * `quietSinceUs` is the start of the current quiet period, or null if the run is not quiet. `writeIdsFingerprint`
  * changes whenever a copy comes to hold a different write.
@@ -88,7 +88,7 @@ const createFinding = (
   name: FindingName,
   key: string,
   copies: readonly ServerCopy[],
-  context: RunContext,
+  context: DetectorContext,
   atIndex: number,
 ) => ({
   name,
@@ -113,7 +113,7 @@ const differenceOf = (
   before: Difference | undefined,
   copies: readonly ServerCopy[],
   predecessors: WritePredecessors,
-  context: RunContext,
+  context: DetectorContext,
 ): Difference => {
   if (before?.kind === 'diverged') return before
   const writeIdsFingerprint = copies.map(({ node, ops }) => `${node} ${ops.join(' ')}`).join(' | ')
@@ -138,7 +138,7 @@ const noPredecessors: WritePredecessors = new Map()
  * - `diverged` keys, to see whether they have converged. These are checked only when no fault is active and no message
  *   is in flight, because a crashed node or a message may still carry another value.
  */
-const keysToCheck = (state: DivergenceState, event: TraceEvent, context: RunContext): Iterable<string> => {
+const keysToCheck = (state: DivergenceState, event: TraceEvent, context: DetectorContext): Iterable<string> => {
   const affected = keysAffectedByEvent(event, context)
   if (state.differing.size === 0) return affected
   const keys = new Set(affected)

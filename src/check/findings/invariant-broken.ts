@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
+import type { DetectorContext, MinimumSumInvariant } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
-import type { MinimumSumInvariant, RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type AppliedWriteNote, appliedWritesOf, rolledBackWritesOf } from './run-notes.ts'
 
@@ -15,7 +15,7 @@ interface BrokenInvariants {
  * The sum of an invariant's keys on a server. Null if the value of any key is missing, is not a number, or may still be
  * rolled back.
  */
-const sumOn = (node: NodeId, { keys }: MinimumSumInvariant, context: RunContext): number | null => {
+const sumOn = (node: NodeId, { keys }: MinimumSumInvariant, context: DetectorContext): number | null => {
   const { values } = context.view(node)
   let sum = 0
   for (const key of keys) {
@@ -30,7 +30,7 @@ const createFinding = (
   rule: MinimumSumInvariant,
   sum: number,
   change: Pick<AppliedWriteNote, 'node' | 'op'>,
-  context: RunContext,
+  context: DetectorContext,
   atIndex: number,
 ) => {
   const by = context.history.findLast(({ id }) => id === change.op)?.client

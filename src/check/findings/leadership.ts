@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import type { RunContext } from '../run-context.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
 
 type Authority = NonNullable<NodeView['authority']>
@@ -58,7 +58,7 @@ const nodesAffectedByEvent = ({ cause, effects }: TraceEvent): readonly NodeId[]
   return affected
 }
 
-const authorityOf = (node: NodeId, context: RunContext): Authority | undefined =>
+const authorityOf = (node: NodeId, context: DetectorContext): Authority | undefined =>
   context.authority ? context.authority(node) : context.view(node).authority
 
 /**

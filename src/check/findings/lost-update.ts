@@ -1,10 +1,10 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { casInput, isCasMismatch } from '../model.ts'
-import type { RunContext } from '../run-context.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf } from './run-notes.ts'
@@ -52,7 +52,7 @@ const updatesOf = (op: Operation, lastRead: string | undefined): readonly ReadMo
 const detect = (
   update: ReadModifyWrite,
   earlier: readonly ReadModifyWrite[],
-  context: RunContext,
+  context: DetectorContext,
   atIndex: number,
 ): Finding | undefined => {
   const { key, valueRead, op } = update

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
-import type { RunContext } from '../run-context.ts'
+import type { DetectorContext } from '../detector-context.ts'
 
-type Fold<State> = (state: State, event: TraceEvent, context: RunContext) => State
+type Fold<State> = (state: State, event: TraceEvent, context: DetectorContext) => State
 
 /**
  * Memoizes the last call of a fold. If several detectors share the fold and its initial state, they then share every

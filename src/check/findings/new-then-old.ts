@@ -1,9 +1,9 @@
 import type { RequestId } from '../../kernel/ids.ts'
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
-import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
 import { appliedWritesOf, completedOperationsOf, invokedRequestOf } from './run-notes.ts'
@@ -74,7 +74,7 @@ const isOlder = (
   value: string,
   alreadySeen: SeenValue,
   state: NewThenOldState,
-  context: RunContext,
+  context: DetectorContext,
 ): boolean => {
   const { key } = read
   const writes = state.invokedWrites.get(key) ?? []
@@ -115,7 +115,12 @@ const isOlder = (
   return !isRestored && !mayResultFromAdds(read, writeOfAlreadySeen, context.history)
 }
 
-const detect = (state: NewThenOldState, read: Operation, context: RunContext, atIndex: number): Finding | undefined => {
+const detect = (
+  state: NewThenOldState,
+  read: Operation,
+  context: DetectorContext,
+  atIndex: number,
+): Finding | undefined => {
   const value = canonicalJson(read.output)
   const alreadySeen = (state.seenValues.get(read.key) ?? []).findLast(
     candidate =>

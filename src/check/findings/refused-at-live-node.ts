@@ -1,10 +1,10 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import type { Finding } from '../finding.ts'
 import { sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
-import type { RunContext } from '../run-context.ts'
 import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
@@ -41,7 +41,7 @@ const withPhase = (
 const trackExchanges = (
   openRequests: AvailabilityState['openRequests'],
   event: TraceEvent,
-  context: RunContext,
+  context: DetectorContext,
 ): AvailabilityState['openRequests'] => {
   const { cause } = event
   let next = openRequests
@@ -72,7 +72,7 @@ const trackExchanges = (
  * The server that a client says it is talking to. This is the fallback for protocols whose messages do not say which
  * operation they serve (`MessageInfo.op`).
  */
-const currentServerOf = (client: NodeId, context: RunContext): NodeId | undefined => {
+const currentServerOf = (client: NodeId, context: DetectorContext): NodeId | undefined => {
   const target = context.view(client).currentServer
   return context.servers.find(server => server === target)
 }
@@ -89,7 +89,7 @@ const findUnavailableServers = (
   op: Operation,
   open: OpenRequest,
   state: AvailabilityState,
-  context: RunContext,
+  context: DetectorContext,
 ): readonly NodeId[] => {
   // No server is to blame if the client itself rejected the operation.
   if (op.outcome === 'fail' && op.servedBy === op.client) return []
@@ -112,7 +112,7 @@ const detect = (
   op: Operation,
   open: OpenRequest,
   state: AvailabilityState,
-  context: RunContext,
+  context: DetectorContext,
   atIndex: number,
 ): Finding | undefined => {
   const [node] = findUnavailableServers(op, open, state, context)

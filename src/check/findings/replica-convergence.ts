@@ -3,7 +3,7 @@ import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { KeyCopy } from '../../kernel/view.ts'
-import type { RunContext } from '../run-context.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
 /** One server's copy of a key, reduced to what is needed to tell whether the replicas have converged. */
@@ -21,7 +21,7 @@ const comparableValueOf = (copy: KeyCopy): string => {
 }
 
 /** The copies of `key` on servers that are up. A copy that may still be rolled back is left out. */
-export const committedLiveCopiesOf = (key: string, context: RunContext): readonly ServerCopy[] =>
+export const committedLiveCopiesOf = (key: string, context: DetectorContext): readonly ServerCopy[] =>
   context.servers.flatMap(node => {
     const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
     if (copy === undefined || copy.tentative) return []
@@ -33,7 +33,7 @@ export const copiesAgree = (copies: readonly ServerCopy[]): boolean =>
   copies.every(copy => copy.value === copies[0]?.value)
 
 /** Every key of which some server that is up has a copy. */
-export const keysOnLiveServers = (context: RunContext): readonly string[] => [
+export const keysOnLiveServers = (context: DetectorContext): readonly string[] => [
   ...new Set(
     context.servers.flatMap(node => (context.status(node) === 'up' ? Object.keys(context.view(node).values) : [])),
   ),
@@ -54,7 +54,7 @@ export interface Convergence {
  * Checks whether the servers that are up have converged: their committed copies of every key are equal, and no message
  * between servers is in flight, other than heartbeats.
  */
-export const convergenceOf = (context: RunContext): Convergence => {
+export const convergenceOf = (context: DetectorContext): Convergence => {
   const differing = keysOnLiveServers(context).filter(key => !copiesAgree(committedLiveCopiesOf(key, context)))
   return { converged: differing.length === 0 && context.serverMessagesInFlight === 0, differing }
 }
@@ -63,7 +63,7 @@ export const convergenceOf = (context: RunContext): Convergence => {
  * The keys whose copies the event may have changed. Normally these are the keys to which a replica applied a write. A
  * node's start or an outside action, such as a fault, may change any key.
  */
-export const keysAffectedByEvent = (event: TraceEvent, context: RunContext): readonly string[] => {
+export const keysAffectedByEvent = (event: TraceEvent, context: DetectorContext): readonly string[] => {
   const { type } = event.cause
   if (type === 'start' || type === 'act') return keysOnLiveServers(context)
   const keys = appliedWritesOf(event).map(note => note.key)

@@ -3,7 +3,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest, History, Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { RunContext } from '../run-context.ts'
+import type { DetectorContext } from '../detector-context.ts'
 
 /** A replica's note that it applied the write `op`. Protocols add it to the trace with `out.note('applied', …)`. */
 export interface AppliedWriteNote {
@@ -63,7 +63,7 @@ export const rolledBackWritesOf = (event: TraceEvent): readonly Pick<AppliedWrit
   })
 
 /** The operations that the event completed, with their outcomes. */
-export const completedOperationsOf = (event: TraceEvent, context: RunContext): History => {
+export const completedOperationsOf = (event: TraceEvent, context: DetectorContext): History => {
   const completed: Operation[] = []
   for (const effect of event.effects) {
     if (effect.type !== 'completed') continue

@@ -1,9 +1,9 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { describeOperation, secondsFormat, toDisplayName } from '../format.ts'
-import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type Leadership, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
@@ -130,7 +130,7 @@ const isStillInTerm = ({ leaders }: Leadership, { a, terms }: TwoLeaderPeriod, n
 const writesAppliedForLeaders = (
   event: TraceEvent,
   state: Pick<SplitBrainState, 'leadership' | 'endedPeriods'>,
-  context: RunContext,
+  context: DetectorContext,
 ): LeaderOperation[] => {
   const { leadership, endedPeriods } = state
   const { twoLeaderPeriods } = leadership

@@ -1,8 +1,8 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
-import type { RunContext } from '../run-context.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { mayResultFromAdds } from './may-result-from-adds.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
@@ -33,7 +33,12 @@ const withAcknowledgedWrite = (
   return new Map(latestWrites).set(key, sorted.slice(0, 2))
 }
 
-const detect = (read: Operation, overwriter: Operation, context: RunContext, atIndex: number): Finding | undefined => {
+const detect = (
+  read: Operation,
+  overwriter: Operation,
+  context: DetectorContext,
+  atIndex: number,
+): Finding | undefined => {
   const value = canonicalJson(read.output)
   if (value === valueWrittenBy(overwriter, read.key)) return undefined
   const latest = lastPossibleWriteOf(context.history, read.key, value)

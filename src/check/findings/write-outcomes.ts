@@ -1,8 +1,8 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import type { Finding, FindingName } from '../finding.ts'
-import type { RunContext } from '../run-context.ts'
 import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
@@ -65,14 +65,14 @@ export interface WriteOutcomeDetectorOptions {
    * Selects the writes whose survival is to be checked later. It is called when `op` completes, or when the run ends
    * while `op` is pending and nothing is left to happen.
    */
-  writesToTrack(op: Operation, context: RunContext): readonly TrackedWrite[]
+  writesToTrack(op: Operation, context: DetectorContext): readonly TrackedWrite[]
   /**
    * Which fate of a tracked write is reported. A write is `kept` if, after the settling time, a live replica holds it
    * or a write that superseded it. Otherwise it is `lost`.
    */
   readonly fateToReport: 'lost' | 'kept'
   /** The finding's evidence, in a sentence or two. */
-  describe(write: TrackedWrite, context: RunContext): string
+  describe(write: TrackedWrite, context: DetectorContext): string
 }
 
 /** One `TrackedWrite` for each key that `op` writes. */
@@ -95,7 +95,7 @@ const MAX_TRACKED_WRITES = 256
 const createFinding = (
   options: WriteOutcomeDetectorOptions,
   write: TrackedWrite,
-  context: RunContext,
+  context: DetectorContext,
   atIndex: number,
   final: boolean,
 ): Finding => ({
@@ -116,7 +116,7 @@ const isAbout = (write: TrackedWrite) => (finding: Finding) =>
 const earliestCheckUs = (
   survival: WriteSurvivalState,
   writes: readonly TrackedWriteState[],
-  context: RunContext,
+  context: DetectorContext,
 ): number => {
   let due = Number.POSITIVE_INFINITY
   for (const write of writes) {
@@ -130,7 +130,7 @@ const earliestCheckUs = (
 const checkTrackedWrites = (
   options: WriteOutcomeDetectorOptions,
   state: WriteOutcomeDetectorState,
-  context: RunContext,
+  context: DetectorContext,
   atIndex: number,
 ): WriteOutcomeDetectorState => {
   const survivorsByKey = new Map<string, ReadonlySet<RequestId>>()
@@ -182,7 +182,7 @@ const newlyTrackedWrites = (
   options: WriteOutcomeDetectorOptions,
   state: WriteOutcomeDetectorState,
   event: TraceEvent,
-  context: RunContext,
+  context: DetectorContext,
 ): readonly TrackedWriteState[] => {
   const completed = completedOperationsOf(event, context)
   const includesPending = context.ended && !state.ended && !context.endedWithEventsPending

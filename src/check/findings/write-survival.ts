@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import type { RunContext } from '../run-context.ts'
+import type { DetectorContext } from '../detector-context.ts'
 import { memoizeFold } from './memoize-fold.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
@@ -104,7 +104,7 @@ export const writeSurvivalAfterEvent = memoizeFold<WriteSurvivalState>((state, e
 export const lossCheckDueUs = (
   state: WriteSurvivalState,
   reportedOpEndedUs: number,
-  context: RunContext,
+  context: DetectorContext,
 ): number | undefined => {
   if (state.faultFreeSinceUs === null || context.faulty) return undefined
   return context.ended && !context.endedWithEventsPending
@@ -119,7 +119,7 @@ export const lossCheckDueUs = (
 export const survivingWritesOf = (
   state: WriteSurvivalState,
   key: string,
-  context: RunContext,
+  context: DetectorContext,
 ): ReadonlySet<RequestId> => {
   const surviving = new Set<RequestId>()
   for (const node of context.servers) {
@@ -150,7 +150,7 @@ export const canCheckWriteForLoss = (state: WriteSurvivalState, key: string, inv
  * Whether all servers are up, no fault is active, and no messages are in flight between servers. Detectors then take
  * the loss of a write as final.
  */
-export const isQuiescent = (context: RunContext): boolean =>
+export const isQuiescent = (context: DetectorContext): boolean =>
   context.serverMessagesInFlight === 0 &&
   !context.faulty &&
   context.servers.every(node => context.status(node) === 'up')

@@ -1,5 +1,5 @@
 import { sanitizeAndElide } from '../format.ts'
-import { BadHistory } from './bad-history.ts'
+import { HistoryFileError } from './history-file-error.ts'
 
 /** A value of EDN, Clojure's data notation, with the line on which it starts. A vector is read as a `list`. */
 export type Edn =
@@ -84,7 +84,7 @@ export class EdnReader {
   }
 
   #fail(reason: string, line = this.#line): never {
-    throw new BadHistory(this.#file, line, reason)
+    throw new HistoryFileError(this.#file, line, reason)
   }
 
   #token(): { readonly text: string; readonly line: number } | undefined {

@@ -1,8 +1,8 @@
 import { sanitizeAndElide } from '../format.ts'
-import { BadHistory } from './bad-history.ts'
 import { stripTags } from './edn.ts'
 import { canonicalEdn, ednToPlainText } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
+import { HistoryFileError } from './history-file-error.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
 /**
@@ -18,7 +18,11 @@ const splitTuple = (entry: JepsenEntry, independent: boolean, file: string): Jep
     bare?.is === 'map' ? new Map(bare.entries.map(([name, field]) => [ednToPlainText(name), field])) : undefined
   const [key, value] = [fields?.get('key'), fields?.get('value') ?? fields?.get('val')]
   if (key !== undefined && value !== undefined) return { ...entry, key, value }
-  throw new BadHistory(file, entry.line, 'with --independent every :value is a pair [key value], but this one is not')
+  throw new HistoryFileError(
+    file,
+    entry.line,
+    'with --independent every :value is a pair [key value], but this one is not',
+  )
 }
 
 /**
@@ -36,7 +40,7 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
     (invocation.key === undefined || canonicalEdn(end.key) !== canonicalEdn(invocation.key))
   ) {
     const called = `process ${sanitizeAndElide(canonicalEdn(invocation.process))} called ${invocation.f} at line ${invocation.line}`
-    throw new BadHistory(file, end.line, `${called}, but this answers ${end.f} of another key`)
+    throw new HistoryFileError(file, end.line, `${called}, but this answers ${end.f} of another key`)
   }
   return { ...pair, invocation, completion: end ?? pair.completion }
 }
@@ -61,6 +65,6 @@ export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string):
     const isNested = allKeyed && (isRead || kind === 'cas' || kind === 'txn') && itemsOfList(items[1]) !== undefined
     if (!isNested && !(isRead && !isNonNil(items[1]))) continue
     const reason = `this ${kind} has a key, as Jepsen's independent tuples [key value] do; check it with --independent`
-    throw new BadHistory(file, invocation.line, reason)
+    throw new HistoryFileError(file, invocation.line, reason)
   }
 }

@@ -2,10 +2,10 @@ import { nodeId, requestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import { MUTEX_CAS_INPUTS, withoutResponse } from '../model.ts'
-import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
+import { HistoryFileError } from './history-file-error.ts'
 import { extractIndependentKey, rejectUnmarkedTuples } from './independent.ts'
 import { InjectiveEdnConverter } from './injective-edn-converter.ts'
 import { markTransactions, microOperationsOf } from './micro-operations.ts'
@@ -97,7 +97,7 @@ const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields =
     return { kind, input: isAppendedTo ? ednToJson(value) : valueConverter.convert(value), output: null }
   const [from, to, ...more] = itemsOfList(value) ?? []
   if (from === undefined || to === undefined || more.length > 0)
-    throw new BadHistory(file, line, 'a cas needs a value of the form [old new]')
+    throw new HistoryFileError(file, line, 'a cas needs a value of the form [old new]')
   return { kind, input: { from: valueConverter.convert(from), to: valueConverter.convert(to) }, output: true }
 }
 
@@ -155,7 +155,7 @@ export const convertJepsenHistory = (
   const nonMutex = mutex ? pairs.find(pair => !isMutex(pair)) : undefined
   if (nonMutex !== undefined) {
     const reason = `a mutex has only acquire and release, and this is a ${nonMutex.kind}; check them in separate files`
-    throw new BadHistory(file, nonMutex.invocation.line, reason)
+    throw new HistoryFileError(file, nonMutex.invocation.line, reason)
   }
   const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(canonicalKeyOf))
   rejectUnmarkedTuples(pairs, file)

@@ -1,8 +1,8 @@
 import { sanitizeAndElide } from '../format.ts'
-import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn } from './edn.ts'
 import { canonicalEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry, keywordNameOf } from './entry.ts'
+import { HistoryFileError } from './history-file-error.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
 /** One step of a transaction. Jepsen's tests write `[:r x nil]` and `[:w x 1]`, Knossos writes `:read` and `:write`. */
@@ -47,14 +47,14 @@ export const markTransactions = (pairs: readonly EntryPair[]): readonly EntryPai
 const stepsOf = ({ value: list = EDN_NIL, type, line }: JepsenEntry, file: string): readonly MicroOperation[] => {
   const rejectMalformed = (found: Edn): never => {
     const reason = `a transaction is a list of [:r key value] and [:w key value], but this one has ${sanitizeAndElide(canonicalEdn(found))}`
-    throw new BadHistory(file, line, reason)
+    throw new HistoryFileError(file, line, reason)
   }
   return (itemsOfList(list) ?? rejectMalformed(list)).map(step => {
     const [name, key, value, ...more] = itemsOfList(step) ?? []
     if (name === undefined || key === undefined) return rejectMalformed(step)
     const f = keywordNameOf(name)
     if (!isReadStep(f) && !isWriteStep(f))
-      throw new BadHistory(
+      throw new HistoryFileError(
         file,
         line,
         `a transaction may read (:r) and write (:w) registers, not :${sanitizeAndElide(f)}`,
@@ -87,5 +87,5 @@ export const microOperationsOf = (pair: EntryPair, file: string): readonly Micro
   const responseSteps = stepsOf(response, file)
   if (callSteps.length === 0 || signatureOf(callSteps) === signatureOf(responseSteps)) return responseSteps
   const reason = `this transaction differs from its call at line ${invocation.line}; both must read and write the same keys`
-  throw new BadHistory(file, response.line, reason)
+  throw new HistoryFileError(file, response.line, reason)
 }

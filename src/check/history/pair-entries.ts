@@ -1,9 +1,9 @@
 import type { OperationKind } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { sanitizeAndElide } from '../format.ts'
-import { BadHistory } from './bad-history.ts'
 import { canonicalEdn, ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, type JepsenEntry } from './entry.ts'
+import { HistoryFileError } from './history-file-error.ts'
 
 /**
  * The kinds of operation as a Jepsen file records them. A mutex's `acquire` and `release` are later converted to `cas`
@@ -58,7 +58,7 @@ export const pairEntries = (all: readonly JepsenEntry[], file: string): PairingR
   for (const [order, entry] of entries.entries()) {
     const { line, type, f } = entry
     const fail = (reason: string): never => {
-      throw new BadHistory(file, line, reason)
+      throw new HistoryFileError(file, line, reason)
     }
     const process = canonicalEdn(entry.process)
     const at = open.get(process) ?? pairs.length

@@ -1,4 +1,4 @@
-import { BadHistory } from './bad-history.ts'
+import { HistoryFileError } from './history-file-error.ts'
 import { convertJepsenHistory } from './jepsen-history.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
 import { readJepsenEdn } from './read-jepsen-edn.ts'
@@ -12,10 +12,10 @@ import { readNetsplitHistory } from './read-netsplit.ts'
 export const MAX_HISTORY_BYTES = 32 * 1024 * 1024
 
 /** The error for a file that is too large to be read, or undefined if its size is within the limit. */
-export const historySizeError = (bytes: number, file: string): BadHistory | undefined =>
+export const historySizeError = (bytes: number, file: string): HistoryFileError | undefined =>
   bytes <= MAX_HISTORY_BYTES
     ? undefined
-    : new BadHistory(
+    : new HistoryFileError(
         file,
         undefined,
         `the file is ${Math.ceil(bytes / 1024 / 1024)} MB, but the limit is ${MAX_HISTORY_BYTES / 1024 / 1024} MB; split it by key or by time`,
@@ -36,12 +36,16 @@ export const readHistory = (text: string, file: string, options: HistoryParsingO
   if (sizeError !== undefined) throw sizeError
   const start = text.slice(0, 65_536)
   if (start.includes('\u0000')) {
-    throw new BadHistory(file, undefined, 'this is a binary file, not the text of a history')
+    throw new HistoryFileError(file, undefined, 'this is a binary file, not the text of a history')
   }
   const bare = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
   const parsed = readCleanedText(bare.replace(decoration, ''), file, options)
   if (parsed.history.length === 0)
-    throw new BadHistory(file, undefined, 'there are no client operations in this file, so there is nothing to check')
+    throw new HistoryFileError(
+      file,
+      undefined,
+      'there are no client operations in this file, so there is nothing to check',
+    )
   return parsed
 }
 
@@ -59,7 +63,7 @@ const detectFormat = (text: string): ParsedHistory['format'] | undefined => {
 }
 
 const readCleanedText = (text: string, file: string, options: HistoryParsingOptions): ParsedHistory => {
-  if (text.trim() === '') throw new BadHistory(file, undefined, 'the file is empty')
+  if (text.trim() === '') throw new HistoryFileError(file, undefined, 'the file is empty')
   const format = detectFormat(text)
   switch (format) {
     case 'netsplit':
@@ -74,7 +78,7 @@ const readCleanedText = (text: string, file: string, options: HistoryParsingOpti
       return { ...convertJepsenHistory(readJepsenHistoryTxt(text, file), 'log', file, options), format }
     case undefined: {
       const known = `netsplit's JSON, Jepsen's log or history.txt, or Jepsen's operations in EDN or JSON`
-      throw new BadHistory(file, 1, `this is not a history in a supported format: ${known}`)
+      throw new HistoryFileError(file, 1, `this is not a history in a supported format: ${known}`)
     }
   }
 }

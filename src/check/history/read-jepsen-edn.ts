@@ -1,8 +1,8 @@
 import { sanitizeAndElide } from '../format.ts'
-import { BadHistory } from './bad-history.ts'
 import { type Edn, EdnReader, type EdnSyntax, stripTags } from './edn.ts'
 import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry, keywordNameOf } from './entry.ts'
+import { HistoryFileError } from './history-file-error.ts'
 
 type Fields = ReadonlyMap<string, Edn>
 
@@ -10,11 +10,11 @@ const KNOWN_FIELDS: ReadonlySet<string> = new Set(['process', 'type', 'f', 'key'
 
 const fieldsOf = (map: Edn, file: string): Fields => {
   if (map.is !== 'map')
-    throw new BadHistory(file, map.line, 'expected an operation map {:process … :type … :f … :value …}')
+    throw new HistoryFileError(file, map.line, 'expected an operation map {:process … :type … :f … :value …}')
   const fields = new Map<string, Edn>()
   for (const [key, value] of map.entries) {
     const name = keywordNameOf(key)
-    if (fields.has(name)) throw new BadHistory(file, key.line, `the operation has :${name} twice; remove one`)
+    if (fields.has(name)) throw new HistoryFileError(file, key.line, `the operation has :${name} twice; remove one`)
     if (KNOWN_FIELDS.has(name)) fields.set(name, value)
   }
   return fields
@@ -24,7 +24,7 @@ const entryOf = (fields: Fields, line: number, file: string): JepsenEntry => {
   const requireField = (name: string): Edn => {
     const value = fields.get(name)
     if (isNonNil(value)) return value
-    throw new BadHistory(file, line, `the operation has no :${name}; each needs :process, :type and :f`)
+    throw new HistoryFileError(file, line, `the operation has no :${name}; each needs :process, :type and :f`)
   }
   const process = requireField('process')
   if (isDefaultNemesisProcess(process)) return { line, process, type: 'info', f: '' }

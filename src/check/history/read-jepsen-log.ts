@@ -1,8 +1,8 @@
 import { sanitizeAndElide } from '../format.ts'
-import { BadHistory } from './bad-history.ts'
 import { type Edn, EdnReader, parseEdnAtom } from './edn.ts'
 import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry } from './entry.ts'
+import { HistoryFileError } from './history-file-error.ts'
 
 /** The logger's name before an operation. Depending on the logging pattern, a dash, a colon or a space follows it. */
 const logger = /\bjepsen\.(?:util|print)(?:\s*[-:])?\s+/
@@ -57,8 +57,12 @@ const firstValue = (text: string, line: number, file: string): Edn | undefined =
     const [value] = new EdnReader(text, file).values()
     return value
   } catch (error) {
-    if (!(error instanceof BadHistory)) throw error
-    throw new BadHistory(file, line, `cannot read the value ${sanitizeAndElide(text)}; complete or remove the line`)
+    if (!(error instanceof HistoryFileError)) throw error
+    throw new HistoryFileError(
+      file,
+      line,
+      `cannot read the value ${sanitizeAndElide(text)}; complete or remove the line`,
+    )
   }
 }
 
@@ -68,7 +72,11 @@ const entryOf = (row: string, line: number, file: string): JepsenEntry => {
   if (isDefaultNemesisProcess(process)) return { line, process, type: 'info', f }
   if (type === undefined || (type === 'ok' && (f === 'read' || f === 'get') && rest === '')) {
     const found = sanitizeAndElide(row.replace(/\s+/g, ' '))
-    throw new BadHistory(file, line, `"${found}" is not an operation like "0 :ok :read 1"; complete or remove the line`)
+    throw new HistoryFileError(
+      file,
+      line,
+      `"${found}" is not an operation like "0 :ok :read 1"; complete or remove the line`,
+    )
   }
   // Ignore the value of an :info, because older logs put the error (`:timed-out`) there.
   if (type === 'info') return { line, process, type, f }
@@ -97,10 +105,10 @@ export const readJepsenLog = (text: string, file: string): readonly JepsenEntry[
     if (entries.length > 0 && testStart.test(row)) secondTest ??= index + 1
     const message = messageOf(row)
     if (/^[-:]?$/.test(message) && isWrapped(row, rows[index + 1]))
-      throw new BadHistory(file, index + 1, 'this operation continues on the next line; join the two lines')
+      throw new HistoryFileError(file, index + 1, 'this operation continues on the next line; join the two lines')
     if (!operationStart.test(message) && !(operation.test(message) && /\bINFO\b/.test(row))) continue
     if (secondTest !== undefined)
-      throw new BadHistory(file, secondTest, 'a second test starts here; check each test in a file of its own')
+      throw new HistoryFileError(file, secondTest, 'a second test starts here; check each test in a file of its own')
     entries.push(entryOf(message, index + 1, file))
   }
   return entries

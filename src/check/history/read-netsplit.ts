@@ -4,7 +4,7 @@ import type { History, Operation, Outcome } from '../../kernel/operation.ts'
 import { OPERATION_KINDS } from '../../kernel/operation.ts'
 import { formatValue, sanitizeAndElide } from '../format.ts'
 import { type ObjectModelName, objectModels } from '../model.ts'
-import { BadHistory } from './bad-history.ts'
+import { HistoryFileError } from './history-file-error.ts'
 
 /** The value of the `format` field in netsplit's own history files. */
 export const NETSPLIT_HISTORY_FORMAT = 'netsplit-history/1'
@@ -18,7 +18,7 @@ const parse = (text: string, file: string): Json => {
     const message = error instanceof Error ? error.message : String(error)
     const position = /position (\d+)/.exec(message)?.[1]
     const line = position === undefined ? lineAt(text, text.length) : lineAt(text, Number(position))
-    throw new BadHistory(
+    throw new HistoryFileError(
       file,
       line,
       `not valid JSON: ${sanitizeAndElide(message.replace(/ in JSON at position.*$| \(line.*$/, ''))}`,
@@ -102,12 +102,16 @@ export const readNetsplitHistory = (
 ): { readonly history: History; readonly model?: ObjectModelName } => {
   const root = asFields(parse(text, file))
   if (root?.format !== NETSPLIT_HISTORY_FORMAT) {
-    throw new BadHistory(file, 1, `expected "format": "${NETSPLIT_HISTORY_FORMAT}", found ${formatValue(root?.format)}`)
+    throw new HistoryFileError(
+      file,
+      1,
+      `expected "format": "${NETSPLIT_HISTORY_FORMAT}", found ${formatValue(root?.format)}`,
+    )
   }
-  if (!Array.isArray(root.operations)) throw new BadHistory(file, 1, '"operations" has to be a list')
+  if (!Array.isArray(root.operations)) throw new HistoryFileError(file, 1, '"operations" has to be a list')
   const model = Object.values(objectModels).find(known => known.name === root.model)?.name
   if (root.model !== undefined && model === undefined) {
-    throw new BadHistory(
+    throw new HistoryFileError(
       file,
       1,
       `unknown model ${formatValue(root.model)}; use one of ${Object.keys(objectModels).join(', ')}`,
@@ -119,7 +123,7 @@ export const readNetsplitHistory = (
     const fail = (reason: string): never => {
       const position = typeof id === 'string' ? text.indexOf(JSON.stringify(id)) : -1
       const line = position < 0 ? undefined : lineAt(text, position)
-      throw new BadHistory(
+      throw new HistoryFileError(
         file,
         line,
         `operation ${index + 1}${typeof id === 'string' ? ` (${sanitizeAndElide(id)})` : ''}: ${reason}`,

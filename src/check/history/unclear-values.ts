@@ -1,8 +1,8 @@
 import { sanitizeAndElide } from '../format.ts'
-import { BadHistory } from './bad-history.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
 import { canonicalEdn } from './edn-json.ts'
 import { isNonNil } from './entry.ts'
+import { HistoryFileError } from './history-file-error.ts'
 import { type EntryPair, okCompletionOf } from './pair-entries.ts'
 
 const partsOf = (value: Edn): readonly Edn[] | undefined => {
@@ -40,32 +40,36 @@ export const rejectUnclearValues = (
     const isRead = kind === 'read' || kind === 'get'
     const { value, line } = isNonNil(completion?.value) ? completion : invocation
     if (value === undefined && (kind === 'write' || kind === 'put' || kind === 'append'))
-      throw new BadHistory(file, line, `this ${kind} has no :value; add the value that it writes`)
+      throw new HistoryFileError(file, line, `this ${kind} has no :value; add the value that it writes`)
     if (!isNonNil(value) || (isRead && completion === undefined)) continue
     if (isAbridged(value))
-      throw new BadHistory(file, line, 'this value was shortened with "..."; print the history without *print-length*')
+      throw new HistoryFileError(
+        file,
+        line,
+        'this value was shortened with "..."; print the history without *print-length*',
+      )
     // If a read is invoked with a collection, such as a list of keys, the collection selects what to read. The checker
     // cannot interpret that. A collection that equals the read's result is allowed, because Knossos copies results into
     // invocations.
     const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && canonicalEdn(argument) !== canonicalEdn(value)) {
       const reason = `this ${kind} is called with ${sanitizeAndElide(canonicalEdn(argument))}; call it with nil, or as a transaction [[:r key nil]]`
-      throw new BadHistory(file, invocation.line, reason)
+      throw new HistoryFileError(file, invocation.line, reason)
     }
     if (kind === 'add' && isNonNil(invocation.value) && canonicalEdn(argument) !== canonicalEdn(value)) {
       const reason = `this add is called with ${sanitizeAndElide(canonicalEdn(argument))} but returns another value; record what was added in both entries`
-      throw new BadHistory(file, line, reason)
+      throw new HistoryFileError(file, line, reason)
     }
     if (isRead && transactional && (invocation.key === undefined || keyed)) {
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'
-      throw new BadHistory(file, line, reason)
+      throw new HistoryFileError(file, line, reason)
     }
     const key = canonicalKeyOf(pair)
     if (!appendedKeys.has(key)) continue
     if (kind !== 'append' && !types.has(key)) types.set(key, value.is)
     if (partsOf(value) !== undefined || (kind !== 'append' && types.get(key) !== value.is)) {
       const reason = `append joins strings, but this key also holds other values (here ${sanitizeAndElide(canonicalEdn(value))}); record them all as strings`
-      throw new BadHistory(file, line, reason)
+      throw new HistoryFileError(file, line, reason)
     }
   }
 }

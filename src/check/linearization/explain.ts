@@ -1,4 +1,4 @@
-import { canonicalJson, type Json, kvText } from '../../kernel/json.ts'
+import { canonicalJson, type Json, toKvModelValue } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
@@ -17,7 +17,7 @@ import type { Subhistory } from '../subhistory.ts'
  * Whether an operation is a write, a put or a cas that took effect, or may have. False for a transaction, even if it
  * writes.
  */
-export const isOverwrite = (op: Operation): boolean =>
+export const mayHaveSetValue = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 
 /** The value that a write or a cas leaves if it takes effect. `op` must be one of these (see `mayHaveSetValue`). */
@@ -38,7 +38,7 @@ const formatResult = (read: Operation): string => formatValue(read.kind === 'get
  * text, which can be the same for different values, such as 1 and "1".
  */
 const stateFor = (read: Operation, value: Json): ObjectState =>
-  read.kind === 'get' ? kvText(value) : canonicalJson(value)
+  read.kind === 'get' ? toKvModelValue(value) : canonicalJson(value)
 
 const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean => stateFor(read, read.output) === initial
 
@@ -47,7 +47,7 @@ const sawInitialValue = (read: Operation, { initial }: Subhistory): boolean => s
  * that `read` returned. Appends, adds and transactions are not considered.
  */
 export const mayHaveReadFrom = (read: Operation, op: Operation): boolean =>
-  isOverwrite(op) && stateFor(read, intendedValueOf(op)) === stateFor(read, read.output)
+  mayHaveSetValue(op) && stateFor(read, intendedValueOf(op)) === stateFor(read, read.output)
 
 /**
  * Finds the latest write that proves `read` stale: one that began after every write of the read's value had finished,
@@ -64,7 +64,7 @@ const overwriterOf = (read: Operation, history: History, subhistory: Subhistory)
     return undefined
   return history.findLast(
     op =>
-      isOverwrite(op) &&
+      mayHaveSetValue(op) &&
       !mayHaveReadFrom(read, op) &&
       completedBefore(op, read) &&
       writers.every(matchingWrite => completedBefore(matchingWrite, op)),

@@ -50,10 +50,10 @@ export const checkCommand = defineCommand({
   handler: async ({ file, model, initial, independent = false, consistency, format, ...args }, context) => {
     const seconds = parseSeconds(args.seconds)
     const text = await readSingleInput(file, MAX_HISTORY_BYTES, context)
-    const [{ checkHistoryInterruptibly }, { formatReportJson, formatReportText }] = await Promise.all([
-      import('../../check/check-history.ts'),
-      import('../../check/report.ts'),
-    ])
+    const [
+      { checkHistoryFileInterruptibly: checkHistoryInterruptibly },
+      { formatCheckReportJson: formatReportJson, formatCheckReportLines: formatReportText },
+    ] = await Promise.all([import('../../check/check-history.ts'), import('../../check/report.ts')])
     const work = checkHistoryInterruptibly({
       text,
       file: file === '-' ? 'standard input' : file,

@@ -1,10 +1,10 @@
-import { allLessons, BEFORE_FIRST_LESSON } from '../../course/catalogue/course.ts'
+import { allLessons, NO_PRECEDING_LESSON } from '../../course/catalogue/course.ts'
 import { findPage, formatPageChoices, type Lesson } from '../../course/lesson/lesson.ts'
 import { type CourseWatcher, courseFolderWatcher } from '../../course/loading/course-watcher.ts'
 import type { Course } from '../../course/loading/load.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { ChosenCourse } from '../../course/workshop/chosen-course.ts'
-import type { AppStart } from '../../tutor/start-app.ts'
+import type { AppStartOptions } from '../../tutor/start-app.ts'
 import { defineCommand } from '../command.ts'
 import { commandLineForNotes } from '../command-lines.ts'
 import { requireTerminal } from '../context.ts'
@@ -41,7 +41,7 @@ export const learnCommand = defineCommand({
       { name, from, pageIdOrNumber: page, isWorkshop: workshop || projector },
       course,
     )
-    const start: AppStart = {
+    const start: AppStartOptions = {
       ...target.start,
       ...(fresh && { fresh }),
       ...(workshop && { role: 'participant' }),
@@ -70,7 +70,7 @@ interface LearnRequest {
 export const resolveLearnTarget = async (
   request: LearnRequest,
   course: Course,
-): Promise<{ readonly course: Course; readonly start: AppStart; readonly watcher?: CourseWatcher }> => {
+): Promise<{ readonly course: Course; readonly start: AppStartOptions; readonly watcher?: CourseWatcher }> => {
   const { name, from = name, pageIdOrNumber, isWorkshop } = request
   if (!isWorkshop && from === name && allLessons(course.index).some(({ id }) => id === name))
     return {
@@ -80,7 +80,7 @@ export const resolveLearnTarget = async (
           ? { kind: 'lesson', lesson: name }
           : startAtPage(course.lesson(name), pageIdOrNumber),
     }
-  const { resolveChosenCourse, contentPathOf } = await import('../../course/workshop/chosen-course.ts')
+  const { resolveChosenCourse, pathOfCourseArgument } = await import('../../course/workshop/chosen-course.ts')
   const read = (): ChosenCourse => resolveChosenCourse(name, course)
   const chosen = read()
   // Only a learner working alone gets the route's own screen. A workshop shows the route as a plain list of lessons, so
@@ -89,11 +89,11 @@ export const resolveLearnTarget = async (
   return {
     course: chosen,
     start: startInCourse(chosen, request),
-    watcher: courseFolderWatcher(contentPathOf(name), chosen, read),
+    watcher: courseFolderWatcher(pathOfCourseArgument(name), chosen, read),
   }
 }
 
-const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStart => {
+const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStartOptions => {
   const { name: id, from, pageIdOrNumber } = request
   if (from === undefined && pageIdOrNumber === undefined) return { kind: 'route', id }
   const start = startInCourse(routeCourse, request)
@@ -105,10 +105,10 @@ const startOnRoute = (routeCourse: ChosenCourse, request: LearnRequest): AppStar
 
 const FIRST_LESSON_NUMBER = '1'
 
-const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequest): AppStart => {
+const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequest): AppStartOptions => {
   const { index, prescribedExercises = [] } = course
   const lessons = allLessons(index).map(({ id }) => id)
-  const openingExercise = prescribedExercises.find(({ after }) => after === BEFORE_FIRST_LESSON)
+  const openingExercise = prescribedExercises.find(({ after }) => after === NO_PRECEDING_LESSON)
   const idOrNumber = from ?? openingExercise?.id ?? FIRST_LESSON_NUMBER
   const lesson = lessons[Number(idOrNumber) - 1] ?? idOrNumber
   if (lessons.includes(lesson))
@@ -126,7 +126,7 @@ const startInCourse = (course: ChosenCourse, { from, pageIdOrNumber }: LearnRequ
   return { kind: 'exercise', id: idOrNumber }
 }
 
-const startAtPage = (lesson: Lesson, pageIdOrNumber: string): AppStart => {
+const startAtPage = (lesson: Lesson, pageIdOrNumber: string): AppStartOptions => {
   const page = findPage(lesson, pageIdOrNumber)
   if (page !== undefined && !page.skipped)
     return { kind: 'lesson', lesson: lesson.id, page: lesson.pages.indexOf(page) + 1 }

@@ -2,8 +2,8 @@ import { basename, join, resolve } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { CoursePart } from '../../course/loading/check-course.ts'
+import { compiledCourseFolder } from '../../course/loading/compiled-course-folder.ts'
 import { ContentError } from '../../course/loading/content-error.ts'
-import { contentFolder } from '../../course/loading/content-folder.ts'
 import { openCompiledCourse } from '../../course/loading/load.ts'
 import { findFile } from '../../files/list-files.ts'
 import { formatCount } from '../../kernel/plural.ts'
@@ -56,8 +56,8 @@ const createLesson = async (lessons: string, name: string, context: CommandConte
 
 const checkFolder = async (folder: string, context: CommandContext): Promise<void> => {
   const isExercise = findFile(folder, 'exercise.yaml') !== null
-  const { exerciseFolders } = await import('../../course/exercises/read-exercise.ts')
-  const exercises = isExercise ? [folder] : exerciseFolders(folder)
+  const { exerciseDefinitionFolders } = await import('../../course/exercises/read-exercise.ts')
+  const exercises = isExercise ? [folder] : exerciseDefinitionFolders(folder)
   if (exercises.length === 0 && !['lesson.md', 'course.yaml'].some(file => findFile(folder, file)))
     throw new UsageError(
       `there is neither a course.yaml nor a lesson.md in ${quotedPath(folder)}; name a folder of lessons, or create one with "netsplit lesson new first-steps"`,
@@ -83,12 +83,14 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
     await setImmediate()
   }
   const { findExerciseProblems } = await import('../../exercise/exercise-problems.ts')
-  const { precedingLessonErrors } = await import('../../course/loading/check-course.ts')
+  const { unknownPrecedingLessonErrors } = await import('../../course/loading/check-course.ts')
   for (const path of exercises) {
     const name = `exercises/${basename(resolve(path))}`
     show(`Judging the solutions of ${name}. Press ctrl+c to stop.`)
-    const orderProblems = precedingLessonErrors(path, openCompiledCourse(contentFolder)).map(({ message }) => message)
-    // The set removes duplicates, because `precedingLessonErrors` and `findExerciseProblems` both report an unreadable
+    const orderProblems = unknownPrecedingLessonErrors(path, openCompiledCourse(compiledCourseFolder)).map(
+      ({ message }) => message,
+    )
+    // The set removes duplicates, because `unknownPrecedingLessonErrors` and `findExerciseProblems` both report an unreadable
     // exercise.yaml.
     const problems = [...new Set([...orderProblems, ...(await findExerciseProblems(path))])]
     show('')
@@ -106,7 +108,7 @@ const checkFolder = async (folder: string, context: CommandContext): Promise<voi
 const loadPartsToCheck = async (folder: string): Promise<readonly CoursePart[] | ContentError> => {
   try {
     const { partsToCheckWithUiRules } = await import('./lesson/check-lessons.ts')
-    return partsToCheckWithUiRules(folder, openCompiledCourse(contentFolder))
+    return partsToCheckWithUiRules(folder, openCompiledCourse(compiledCourseFolder))
   } catch (error) {
     if (error instanceof ContentError) return error
     throw error

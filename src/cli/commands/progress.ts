@@ -1,9 +1,9 @@
 import { foldProgress } from '../../course/learner/progress.ts'
 import type { StoredEvent } from '../../course/learner/progress-event.ts'
-import { systemErrorCode, UnreadableFile } from '../../files/read-file.ts'
+import { systemErrorCode, UnreadableFileError } from '../../files/read-file.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
-import { formatJournal, liveEvents, MAX_JOURNAL_BYTES } from '../../progress/journal.ts'
+import { formatJournal, MAX_JOURNAL_BYTES, undiscardedEvents } from '../../progress/journal.ts'
 import { journalPath, readProgress } from '../../progress/read-progress.ts'
 import type { SaveStatus } from '../../progress/save-status.ts'
 import { defineCommand } from '../command.ts'
@@ -98,14 +98,14 @@ const exportTo = async (file: string, force: boolean, context: CommandContext): 
 }
 
 const whyNotWritten = (error: unknown): string => {
-  if (error instanceof UnreadableFile) return error.message
+  if (error instanceof UnreadableFileError) return error.message
   if (systemErrorCode(error) === 'EEXIST') return 'already exists; choose another name, or overwrite it with --force'
   return `cannot be written (${systemErrorCode(error) || String(error)}); choose another location`
 }
 
 const importFrom = async (files: readonly string[], context: CommandContext): Promise<void> => {
   const progressExports = await readProgressExports(files, MAX_JOURNAL_BYTES, context)
-  const events = liveEvents(progressExports.flatMap(progressExport => progressExport.events))
+  const events = undiscardedEvents(progressExports.flatMap(progressExport => progressExport.events))
   const damaged = progressExports.reduce((sum, progressExport) => sum + progressExport.damagedLineCount, 0)
   const { store, requireSaved } = await openStore(context)
   const known = new Set(store.events.map(event => event.id))

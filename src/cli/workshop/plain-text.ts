@@ -1,4 +1,4 @@
-import { protectCodeSpaces, restoreCodeSpaces } from '../../course/exercises/code-marks.ts'
+import { makeInlineCodeUnbreakable, restoreInlineCodeSpaces } from '../../course/exercises/inline-code.ts'
 import { plainText } from '../../tui/line.ts'
 import { sanitize } from '../../tui/sanitize.ts'
 import { createTheme } from '../../tui/theme.ts'
@@ -16,8 +16,8 @@ export const wrapPlainText = (text: string, columns: number): readonly string[] 
  * width.
  */
 export const wrapParagraph = (text: string, prefix = ''): string =>
-  wrapPlainText(protectCodeSpaces(text), TEXT_WIDTH - prefix.length)
-    .map((row, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + restoreCodeSpaces(row))
+  wrapPlainText(makeInlineCodeUnbreakable(text), TEXT_WIDTH - prefix.length)
+    .map((row, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + restoreInlineCodeSpaces(row))
     .join('\n')
 
 export const underlinedHeading = (text: string, rule = '-'): string => `${text}\n${rule.repeat(stringWidth(text))}`

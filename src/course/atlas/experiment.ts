@@ -2,7 +2,7 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
 import { Session } from '../../lab/session/session.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { AtlasPreset } from './system.ts'
 
 // The atlas puts the simulation of each real system through two experiments, one with a partition and one without. In
@@ -19,7 +19,7 @@ interface DisplayedResponse {
 }
 
 /** A row in the table of an `AtlasExperiment`: a request and its response, or the closing row about lost writes. */
-export interface ExperimentRow extends DisplayedResponse {
+export interface AtlasExperimentRow extends DisplayedResponse {
   /**
    * The phase of the experiment in which the request was sent:
    *
@@ -40,11 +40,11 @@ export interface ExperimentRow extends DisplayedResponse {
 export interface AtlasExperiment {
   /** The experiment's run, with playback positioned at its end. */
   readonly session: Session
-  readonly results: readonly ExperimentRow[]
+  readonly rows: readonly AtlasExperimentRow[]
 }
 
 interface ClientRequest {
-  readonly phase: ExperimentRow['phase']
+  readonly phase: AtlasExperimentRow['phase']
   readonly who: 'Alice' | 'Bob'
   /** The price in dollars that this request writes. Undefined for a read. */
   readonly priceToWrite?: number
@@ -79,7 +79,7 @@ const commandOf = ({ who, priceToWrite }: ClientRequest): string =>
  * Isolates Alice's server n1, sends the `partitionRequests`, and heals the network before the final reads. `waitMs` is
  * how long the system's timeouts take to expire, and `aliceWrites` is false if her server is read-only.
  */
-export const partitionScript = (waitMs: number, aliceWrites: boolean): string => {
+export const scriptOfPartitionExperiment = (waitMs: number, aliceWrites: boolean): string => {
   const requests = partitionRequests(waitMs).filter(request => aliceWrites || !isWriteByAlice(request))
   const commands = requests.map(request => `${commandOf(request)}@${request.atMs}`)
   return `cut(n1) ${commands.join(' ')} heal@${timelineOf(waitMs).healMs}`
@@ -114,7 +114,7 @@ const requestRow = (
   { phase, who, priceToWrite }: ClientRequest,
   op: Operation | undefined,
   run: Session,
-): ExperimentRow => ({
+): AtlasExperimentRow => ({
   phase,
   request: priceToWrite === undefined ? `${who} reads` : `${who} writes $${priceToWrite}`,
   ...displayedResponseOf(op, run),
@@ -132,7 +132,7 @@ const experimentStartMs = (lab: Lab): number => lab.openAtMs + 1
  * The row that lists the acknowledged writes that were lost. If none was, but Alice's and Bob's final reads still
  * differ, it says that one of the two prices will have to be given up.
  */
-const lostWritesRow = (session: Session, requestRows: readonly ExperimentRow[]): ExperimentRow => {
+const lostWritesRow = (session: Session, requestRows: readonly AtlasExperimentRow[]): AtlasExperimentRow => {
   const lostIds = session.findingsOf('acked-write-lost').map(({ ops }) => ops[0])
   const lostPrices = session.history.filter(({ id }) => lostIds.includes(id)).map(({ input }) => input)
   const [aliceFinalRead, bobFinalRead] = requestRows.filter(({ phase }) => phase === 'healed')
@@ -150,8 +150,8 @@ const lostWritesRow = (session: Session, requestRows: readonly ExperimentRow[]):
 
 /** Runs the experiment in which the server n1 is partitioned from the others and later rejoins. */
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
-  const lab = labOf(preset.lab)
-  // `presetLab` opens the lab after one `waitMs`, and binds the key `e` to `partitionScript`.
+  const lab = toRunnableLab(preset.lab)
+  // `presetLab` opens the lab after one `waitMs`, and binds the key `e` to `scriptOfPartitionExperiment`.
   const waitMs = lab.openAtMs
   const cutMs = experimentStartMs(lab)
   const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
@@ -159,7 +159,7 @@ export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => 
   const requestRows = partitionRequests(waitMs).map(request =>
     requestRow(request, operationSentAt(cutMs + request.atMs), session),
   )
-  return { session, results: [...requestRows, lostWritesRow(session, requestRows)] }
+  return { session, rows: [...requestRows, lostWritesRow(session, requestRows)] }
 }
 
 /**
@@ -167,7 +167,7 @@ export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => 
  * clients read the price right after the write is acknowledged.
  */
 export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => {
-  const lab = labOf(preset.lab)
+  const lab = toRunnableLab(preset.lab)
   const aliceWrites = lab.keys.some(({ letter }) => letter === 'w')
   const requests: readonly ClientRequest[] = [
     { phase: 'no cut', who: aliceWrites ? 'Alice' : 'Bob', priceToWrite: 300 },
@@ -183,9 +183,7 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
   const session = runOf(lab, script.join(' '), (lab.openAtMs + 1000) * 1000)
   return {
     session,
-    results: requests.map((request, index) =>
-      requestRow(request, session.history.at(index - requests.length), session),
-    ),
+    rows: requests.map((request, index) => requestRow(request, session.history.at(index - requests.length), session)),
   }
 }
 
@@ -193,7 +191,7 @@ export const runFaultFreeExperiment = (preset: AtlasPreset): AtlasExperiment => 
  * Formats a response for display. The fault-free experiment shows the latency of every successful request: `OK (20
  * ms)`. The partition experiment shows the latency only for writes that took a second or more: `OK after 3 s`.
  */
-export const formatExperimentResponse = ({ phase, responseText, tookMs }: ExperimentRow): string => {
+export const formatExperimentResponse = ({ phase, responseText, tookMs }: AtlasExperimentRow): string => {
   if (tookMs === null) return responseText
   if (phase === 'no cut') return `${responseText} (${tookMs} ms)`
   return responseText === 'OK' && tookMs >= 1000 ? `OK after ${Math.round(tookMs / 1000)} s` : responseText

@@ -1,13 +1,13 @@
 import type { Lesson } from '../lesson/lesson.ts'
-import type { Block, Inline } from '../lesson/prose.ts'
+import type { InlineText, ProseBlock } from '../lesson/prose.ts'
 import type { AtlasSystem } from './system.ts'
 
 /** Links each mention of a real system in a lesson to its atlas entry, except in code and in glossary links. */
-export const withSystemLinks = (lesson: Lesson, atlas: readonly AtlasSystem[]): Lesson => {
+export const withLinksToAtlas = (lesson: Lesson, atlas: readonly AtlasSystem[]): Lesson => {
   if (atlas.length === 0) return lesson
   const ids = new Map(atlas.map(({ mentionedAs, id }) => [mentionedAs, id]))
   const names = new RegExp(`\\b(${[...ids.keys()].join('|')})\\b`)
-  const linkInline = (inline: Inline): readonly Inline[] => {
+  const linkInline = (inline: InlineText): readonly InlineText[] => {
     if (inline.style === 'code' || inline.style === 'term') return [inline]
     const parts = inline.text.split(names).filter(text => text !== '')
     return parts.map(text => {
@@ -15,7 +15,7 @@ export const withSystemLinks = (lesson: Lesson, atlas: readonly AtlasSystem[]): 
       return system === undefined ? { ...inline, text } : { text, style: 'term', system }
     })
   }
-  const linkBlock = (block: Block): Block => {
+  const linkBlock = (block: ProseBlock): ProseBlock => {
     if (block.kind === 'code') return block
     if (block.kind === 'table')
       return { ...block, rows: block.rows.map(row => row.map(cell => cell.flatMap(linkInline))) }

@@ -6,7 +6,7 @@ import { ContentError } from '../loading/content-error.ts'
 import type { LabValidator } from '../loading/lab-validator.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
-import { partitionScript } from './experiment.ts'
+import { scriptOfPartitionExperiment } from './experiment.ts'
 import type { AtlasSystem } from './system.ts'
 
 const sharedSchema = labSchema.omit({ nodes: true, roles: true, untilMs: true, title: true, about: true })
@@ -109,7 +109,11 @@ const presetLab = (
     cards: Object.fromEntries(Object.entries(shared.cards ?? {}).filter(([role]) => role in roles)),
     keys: {
       ...Object.fromEntries(keys),
-      e: { do: partitionScript(waitMs, aliceWrites), label: 'the whole experiment', tells: 'You cut n1 off' },
+      e: {
+        do: scriptOfPartitionExperiment(waitMs, aliceWrites),
+        label: 'the whole experiment',
+        tells: 'You cut n1 off',
+      },
     },
     script: `write(bob price 200)@${percentOfWaitMs(85)} read(alice price)@${waitMs - 100}`,
     openAtMs: waitMs,

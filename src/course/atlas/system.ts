@@ -48,11 +48,11 @@ export const ATLAS_HEADINGS = {
 } as const
 
 /** The simplifications that all systems' models share. The text is shown with each system's own `leftOut`. */
-export const SIMULATION_ASSUMPTIONS_NOTE =
+export const ATLAS_MODEL_CAVEATS =
   'The results come from a model, not from the product. Alice stays with n1, and Bob with n2. Where there is a leader, it is n1 at first. Only Bob retries. Messages take 10 ms, and disks take no time. Where the product reports an error, the model may just not answer. A Raft follower learns of a commit only with the next heartbeat.'
 
 /** Tells the learner that the first three requests of the partition experiment (those of the phase `cut`) overlap. */
-export const OVERLAPPING_REQUESTS_NOTE =
+export const OVERLAPPING_REQUESTS_CAVEAT =
   'The three requests at "cut" start within half a second, and do not wait for each other.'
 
 const PACELC_INTRODUCTION =
@@ -67,7 +67,7 @@ const CLASS_EXPLANATIONS = {
 }
 
 /** Explains PACELC to the learner, and the wording of these presets' classes (their `label`s). */
-export const explainPresetLabels = (presets: readonly AtlasPreset[]): string => {
+export const explainPacelcClasses = (presets: readonly AtlasPreset[]): string => {
   const used = Object.entries(CLASS_EXPLANATIONS).filter(([part]) => presets.some(({ label }) => label.includes(part)))
   return [PACELC_INTRODUCTION, ...used.map(([, explanation]) => explanation)].join(' ')
 }
@@ -76,7 +76,7 @@ export const explainPresetLabels = (presets: readonly AtlasPreset[]): string => 
  * Tells the learner how the real products were tested. The "two experiments" are the atlas's partition experiment and
  * its fault-free experiment.
  */
-export const REAL_SERVER_METHOD_NOTE =
+export const REAL_SERVER_METHOD_TEXT =
   'Real servers, 10 ms apart in network namespaces, went through the same two experiments. For each setting, n1 was cut off three times. The machine was busy, so times are given as ranges.'
 
 /** The heading of the section that compares a system's simulation with this version of the real product. */

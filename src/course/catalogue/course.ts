@@ -22,7 +22,7 @@ export interface TeachingPage {
   readonly position: number
 }
 
-export type TeachingPages = { readonly [questionId: string]: TeachingPage }
+export type TeachingPageByQuestion = { readonly [questionId: string]: TeachingPage }
 
 /** The ids of the questions of one lesson, or of a track's own `quiz.yaml`. */
 export interface QuestionSet {
@@ -34,7 +34,7 @@ export interface QuestionSet {
   /** The ids of the predictions in the lesson's lab. The review asks them again as questions. */
   readonly predictionIds: readonly string[]
   /** Covers the predictions too, each under its `predictionQuestionId`. */
-  readonly teachingPageByQuestion?: TeachingPages | undefined
+  readonly teachingPageByQuestion?: TeachingPageByQuestion | undefined
 }
 
 /** A lesson's entry in the course index: what menus and quizzes need without loading the `Lesson`. */
@@ -65,8 +65,8 @@ export interface TrackQuizSummary {
    * The questions that describe a failure and ask which lesson covers it, with lesson titles as their options.
    * docs/labs.md calls them diagnoses. `pickQuizRound` gives them about half of each round.
    */
-  readonly whichLessonQuestions: readonly string[]
-  readonly teachingPageByQuestion: TeachingPages
+  readonly whichLessonQuestionIds: readonly string[]
+  readonly teachingPageByQuestion: TeachingPageByQuestion
 }
 
 /** A group of lessons on one subject, such as `cap`, in their order. */
@@ -110,4 +110,4 @@ export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =
   ])
 
 /** Stands in for a lesson id in the `after` of an exercise that opens a workshop. */
-export const BEFORE_FIRST_LESSON = ''
+export const NO_PRECEDING_LESSON = ''

@@ -9,9 +9,20 @@ import { exerciseSchema } from './exercise-schema.ts'
  * `task`. `rules`, `ruleTips`, `outline` and `story` are merged entry by entry. The learner's `file` is always
  * inherited.
  */
-export const parseContinuingExercise = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
-  const { id, mapPositions, files, earlierProjectStages, title, about, task, tips, reasons, starter, ...inherited } =
-    previous
+export const parseExerciseThatContinues = (previous: Exercise, yaml: YamlFile): z.infer<typeof exerciseSchema> => {
+  const {
+    id,
+    mapPositions,
+    files,
+    earlierExercisesInProject,
+    title,
+    about,
+    task,
+    tips,
+    reasons,
+    starter,
+    ...inherited
+  } = previous
   const definition = validateYaml({ ...yaml, value: { ...inherited, ...(yaml.value as object) } }, exerciseSchema)
   return {
     ...definition,

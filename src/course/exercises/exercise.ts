@@ -12,7 +12,7 @@ export interface Exercise extends z.infer<typeof exerciseSchema> {
    * The exercises that precede this one in its project (a series of exercises that extend one program), in order. Their
    * judges are kept here because this exercise's judge.ts may import them.
    */
-  readonly earlierProjectStages: readonly { readonly id: string; readonly judge: TextFile }[]
+  readonly earlierExercisesInProject: readonly { readonly id: string; readonly judge: TextFile }[]
   /**
    * The exercise's source files:
    *
@@ -62,10 +62,10 @@ export interface SampleSolution extends TextFile {
  * A machine with `runs: solution` in exercise.yaml runs the learner's file, not the reference solution.ts. Any other
  * value names a function in machines.ts. Users' exercises depend on this spelling.
  */
-export const LEARNER_PROGRAM = 'solution'
+export const LEARNER_CODE_KEYWORD = 'solution'
 
 /**
  * The id that is reported in place of a broken rule's id if the learner's code does not compile, throws, hangs or
  * misuses the API. Saved progress and exercise files contain this word for a code error, so it must not change.
  */
-export const CODE_ERROR_RULE = 'slip'
+export const CODE_ERROR_PSEUDO_RULE = 'slip'

@@ -5,13 +5,13 @@ import { nodeId } from '../../kernel/ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { MapPositions } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
-import { resolveMap } from '../../lab/definition/resolve-map.ts'
+import { resolveMapPositions } from '../../lab/definition/resolve-map.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from '../loading/yaml-file.ts'
-import { parseContinuingExercise } from './continuing-exercise.ts'
-import { CODE_ERROR_RULE, type Exercise, LEARNER_PROGRAM, type SampleSolution } from './exercise.ts'
+import { parseExerciseThatContinues } from './continuing-exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE, type Exercise, LEARNER_CODE_KEYWORD, type SampleSolution } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
 type ExerciseDefinition = z.infer<typeof exerciseSchema>
@@ -30,19 +30,19 @@ const validateNames = (
   for (const [id, { at }] of Object.entries(machines)) requireKnown('machine', at ?? id, ids, 'machines', id, 'at')
   for (const [index, { between }] of links.entries())
     for (const id of between) requireKnown('machine', id, ids, 'links', index)
-  requireKnown('rule', starter.breaks, [...Object.keys(rules), CODE_ERROR_RULE], 'starter', 'breaks')
+  requireKnown('rule', starter.breaks, [...Object.keys(rules), CODE_ERROR_PSEUDO_RULE], 'starter', 'breaks')
   for (const id of Object.keys(ruleTips)) requireKnown('rule', id, Object.keys(rules), 'ruleTips', id)
   for (const id of Object.keys(outline ?? {})) requireKnown('rule', id, Object.keys(rules), 'outline', id)
-  if (CODE_ERROR_RULE in rules)
-    fail(['rules', CODE_ERROR_RULE], `the id "${CODE_ERROR_RULE}" is reserved; rename the rule`)
-  if (!Object.values(machines).some(({ runs }) => runs === LEARNER_PROGRAM))
-    fail(['machines'], `no machine runs the learner's code; give one "runs: ${LEARNER_PROGRAM}"`)
+  if (CODE_ERROR_PSEUDO_RULE in rules)
+    fail(['rules', CODE_ERROR_PSEUDO_RULE], `the id "${CODE_ERROR_PSEUDO_RULE}" is reserved; rename the rule`)
+  if (!Object.values(machines).some(({ runs }) => runs === LEARNER_CODE_KEYWORD))
+    fail(['machines'], `no machine runs the learner's code; give one "runs: ${LEARNER_CODE_KEYWORD}"`)
   if (new Set(keys.map(({ key }) => key)).size < keys.length) fail(['keys'], 'a key is used twice; change one')
 }
 
 const mapPositionsOf = ({ machines, map }: ExerciseDefinition, yaml: YamlFile): MapPositions => {
   try {
-    return resolveMap(
+    return resolveMapPositions(
       map,
       Object.entries(machines).map(([id, { runs, client, at: homeServer }]) => ({
         id: nodeId(id),
@@ -79,7 +79,7 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
   const { file, text } = readContentFile(folder, 'exercise.yaml')
   const yaml = parseYamlFile(file, text)
   const previous = readPreviousExercise(folder, yaml, [...visitedIds, id])
-  const definition = previous ? parseContinuingExercise(previous, yaml) : validateYaml(yaml, exerciseSchema)
+  const definition = previous ? parseExerciseThatContinues(previous, yaml) : validateYaml(yaml, exerciseSchema)
   validateNames(definition, yaml)
   const read = (name: string, inherited?: TextFile): TextFile =>
     inherited && !findFile(folder, name) ? inherited : readContentFile(folder, name)
@@ -90,10 +90,10 @@ const readWithEarlierExercises = (folder: string, visitedIds: readonly string[])
     judge: read('judge.ts'),
     messages: read('messages.d.ts', previous?.files.messages),
   }
-  const earlierProjectStages = previous
-    ? [...previous.earlierProjectStages, { id: previous.id, judge: previous.files.judge }]
+  const earlierExercisesInProject = previous
+    ? [...previous.earlierExercisesInProject, { id: previous.id, judge: previous.files.judge }]
     : []
-  return { ...definition, id, mapPositions: mapPositionsOf(definition, yaml), files, earlierProjectStages }
+  return { ...definition, id, mapPositions: mapPositionsOf(definition, yaml), files, earlierExercisesInProject }
 }
 
 /** Throws ContentError if the exercise's `after` key names a lesson that is not in `lessonIds`. */
@@ -111,14 +111,14 @@ export const validatePrecedingLesson = (folder: string, lessonIds: readonly stri
 export const readExercise = (folder: string): Exercise => readWithEarlierExercises(folder, [])
 
 /** The folders under a course's `exercises/` that contain an exercise.yaml. */
-export const exerciseFolders = (courseFolder: string): readonly string[] =>
+export const exerciseDefinitionFolders = (courseFolder: string): readonly string[] =>
   listFolder(join(courseFolder, 'exercises'))
     .map(name => join(courseFolder, 'exercises', name))
     .filter(folder => findFile(folder, 'exercise.yaml'))
 
 /** Reads a course's exercises, sorted by `order`. Throws ContentError. */
 export const readExercises = (courseFolder: string): readonly Exercise[] =>
-  exerciseFolders(courseFolder)
+  exerciseDefinitionFolders(courseFolder)
     .map(readExercise)
     .sort((a, b) => a.order - b.order)
 
@@ -129,7 +129,7 @@ export const readExercises = (courseFolder: string): readonly Exercise[] =>
 export const readSampleSolutions = (folder: string, { rules }: Exercise): readonly SampleSolution[] => {
   const filesOf = (kind: string) =>
     fileNamesIn(join(folder, kind), ['.ts', '.js']).map(name => readContentFile(join(folder, kind), name))
-  const known = [...Object.keys(rules), CODE_ERROR_RULE]
+  const known = [...Object.keys(rules), CODE_ERROR_PSEUDO_RULE]
   const wrong = filesOf('wrong').map(source => {
     const breaks = /^\/\/ breaks: (\S+)/.exec(source.text)?.[1] ?? ''
     if (known.includes(breaks)) return { ...source, breaks }

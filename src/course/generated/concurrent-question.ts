@@ -1,27 +1,27 @@
 import { toDisplayName } from '../../check/format.ts'
 import {
-  createSkewedPhonesLab,
-  explainCausalOrder,
+  CONVERSATION_PARTICIPANTS,
+  createConversationLab,
+  explainOrderOfWrites,
   LAMPORT_CITATION,
-  PHONE_OWNERS,
-  simulateWritesAndMessages,
-  writePairsOf,
+  pairsOfWritesIn,
+  simulateRandomConversation,
 } from './conversation.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { SeededRandom } from './seeded-random.ts'
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
   const random = new SeededRandom(seed, 'concurrent')
-  const lab = createSkewedPhonesLab(random, 0)
+  const lab = createConversationLab(random, 0)
   for (;;) {
-    const events = simulateWritesAndMessages(lab, random)
-    const pairs = writePairsOf(events)
-    const concurrent = pairs.filter(({ path }) => path.length === 0)
+    const events = simulateRandomConversation(lab, random)
+    const pairs = pairsOfWritesIn(events)
+    const concurrent = pairs.filter(({ causalPath }) => causalPath.length === 0)
     // The wrong options are the causally related pairs with the longest paths, because those look most concurrent.
     const [hardest, ...ordered] = pairs
-      .filter(({ path }) => path.length > 0)
-      .sort((a, b) => b.path.length - a.path.length)
-    if (concurrent.length === 0 || (ordered[0]?.path.length ?? 0) < 2) continue
+      .filter(({ causalPath }) => causalPath.length > 0)
+      .sort((a, b) => b.causalPath.length - a.causalPath.length)
+    if (concurrent.length === 0 || (ordered[0]?.causalPath.length ?? 0) < 2) continue
     const right = random.choose(concurrent)
     const offered = [...pairs.filter(pair => pair === right || pair === hardest), ...ordered.slice(0, 2)]
     return {
@@ -31,7 +31,7 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
       misconceptions: ['earlier-means-known'],
       figure: {
         kind: 'lanes',
-        lanes: PHONE_OWNERS.map(id => ({ id, name: toDisplayName(id) })),
+        lanes: CONVERSATION_PARTICIPANTS.map(id => ({ id, name: toDisplayName(id) })),
         events: events.map(event =>
           event.kind === 'sent'
             ? { ...event, stamp: '', message: { ...event.message, info: { ...event.message.info, word: '' } } }
@@ -41,7 +41,7 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
       options: offered.map(pair => ({
         say: `${pair.first.name} and ${pair.second.name}`,
         right: pair === right,
-        why: explainCausalOrder(pair),
+        why: explainOrderOfWrites(pair),
       })),
       source: LAMPORT_CITATION,
     }

@@ -1,23 +1,23 @@
 import { toDisplayName } from '../../check/format.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
-import { labOf } from '../loading/lab-validator.ts'
-import { runForQuestion } from './run-for-question.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
+import { runQuestionScript } from './run-question-script.ts'
 import type { SeededRandom } from './seeded-random.ts'
 
 /** The ids of the nodes in questions about causal order. Each node is a phone, named after its owner. */
-export const PHONE_OWNERS = ['alice', 'bob', 'carol'] as const
+export const CONVERSATION_PARTICIPANTS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
   'Lamport. Time, clocks, and the ordering of events in a distributed system. CACM 21(7), 1978'
 
 /** The lab for a conversation: three phones with skewed clocks. `loss` is the fraction of messages lost. */
-export const createSkewedPhonesLab = (random: SeededRandom, loss: number): Lab =>
-  labOf({
+export const createConversationLab = (random: SeededRandom, loss: number): Lab =>
+  toRunnableLab({
     id: 'generated/conversation',
     title: 'Three phones',
     nodes: Object.fromEntries(
-      PHONE_OWNERS.map(id => [id, { role: 'client', clock: { offsetMs: 1000 * random.between(10, 30) } }]),
+      CONVERSATION_PARTICIPANTS.map(id => [id, { role: 'client', clock: { offsetMs: 1000 * random.between(10, 30) } }]),
     ),
     roles: { client: { protocol: 'logical-clocks' } },
     network: { latencyMs: { uniform: { min: 500, max: 4500 } }, loss },
@@ -28,35 +28,35 @@ export const createSkewedPhonesLab = (random: SeededRandom, loss: number): Lab =
  * Simulates three messages between the participants and four local writes, A to D, and returns the events for a
  * space-time diagram. Each event's `stamp` is the time on its phone's skewed clock.
  */
-export const simulateWritesAndMessages = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
-  let lastInvolved = random.choose(PHONE_OWNERS)
+export const simulateRandomConversation = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
+  let lastInvolved = random.choose(CONVERSATION_PARTICIPANTS)
   // Each pattern gives the order of the steps. A letter is a local write with that name, and a dash is a message.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
     // Often the person who made the last write, or received the last message, acts next. This creates causal chains.
-    const actor = random.next() < 0.5 ? lastInvolved : random.choose(PHONE_OWNERS)
-    lastInvolved = step === '-' ? random.choose(PHONE_OWNERS.filter(person => person !== actor)) : actor
+    const actor = random.next() < 0.5 ? lastInvolved : random.choose(CONVERSATION_PARTICIPANTS)
+    lastInvolved = step === '-' ? random.choose(CONVERSATION_PARTICIPANTS.filter(person => person !== actor)) : actor
     const argument = step === '-' ? `to ${lastInvolved}` : `note ${step}`
     return `write(${actor} ${argument})@${2000 * (index + 1)}`
   })
-  return spaceTimeEventsOf(runForQuestion(lab, commands.join(' '), random.between(1, 1e6), true).trace)
+  return spaceTimeEventsOf(runQuestionScript(lab, commands.join(' '), random.between(1, 1e6), true).trace)
 }
 
 /** Two writes of a conversation. `first` is the earlier in real time, which does not mean that it is a cause. */
-export interface WritePair {
+export interface PairOfWrites {
   readonly first: SpaceTimeEvent
   readonly second: SpaceTimeEvent
   /**
    * The display names of the nodes along the chain of messages from the first write to the second, including both
    * writers. It has a single name if one node made both writes, and is empty if the writes are concurrent.
    */
-  readonly path: readonly string[]
+  readonly causalPath: readonly string[]
 }
 
 /** All pairs of writes, concurrent or not. In a conversation, every `local` event is a write. */
-export const writePairsOf = (events: readonly SpaceTimeEvent[]): readonly WritePair[] =>
+export const pairsOfWritesIn = (events: readonly SpaceTimeEvent[]): readonly PairOfWrites[] =>
   events.flatMap((first, index) => {
     if (first.kind !== 'local') return []
-    const pairs: WritePair[] = []
+    const pairs: PairOfWrites[] = []
     /**
      * The nodes and messages in the causal future of `first`, keyed by id. Each value is the chain of nodes that leads
      * there from the writer.
@@ -65,7 +65,7 @@ export const writePairsOf = (events: readonly SpaceTimeEvent[]): readonly WriteP
     for (const event of events.slice(index + 1)) {
       const path = causalPathTo.get(event.node)
       const incomingPath = event.kind === 'received' && causalPathTo.get(event.message.id)
-      if (event.kind === 'local') pairs.push({ first, second: event, path: path ?? [] })
+      if (event.kind === 'local') pairs.push({ first, second: event, causalPath: path ?? [] })
       if (event.kind === 'sent' && path) causalPathTo.set(event.message.id, path)
       if (incomingPath && !path) causalPathTo.set(event.node, [...incomingPath, toDisplayName(event.node)])
     }
@@ -73,8 +73,8 @@ export const writePairsOf = (events: readonly SpaceTimeEvent[]): readonly WriteP
   })
 
 /** A sentence that says why the first write happened before the second, or why the two are concurrent. */
-export const explainCausalOrder = ({ first: { name: a }, second: { name: b }, path }: WritePair): string => {
-  if (path.length === 0) return `No chain of messages leads from ${a} to ${b}, or back.`
-  if (path.length === 1) return `${path[0]} did both, so ${a} happened before ${b}.`
-  return `News of ${a} went from ${path.join(' to ')}, and arrived before ${b}.`
+export const explainOrderOfWrites = ({ first: { name: a }, second: { name: b }, causalPath }: PairOfWrites): string => {
+  if (causalPath.length === 0) return `No chain of messages leads from ${a} to ${b}, or back.`
+  if (causalPath.length === 1) return `${causalPath[0]} did both, so ${a} happened before ${b}.`
+  return `News of ${a} went from ${causalPath.join(' to ')}, and arrived before ${b}.`
 }

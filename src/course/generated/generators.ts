@@ -1,17 +1,17 @@
 import { concurrentEventsQuestionGenerator } from './concurrent-question.ts'
+import { conflictingWritesQuestionGenerator } from './conflicting-writes-question.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import type { GeneratedQuestionKind } from './kinds.ts'
 import { linearizabilityQuestionGenerator } from './linearizable-question.ts'
+import { partitionedWriteQuestionGenerator } from './partitioned-write-question.ts'
 import { phoneLogQuestionGenerator } from './phone-log-question.ts'
-import { whatReadsQuestionGenerator } from './what-reads-question.ts'
-import { whatSurvivesQuestionGenerator } from './what-survives-question.ts'
-import { whoAcceptsQuestionGenerator } from './who-accepts-question.ts'
+import { quorumReadQuestionGenerator } from './quorum-read-question.ts'
 
 export const QUESTION_GENERATORS: readonly QuestionGenerator[] = [
   linearizabilityQuestionGenerator,
-  whoAcceptsQuestionGenerator,
-  whatReadsQuestionGenerator,
-  whatSurvivesQuestionGenerator,
+  partitionedWriteQuestionGenerator,
+  quorumReadQuestionGenerator,
+  conflictingWritesQuestionGenerator,
   concurrentEventsQuestionGenerator,
   phoneLogQuestionGenerator,
 ]

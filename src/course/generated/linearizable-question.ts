@@ -3,10 +3,10 @@ import { checkLinearizable } from '../../check/linearizable.ts'
 import { objectModels } from '../../check/model.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import { findLinearization } from './find-linearization.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
-import { runForQuestion } from './run-for-question.ts'
+import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
 
 const CLIENTS = ['alice', 'bob', 'carol'] as const
@@ -103,10 +103,10 @@ interface CheckedHistory {
  */
 const findHistory = (seed: number): CheckedHistory => {
   const wantsViolation = new SeededRandom(seed, 'linearizable').next() < 0.5
-  const labs = QUORUMS.map(([r, w]) => labOf(quorumLab(r, w)))
+  const labs = QUORUMS.map(([r, w]) => toRunnableLab(quorumLab(r, w)))
   for (let round = 0; round < 400; round++) {
     const random = new SeededRandom(seed, `linearizable ${round}`)
-    const { history } = runForQuestion(random.choose(labs), randomScript(random), seed + round)
+    const { history } = runQuestionScript(random.choose(labs), randomScript(random), seed + round)
     if (!isGoodQuestion(history)) continue
     const verdict = checkLinearizable(history, objectModels.register)
     if (verdict.answer === 'violated' && wantsViolation) return { history, violation: verdict.evidence.explanation }

@@ -1,13 +1,13 @@
 import { toDisplayName } from '../../check/format.ts'
 import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
 import {
-  createSkewedPhonesLab,
-  explainCausalOrder,
+  CONVERSATION_PARTICIPANTS,
+  createConversationLab,
+  explainOrderOfWrites,
   LAMPORT_CITATION,
-  PHONE_OWNERS,
-  simulateWritesAndMessages,
-  type WritePair,
-  writePairsOf,
+  type PairOfWrites,
+  pairsOfWritesIn,
+  simulateRandomConversation,
 } from './conversation.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -22,7 +22,9 @@ const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
  * numbers, in the order of the printed lines. Assigning them chronologically would reveal which event happened first.
  */
 const logOf = (events: readonly SpaceTimeEvent[]) => {
-  const logged = PHONE_OWNERS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
+  const logged = CONVERSATION_PARTICIPANTS.flatMap(id =>
+    events.filter(({ node, kind }) => node === id && kind !== 'lost'),
+  )
   const [writes, sent] = [logged.filter(({ kind }) => kind === 'local'), logged.filter(({ kind }) => kind === 'sent')]
   const nameOf = (event: SpaceTimeEvent): string =>
     DISHES[writes.indexOf(event)] ?? `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
@@ -41,11 +43,11 @@ const logOf = (events: readonly SpaceTimeEvent[]) => {
 
 type NameOf = (event: SpaceTimeEvent) => string
 
-const orderOption = ({ first, second, path }: WritePair, nameOf: NameOf): Option => {
+const orderOption = ({ first, second, causalPath }: PairOfWrites, nameOf: NameOf): Option => {
   const [a, b] = [nameOf(first), nameOf(second)]
   const say = `Whether ${[a, b].sort().join(' or ')} was picked first`
-  const why = explainCausalOrder({ first: { ...first, name: a }, second: { ...second, name: b }, path })
-  return path.length > 0
+  const why = explainOrderOfWrites({ first: { ...first, name: a }, second: { ...second, name: b }, causalPath })
+  return causalPath.length > 0
     ? { say, why }
     : { say, right: true, why: `${why} The stamps come from two clocks. In this run ${a} was first.` }
 }
@@ -71,15 +73,15 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   const random = new SeededRandom(seed, 'log')
   // What the phones' logs will not reveal: the order of two writes, whether a message arrived, or how long one took.
   const unknowable = random.choose(['order', 'order', 'arrival', 'delay'] as const)
-  const lab = createSkewedPhonesLab(random, unknowable === 'arrival' ? 0.3 : 0)
+  const lab = createConversationLab(random, unknowable === 'arrival' ? 0.3 : 0)
   for (;;) {
-    const events = simulateWritesAndMessages(lab, random)
-    const pairs = writePairsOf(events).toSorted((a, b) => b.path.length - a.path.length)
-    const [chained, next] = pairs.filter(({ path }) => path.length > 0)
-    const pair = unknowable === 'order' ? pairs.find(({ path }) => path.length === 0) : next
+    const events = simulateRandomConversation(lab, random)
+    const pairs = pairsOfWritesIn(events).toSorted((a, b) => b.causalPath.length - a.causalPath.length)
+    const [chained, next] = pairs.filter(({ causalPath }) => causalPath.length > 0)
+    const pair = unknowable === 'order' ? pairs.find(({ causalPath }) => causalPath.length === 0) : next
     const messageEnd = events.find(({ kind }) => kind === (unknowable === 'arrival' ? 'lost' : 'received'))
     const delivered = events.find(event => event.kind === 'received' && event !== messageEnd)
-    if (!chained || chained.path.length < 2 || !pair || !messageEnd || !delivered) continue
+    if (!chained || chained.causalPath.length < 2 || !pair || !messageEnd || !delivered) continue
     const { lines, nameOf } = logOf(events)
     return {
       id: `log-${seed}`,

@@ -1,7 +1,7 @@
 import { formatCount } from '../../kernel/plural.ts'
 import type { IncidentCause } from './causes.ts'
 import type { IncidentSimulation } from './incident-simulation.ts'
-import type { CustomerRequest } from './telemetry.ts'
+import type { CompletedCustomerRequest } from './telemetry.ts'
 
 /**
  * Tells a learner who chose this cause by mistake what the evidence would have shown if it were the true cause: "A db
@@ -11,7 +11,7 @@ export const explainWrongCause = ({ label, expectedEvidence }: IncidentCause): s
   `${label}? Then ${expectedEvidence}.`
 
 /** Whether the customer saw a payment fail although the bank took the money. */
-export const failedButCharged = ({ symptoms, appliedTimesMs }: CustomerRequest): boolean =>
+export const failedButCharged = ({ symptoms, appliedTimesMs }: CompletedCustomerRequest): boolean =>
   symptoms.includes('payment failed') && appliedTimesMs.length > 0
 
 /**

@@ -3,7 +3,7 @@ import { joinWithOr } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { MessageRecord } from '../../kernel/trace.ts'
 import { NO_ANSWER_PREFIX, NOTE_TEXTS, REPLY_PREFIXES } from '../../kernel/trace-texts.ts'
-import { type IncidentSimulation, inMetricsWindow, METRICS_WINDOW_MS } from './incident-simulation.ts'
+import { filterToMetricsWindow, type IncidentSimulation, METRICS_WINDOW_MS } from './incident-simulation.ts'
 import { RESTART_LOG_TEXT, type TelemetryEntry } from './telemetry.ts'
 
 /**
@@ -88,9 +88,9 @@ const machineMetrics = ({ incident, telemetry, nowMs, run }: IncidentSimulation)
       const index = unanswered.findIndex(request => request.op === op)
       return { atMs, tookMs: atMs - (unanswered.splice(index, 1)[0]?.atMs ?? atMs) }
     })
-    const durationsMs = inMetricsWindow(times, nowMs).map(({ tookMs }) => Math.round(tookMs))
+    const durationsMs = filterToMetricsWindow(times, nowMs).map(({ tookMs }) => Math.round(tookMs))
     const slowest = durationsMs.length === 0 ? '-' : `${Math.max(...durationsMs) || '<1'} ms`
-    return { text: formatRow(name, inMetricsWindow(requests, nowMs).length, durationsMs.length, slowest) }
+    return { text: formatRow(name, filterToMetricsWindow(requests, nowMs).length, durationsMs.length, slowest) }
   }),
   legend:
     'Each machine measures itself, from getting a request to sending the answer. On a good day the bank takes 200 ms.',
@@ -101,7 +101,7 @@ const IN_FLIGHT_GRACE_MS = 600
 
 const networkMetrics = ({ incident: { dbs }, telemetry, nowMs }: IncidentSimulation): IncidentEvidence => {
   const arrived = new Set(messageEntries(telemetry, 'received').map(({ message }) => message.id))
-  const sent = inMetricsWindow(messageEntries(telemetry, 'sent'), nowMs - IN_FLIGHT_GRACE_MS).map(
+  const sent = filterToMetricsWindow(messageEntries(telemetry, 'sent'), nowMs - IN_FLIGHT_GRACE_MS).map(
     ({ message }) => message,
   )
   const formatDelivered = (all: readonly MessageRecord[]): string =>
@@ -162,7 +162,7 @@ const traceOf = (
  * wrong, and then one that went well, for comparison.
  */
 const traceEvidence = ({ requests, telemetry, nowMs }: IncidentSimulation, traceIndex: number): IncidentEvidence => {
-  const bad = inMetricsWindow(requests, nowMs).filter(({ symptoms }) => symptoms.length > 0)
+  const bad = filterToMetricsWindow(requests, nowMs).filter(({ symptoms }) => symptoms.length > 0)
   const client = requests.findLast(({ symptoms }) => symptoms.length > 0)?.operation.client
   const good = requests.findLast(({ symptoms, operation }) => symptoms.length === 0 && operation.client === client)
   const samples = [...bad.slice(0, 3), good]
@@ -207,7 +207,7 @@ const SYMPTOM_PHRASES = {
 
 /** The text of the alert: how many requests are affected and how, but not why. */
 export const describeAlert = ({ requests, nowMs }: IncidentSimulation): string => {
-  const all = inMetricsWindow(requests, nowMs)
+  const all = filterToMetricsWindow(requests, nowMs)
   const parts = Object.entries({ shopper: 'cart requests', buyer: 'payments' }).flatMap(([client, name]) => {
     const clientRequests = all.filter(({ operation }) => operation.client === client)
     const bad = clientRequests.filter(({ symptoms }) => symptoms.length > 0)

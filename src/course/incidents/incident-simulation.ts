@@ -5,10 +5,15 @@ import { copyRun, type RunState } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
 import { advanceClockAndEndIfDue, advanceRun } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { Incident } from './incident.ts'
-import { actionForDb, type OperatorAction, REMEDIES, type RemedyName, shopLab, substituteDb } from './shop.ts'
-import { type CustomerRequest, completedRequestsOf, TelemetryCollector, type TelemetryEntry } from './telemetry.ts'
+import { type OperatorAction, REMEDIES, type RemedyName, shopLab, substituteDb, substituteDbInAction } from './shop.ts'
+import {
+  type CompletedCustomerRequest,
+  completedRequestsOf,
+  TelemetryCollector,
+  type TelemetryEntry,
+} from './telemetry.ts'
 
 /**
  * The length of a round, the stretch of time that is simulated at once. One round is simulated before the learner is
@@ -28,7 +33,7 @@ export interface IncidentSimulation {
   readonly nowMs: number
   /** Everything that the machines have logged so far. */
   readonly telemetry: readonly TelemetryEntry[]
-  readonly requests: readonly CustomerRequest[]
+  readonly requests: readonly CompletedCustomerRequest[]
   /** The entries of the table "Recent changes": the actions of colleagues, and those of the learner. */
   readonly changeLog: readonly { readonly atMs: number; readonly description: string }[]
   /**
@@ -107,7 +112,7 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
 export const startIncidentSimulation = (incident: Incident): IncidentSimulation => {
   const { seed, cause, affectedDb, dbs, faultStartMs, falseLeads } = incident
   const run = startRun(
-    labOf(shopLab(dbs)),
+    toRunnableLab(shopLab(dbs)),
     { seed, untilUs: null },
     { findings: [], tracksGoalsAndLinearizability: false },
   )
@@ -160,7 +165,7 @@ export const actionForRemedy = ({ activeRemedies }: IncidentSimulation, name: Re
  * only if `remedyTargetsOneDb`.
  */
 export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyName, db: string): IncidentSimulation => {
-  const action = actionForDb(actionForRemedy(simulation, name), db, simulation.incident.dbs)
+  const action = substituteDbInAction(actionForRemedy(simulation, name), db, simulation.incident.dbs)
   const clockBehindMs = -(simulation.run.world.nodes[db as NodeId]?.clock.offsetUs ?? 0) / 1000
   const canBeUndoneLater = action.undo !== undefined
   const activeRemedies = canBeUndoneLater
@@ -209,9 +214,11 @@ export const applyMitigation = (simulation: IncidentSimulation, mitigation: Miti
 }
 
 /** The items from the last `METRICS_WINDOW_MS` before `nowMs`. */
-export const inMetricsWindow = <T extends { readonly atMs: number }>(list: readonly T[], nowMs: number): readonly T[] =>
-  list.filter(({ atMs }) => atMs > nowMs - METRICS_WINDOW_MS && atMs <= nowMs)
+export const filterToMetricsWindow = <T extends { readonly atMs: number }>(
+  list: readonly T[],
+  nowMs: number,
+): readonly T[] => list.filter(({ atMs }) => atMs > nowMs - METRICS_WINDOW_MS && atMs <= nowMs)
 
 /** Whether no customer request that ended in the last `METRICS_WINDOW_MS` had a symptom. Also true if none ended. */
 export const areRecentRequestsHealthy = ({ requests, nowMs }: IncidentSimulation): boolean =>
-  inMetricsWindow(requests, nowMs).every(({ symptoms }) => symptoms.length === 0)
+  filterToMetricsWindow(requests, nowMs).every(({ symptoms }) => symptoms.length === 0)

@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../kernel/time.ts'
 import { SeededRandom } from '../generated/seeded-random.ts'
 import { INCIDENT_CAUSES, type IncidentCause } from './causes.ts'
-import { actionForDb, FALSE_LEADS, type OperatorAction, REMEDIES, substituteDb } from './shop.ts'
+import { FALSE_LEADS, type OperatorAction, REMEDIES, substituteDb, substituteDbInAction } from './shop.ts'
 
 /**
  * A fault in a simulated online shop, which the learner has to diagnose and fix. All its details are derived from `id`,
@@ -62,7 +62,7 @@ const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Inc
     // A false lead always targets a healthy db. If it targeted the faulty db, no evidence could show that the lead is
     // harmless.
     const otherDb = random.choose(dbs.filter(other => other !== affectedDb))
-    return { atMs: faultStartMs - random.between(1, 20) * 100, ...actionForDb(lead, otherDb, dbs) }
+    return { atMs: faultStartMs - random.between(1, 20) * 100, ...substituteDbInAction(lead, otherDb, dbs) }
   })
   return {
     id,

@@ -108,7 +108,7 @@ export type RemedyName = keyof typeof REMEDIES
 export const REMEDY_NAMES = Object.keys(REMEDIES) as readonly RemedyName[]
 
 /** Whether the learner has to choose one of the shop's database nodes as this remedy's target. */
-export const remedyNeedsDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
+export const remedyTargetsOneDb = (name: RemedyName): boolean => REMEDIES[name].description.includes('$db')
 
 /**
  * Fills in the placeholders in an incident's script, tip or description. `$db` becomes the database node `db`, such as
@@ -118,10 +118,10 @@ export const substituteDb = (text: string, db: string, dbs: readonly string[] = 
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
 /** Fills in `$db` and `$others` throughout an action. */
-export const actionForDb = (action: OperatorAction, db: string, dbs: readonly string[]): OperatorAction => ({
+export const substituteDbInAction = (action: OperatorAction, db: string, dbs: readonly string[]): OperatorAction => ({
   description: substituteDb(action.description, db, dbs),
   script: substituteDb(action.script, db, dbs),
-  ...(action.undo && { undo: actionForDb(action.undo, db, dbs) }),
+  ...(action.undo && { undo: substituteDbInAction(action.undo, db, dbs) }),
 })
 
 /**

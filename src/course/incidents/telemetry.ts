@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
-import { type History, isOpen, isRead, type Operation } from '../../kernel/operation.ts'
+import { type History, isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
 import type { MessageRecord, TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { wallClockUs } from '../../sim/clock.ts'
@@ -85,7 +85,7 @@ export const CUSTOMER_SYMPTOMS = [
  * A request of a customer (a client of the shop) that got a reply or was given up. It has no `symptoms` if it went
  * well.
  */
-export interface CustomerRequest {
+export interface CompletedCustomerRequest {
   readonly operation: Operation
   /** When the request completed. */
   readonly atMs: number
@@ -97,7 +97,7 @@ export interface CustomerRequest {
 }
 
 /** A successful cart request or payment that takes longer than this counts as slow. */
-export const SLOW_THRESHOLD_MS = { cart: 120, payment: 2000 }
+export const SLOW_REQUEST_MS_BY_KIND = { cart: 120, payment: 2000 }
 
 /** The acknowledged write that a read missed, if any. Assumes that written values only increase. */
 const findMissedWrite = (read: Operation, history: History): Operation | undefined => {
@@ -116,17 +116,17 @@ const findMissedWrite = (read: Operation, history: History): Operation | undefin
 export const completedRequestsOf = (
   history: History,
   telemetry: readonly TelemetryEntry[],
-): readonly CustomerRequest[] => {
+): readonly CompletedCustomerRequest[] => {
   const applied = telemetry.filter(entry => entry.kind === 'note' && entry.text === NOTE_TEXTS.applied)
   return history
-    .filter(operation => !isOpen(operation))
+    .filter(operation => !isAwaitingReply(operation))
     .map(operation => {
       const part = operation.kind === 'add' ? 'payment' : 'cart'
       const atMs = (operation.returnedUs ?? operation.gaveUpUs ?? 0) / 1000
       const missedWrite = findMissedWrite(operation, history)
-      const symptoms: CustomerRequest['symptoms'][number][] = []
+      const symptoms: CompletedCustomerRequest['symptoms'][number][] = []
       if (operation.outcome !== 'ok') symptoms.push(`${part} failed`)
-      else if (atMs - operation.invokedUs / 1000 > SLOW_THRESHOLD_MS[part]) symptoms.push(`${part} slow`)
+      else if (atMs - operation.invokedUs / 1000 > SLOW_REQUEST_MS_BY_KIND[part]) symptoms.push(`${part} slow`)
       if (missedWrite !== undefined) symptoms.push('cart outdated')
       const appliedTimesMs = applied.filter(({ op }) => op === operation.id).map(entry => entry.atMs)
       if (part === 'payment' && appliedTimesMs.length > 1) symptoms.push('charged again')

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { createLabValidator, labOf } from '../loading/lab-validator.ts'
+import { createLabValidator, toRunnableLab } from '../loading/lab-validator.ts'
 import { type Course, isLabFile } from '../loading/load.ts'
 import { findLab } from './labs.ts'
 
@@ -10,7 +10,7 @@ const loadLabFile = async (file: string): Promise<Lab> => {
     import('../loading/read-content-file.ts'),
     import('../loading/load-lab.ts'),
   ])
-  return labOf(
+  return toRunnableLab(
     loadLab(readContentFile(dirname(file), basename(file)), { id: file, title: basename(file) }, createLabValidator()),
   )
 }

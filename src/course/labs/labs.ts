@@ -4,7 +4,7 @@ import { presetsOf } from '../atlas/system.ts'
 import { allLessons } from '../catalogue/course.ts'
 import { puzzleLabId } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
 import { RETIRED_LESSON } from '../migrations/retired-lesson.ts'
 
@@ -31,15 +31,15 @@ export const listLabs = (course: Course): readonly LabListing[] => [
  */
 export const findLab = (course: Course, name: string): Lab => {
   const sandbox = course.labs.find(lab => lab.name === name)
-  if (sandbox) return labOf(sandbox.lab)
-  if (allLessons(course.index).some(lesson => lesson.id === name)) return labOf(course.lesson(name).lab)
+  if (sandbox) return toRunnableLab(sandbox.lab)
+  if (allLessons(course.index).some(lesson => lesson.id === name)) return toRunnableLab(course.lesson(name).lab)
   const owner = allLessons(course.index).find(({ id }) => puzzleLabId(id) === name)
   const puzzle = owner && course.lesson(owner.id).puzzle
-  if (puzzle) return labOf(puzzle)
+  if (puzzle) return toRunnableLab(puzzle)
   const preset = presetsOf(course.atlas()).find(({ lab }) => lab.id === name)
-  if (preset) return labOf(preset.lab)
+  if (preset) return toRunnableLab(preset.lab)
   const retired = name === RETIRED_LESSON && course.legacyLabs().find(({ lab }) => lab.id === name)
-  if (retired) return labOf(retired.lab)
+  if (retired) return toRunnableLab(retired.lab)
   throw new ContentError(
     { file: name },
     `there is no such lab; ${formatSuggestion(

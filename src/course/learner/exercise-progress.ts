@@ -5,8 +5,8 @@ export interface ExerciseProgress {
   /** Stays true after a pass, whatever the learner saves later. */
   readonly passed: boolean
   /**
-   * The id of the rule that the latest failing attempt broke, or `CODE_ERROR_RULE` if the code itself was faulty. A
-   * later pass does not clear it. Null if no attempt has failed.
+   * The id of the rule that the latest failing attempt broke, or `CODE_ERROR_PSEUDO_RULE` if the code itself was
+   * faulty. A later pass does not clear it. Null if no attempt has failed.
    */
   readonly stoppedBy: string | null
 }

@@ -2,7 +2,7 @@ import { DAY_MS } from '../../kernel/time.ts'
 import type { ProgressEvent } from './progress-event.ts'
 
 /** A progress event may be dated this far ahead and still be trusted, because computers' clocks never agree exactly. */
-export const CLOCK_TOLERANCE_MS = 60_000
+export const MAX_FUTURE_DATING_MS = 60_000
 
 /**
  * Corrects the times of events that are dated in the future. Such an event would otherwise count as the latest one
@@ -13,7 +13,7 @@ export const CLOCK_TOLERANCE_MS = 60_000
  * records is then already due for review.
  */
 export const withPlausibleTimes = (events: readonly ProgressEvent[], nowMs: number): readonly ProgressEvent[] => {
-  const limit = new Date(nowMs + CLOCK_TOLERANCE_MS).toISOString()
+  const limit = new Date(nowMs + MAX_FUTURE_DATING_MS).toISOString()
   const isAhead = ({ at }: ProgressEvent): boolean => at > limit
   if (!events.some(isAhead)) return events
   const timeOf = ({ at }: ProgressEvent): number => Date.parse(at) || 0

@@ -1,8 +1,8 @@
 import type { Json } from '../../kernel/json.ts'
-import type { Answer, Certainty } from '../quiz/grade.ts'
+import type { Certainty, QuizAnswer } from '../quiz/grade.ts'
 
 /** The version of the format that this netsplit writes. Events with a higher `v` are kept but ignored. */
-export const EVENT_VERSION = 1
+export const PROGRESS_EVENT_VERSION = 1
 
 /** A progress event before it gets its id, time and version. Journals store these field names, so none can change. */
 export type NewProgressEvent =
@@ -11,7 +11,7 @@ export type NewProgressEvent =
       readonly lesson: string
       /** The question's id. */
       readonly item: string
-      readonly answer: Answer
+      readonly answer: QuizAnswer
       readonly right: boolean
       readonly certainty: Certainty
       /** 1 for the first time that this question was answered, 2 for the second, and so on. */
@@ -63,7 +63,8 @@ export type NewProgressEvent =
       readonly watched?: boolean
     }
   /**
-   * `rule` is the id of the broken rule, `CODE_ERROR_RULE` if the code threw or did not compile, or null for a pass.
+   * `rule` is the id of the broken rule, `CODE_ERROR_PSEUDO_RULE` if the code threw or did not compile, or null for a
+   * pass.
    */
   | { readonly kind: 'exercise-judged'; readonly exercise: string; readonly rule: string | null }
   /**
@@ -95,7 +96,7 @@ export type ProgressEventMetadata = {
   readonly id: string
   /** The wall-clock time, as ISO 8601 in UTC with milliseconds: `2026-01-31T09:30:00.000Z`. */
   readonly at: string
-  /** The version of the event's format: the `EVENT_VERSION` of the netsplit that wrote it. */
+  /** The version of the event's format: the `PROGRESS_EVENT_VERSION` of the netsplit that wrote it. */
   readonly v: number
 }
 
@@ -186,7 +187,7 @@ const ISO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/
 
 /** Whether this netsplit can interpret a stored event: its format version, kind and fields are all known and valid. */
 export const isSupportedEvent = (event: StoredEvent): event is ProgressEvent & StoredEvent => {
-  if (typeof event.v !== 'number' || event.v > EVENT_VERSION) return false
+  if (typeof event.v !== 'number' || event.v > PROGRESS_EVENT_VERSION) return false
   if (typeof event.at !== 'string' || !ISO_TIME.test(event.at)) return false
   return checks.get(event.kind)?.every(([field, check]) => check(event[field])) ?? false
 }

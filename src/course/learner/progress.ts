@@ -1,6 +1,6 @@
 import { assertNever } from '../../kernel/assert-never.ts'
-import { migrateEvent, pageToReopen } from '../migrations/progress/migrate-events.ts'
-import type { Answer, Certainty } from '../quiz/grade.ts'
+import { currentPageIdOf, migrateEvent } from '../migrations/progress/migrate-events.ts'
+import type { Certainty, QuizAnswer } from '../quiz/grade.ts'
 import { type ExerciseProgress, exerciseProgressFromEvents } from './exercise-progress.ts'
 import { withPlausibleTimes } from './plausible-times.ts'
 import { isSupportedEvent, type ProgressEvent, type StoredEvent } from './progress-event.ts'
@@ -12,7 +12,7 @@ import { isSupportedEvent, type ProgressEvent, type StoredEvent } from './progre
 export type LessonStatus = 'new' | 'started' | 'finished'
 
 /** What the learner predicted for one run, and how it turned out. Options are identified by their ids. */
-export interface PredictionState {
+export interface PredictionProgress {
   /** Only this choice is scored, because a later one may be made after seeing the run. */
   readonly firstChoice: string
   readonly latestChoice: string
@@ -31,11 +31,11 @@ export interface PredictionState {
 /**
  * The learner's latest answer to a question. `history` has all their answers to it, oldest first, including the latest.
  */
-export interface AnswerState {
-  readonly answer: Answer
+export interface QuestionProgress {
+  readonly answer: QuizAnswer
   readonly right: boolean
   readonly certainty: Certainty
-  readonly attemptCount: number
+  readonly attempts: number
   readonly history: readonly Extract<ProgressEvent, { kind: 'answered' }>[]
 }
 
@@ -52,13 +52,13 @@ export interface LessonProgress {
   readonly excerptPage: string | null
   /** Page ids, in the order in which the pages were first read. */
   readonly pagesRead: readonly string[]
-  readonly predictions: ReadonlyMap<string, PredictionState>
+  readonly predictions: ReadonlyMap<string, PredictionProgress>
   /**
    * The goals that the learner has reached, keyed by goal id. Each entry has the run code of the first successful run,
    * and the wall-clock time of that success in ISO 8601.
    */
   readonly goals: ReadonlyMap<string, { readonly code: string; readonly at: string }>
-  readonly answers: ReadonlyMap<string, AnswerState>
+  readonly answers: ReadonlyMap<string, QuestionProgress>
   /**
    * How many tips of each goal or puzzle the learner has opened. Watching a puzzle's solution counts as one more tip
    * after its last.
@@ -80,13 +80,13 @@ export interface LessonProgress {
 }
 
 /** How many questions the learner first answered with one level of certainty, and how many of them correctly. */
-export interface CalibrationCount {
+export interface CertaintyTally {
   readonly asked: number
   readonly right: number
 }
 
 /** How well the learner's stated certainty matches their results. */
-export type Calibration = { readonly [C in Certainty]: CalibrationCount }
+export type Calibration = { readonly [C in Certainty]: CertaintyTally }
 
 /** A learner's progress, computed by folding the journal's events. */
 export interface Progress {
@@ -115,9 +115,9 @@ interface MutableLessonProgress {
   page: string | null
   excerptPage: string | null
   readonly pagesRead: string[]
-  readonly predictions: Map<string, PredictionState>
+  readonly predictions: Map<string, PredictionProgress>
   readonly goals: Map<string, { code: string; at: string }>
-  readonly answers: Map<string, AnswerState>
+  readonly answers: Map<string, QuestionProgress>
   readonly tipsOpened: Map<string, number>
   readonly incidents: Map<string, string>
   puzzleMoves: number | null
@@ -169,7 +169,7 @@ export const foldProgress = (events: readonly StoredEvent[], nowMs?: number): Pr
     lessons.set(event.lesson, draft)
     if (event.kind !== 'position') applyToLesson(draft, event)
     else if (event.route === undefined) {
-      position = { lesson: event.lesson, page: pageToReopen(event), at: event.at }
+      position = { lesson: event.lesson, page: currentPageIdOf(event), at: event.at }
       draft[event.excerpt ? 'excerptPage' : 'page'] = position.page
     }
     // Questions are also asked outside their lesson, so an answer does not start the lesson.
@@ -196,7 +196,7 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
     case 'answered': {
       const history = [...(draft.answers.get(event.item)?.history ?? []), event]
       const { answer, right, certainty } = event
-      draft.answers.set(event.item, { answer, right, certainty, attemptCount: history.length, history })
+      draft.answers.set(event.item, { answer, right, certainty, attempts: history.length, history })
       return
     }
     case 'predicted': {

@@ -16,7 +16,7 @@ import type { LessonFiles } from './lesson-files.ts'
 import { inReadingOrder, validateOptionalPages, withOptionalQuestions } from './main-path.ts'
 import type { Page } from './page.ts'
 import { resolvePuzzlePage } from './puzzle-page.ts'
-import { shownNames } from './show-list.ts'
+import { namesInShowList } from './show-list.ts'
 import { validateShownPanels } from './shown-panels.ts'
 import { resolveStageLinks } from './stage-links.ts'
 import { unknownNameMessage } from './unknown-name.ts'
@@ -84,7 +84,7 @@ const validatePage = (page: Page, lab: LabDefinition, file: string): void => {
     ['cards', 'card set'],
     ['chart', 'chart'],
   ] as const) {
-    const name = shownNames(page.showList, kind).find(chosen => !choices[kind].includes(chosen))
+    const name = namesInShowList(page.showList, kind).find(chosen => !choices[kind].includes(chosen))
     if (name !== undefined)
       throw new ContentError({ file, line: page.line }, unknownNameMessage(what, name, choices[kind]))
   }

@@ -3,7 +3,7 @@ import type { ExcerptPage } from './excerpt-page.ts'
 import type { Lesson } from './lesson.ts'
 import { areInSameOptionalGroup, inReadingOrder, mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
-import { type Block, paragraphBlock } from './prose.ts'
+import { type ProseBlock, paragraphBlock } from './prose.ts'
 
 /**
  * Whether a workshop or route shows the page at index `at`. `chosen` holds the indexes of the pages that it lists. A
@@ -31,7 +31,7 @@ export const promoteToMainPath = (lesson: Lesson, promoted: readonly Page[]): Le
   return { ...lesson, pages, minutes: Math.round(estimatedMinutes(lesson, mainPath(pages))) }
 }
 
-const paragraphIfAny = (text: string | undefined): readonly Block[] =>
+const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
   text === undefined ? [] : [paragraphBlock(text)]
 
 /**
@@ -39,7 +39,7 @@ const paragraphIfAny = (text: string | undefined): readonly Block[] =>
  * `closing`. A selected optional page joins the main path.
  *
  * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
- * still includes the skipped pages; use `pageTimes` to time only the selected pages.
+ * still includes the skipped pages; use `timedPagesOf` to time only the selected pages.
  */
 export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPage[]): Lesson => {
   const entryFor = ({ id }: Page): ExcerptPage | undefined => selection.find(({ pageId }) => pageId === id)

@@ -1,8 +1,11 @@
 import type { GlossaryEntry } from '../catalogue/glossary.ts'
-import { type Block, proseLinkTargetsOf } from './prose.ts'
+import { type ProseBlock, proseLinkTargetsOf } from './prose.ts'
 
 /** An error message for each term that these blocks of prose link to, but that the glossary lacks. */
-export const unknownTermMessages = (blocks: readonly Block[], glossary: readonly GlossaryEntry[]): readonly string[] =>
+export const unknownTermMessages = (
+  blocks: readonly ProseBlock[],
+  glossary: readonly GlossaryEntry[],
+): readonly string[] =>
   proseLinkTargetsOf(blocks)
     .filter(term => !glossary.some(({ id }) => id === term))
     .map(term => `the glossary has no entry "${term}"; add it to glossary.yaml or remove the link`)

@@ -1,6 +1,6 @@
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { withErrorLocation } from '../loading/content-error.ts'
-import { CLAIM_REFERENCE } from './claim-reference.ts'
+import { CLAIM_PLACEHOLDER } from './claim-placeholders.ts'
 
 /**
  * Formats a number for prose: non-integers below 100 get three significant digits, larger values are rounded to
@@ -29,7 +29,7 @@ export const interpolateClaims = (
   text
     .split('\n')
     .map((line, index) =>
-      line.replace(CLAIM_REFERENCE, (_, claim: string, statistic: string) =>
+      line.replace(CLAIM_PLACEHOLDER, (_, claim: string, statistic: string) =>
         formatNumber(withErrorLocation({ file, line: firstLine + index }, () => measureClaim(claim, statistic))),
       ),
     )

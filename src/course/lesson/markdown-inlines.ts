@@ -1,7 +1,7 @@
 import type { MarkedToken, Token, Tokens } from 'marked'
 import { ContentError } from '../loading/content-error.ts'
 import { indexOfControlCharacter } from '../loading/control-character.ts'
-import type { Inline } from './prose.ts'
+import type { InlineText } from './prose.ts'
 
 /** Where a Markdown token is, for error messages. */
 export interface MarkdownLocation {
@@ -35,8 +35,12 @@ export const locateTokens = (
  * Other syntax throws ContentError, except inside emphasis, a quote or a list, where it becomes plain text so that
  * existing lessons still load.
  */
-export const parseInlines = (tokens: readonly Token[], start: MarkdownLocation, style?: Inline['style']): Inline[] =>
-  locateTokens(tokens, start).flatMap(([token, where]): Inline[] => {
+export const parseInlines = (
+  tokens: readonly Token[],
+  start: MarkdownLocation,
+  style?: InlineText['style'],
+): InlineText[] =>
+  locateTokens(tokens, start).flatMap(([token, where]): InlineText[] => {
     const isNested = style !== undefined || where.isNested
     switch (token.type) {
       case 'text':
@@ -65,7 +69,8 @@ export const parseInlines = (tokens: readonly Token[], start: MarkdownLocation, 
     }
   })
 
-const styled = (text: string, style: Inline['style']): Inline => (style === undefined ? { text } : { text, style })
+const styled = (text: string, style: InlineText['style']): InlineText =>
+  style === undefined ? { text } : { text, style }
 
 const unsupportedSyntaxError = (what: string, where: MarkdownLocation): ContentError =>
   new ContentError(
@@ -83,7 +88,7 @@ const linkAsText = ({ text, href }: Tokens.Link | Tokens.Image): string => (text
  */
 const MISSED_EMPHASIS = /(\*\*[^\s*](?:[^*]*[^\s*])?\*\*|\*[^\s*]+[\u3001-\u3011\uff01-\uff1f]\*)/
 
-const parseText = (raw: string, style: Inline['style']): Inline[] =>
+const parseText = (raw: string, style: InlineText['style']): InlineText[] =>
   raw.split(MISSED_EMPHASIS).flatMap((part, index) => {
     const isMarked = index % 2 === 1
     const text = decodeEntities(isMarked ? part.replaceAll('*', '') : part).replace(/\s*\n\s*/g, ' ')
@@ -119,7 +124,7 @@ const decodeEntities = (text: string): string =>
     return character !== undefined && indexOfControlCharacter(character) < 0 ? character : entity
   })
 
-const parseGlossaryLink = (link: Tokens.Link, where: MarkdownLocation): Inline => {
+const parseGlossaryLink = (link: Tokens.Link, where: MarkdownLocation): InlineText => {
   const term = GLOSSARY_LINK.exec(link.href)?.[1]
   if (term === undefined)
     throw new ContentError(
@@ -133,7 +138,7 @@ const parseGlossaryLink = (link: Tokens.Link, where: MarkdownLocation): Inline =
 const HIGHLIGHT_LINK_PREFIX = 'stage:'
 
 /** Parses a link that highlights something on the stage: `[the leader](stage:n1)`, or just `[n1](stage:)`. */
-const parseHighlightLink = (link: Tokens.Link, where: MarkdownLocation): Inline => {
+const parseHighlightLink = (link: Tokens.Link, where: MarkdownLocation): InlineText => {
   const words = parseInlines(link.tokens, where, 'highlight').map(({ text }) => text)
   const text = words.join('')
   return { text, style: 'highlight', highlight: link.href.slice(HIGHLIGHT_LINK_PREFIX.length) || text }

@@ -1,7 +1,7 @@
 import { lexer, type MarkedToken, type Token, type Tokens } from 'marked'
 import { ContentError } from '../loading/content-error.ts'
 import { locateTokens, type MarkdownLocation, parseInlines } from './markdown-inlines.ts'
-import type { Block, Inline } from './prose.ts'
+import type { InlineText, ProseBlock } from './prose.ts'
 
 /**
  * The limit on a page's Markdown, in characters. It applies separately to the main text and the "More" section. The
@@ -35,7 +35,7 @@ const tokensOf = (text: string, where: MarkdownLocation): readonly Token[] => {
 }
 
 /** Parses a lesson's Markdown into blocks. `firstLine` is the line of the file on which `text` starts. */
-export const parseMarkdown = (text: string, file: string, firstLine: number): Block[] => {
+export const parseMarkdown = (text: string, file: string, firstLine: number): ProseBlock[] => {
   const where = { file, line: firstLine }
   return blocksOf(tokensOf(text, where), where, '')
 }
@@ -44,14 +44,14 @@ export const parseMarkdown = (text: string, file: string, firstLine: number): Bl
  * Converts tokens to a flat list of blocks. A nested block gets a `margin`, which is a prefix of quote bars and list
  * indents.
  */
-const blocksOf = (tokens: readonly Token[], start: MarkdownLocation, fullMargin: string): Block[] => {
+const blocksOf = (tokens: readonly Token[], start: MarkdownLocation, fullMargin: string): ProseBlock[] => {
   const margin = fullMargin.slice(0, MAX_MARGIN_COLUMNS)
   return locateTokens(tokens, { ...start, isNested: margin !== '' }).flatMap(([token, where]) =>
     blocksOfToken(token, where, margin).map(block => (margin === '' ? block : { margin, ...block })),
   )
 }
 
-const blocksOfToken = (token: MarkedToken, where: MarkdownLocation, margin: string): Block[] => {
+const blocksOfToken = (token: MarkedToken, where: MarkdownLocation, margin: string): ProseBlock[] => {
   // A heading in a quote or list becomes a bold paragraph. One at the top level is rejected below, because it could be
   // mistaken for the title of a page.
   if (token.type === 'heading' && margin !== '')
@@ -81,7 +81,7 @@ const blocksOfToken = (token: MarkedToken, where: MarkdownLocation, margin: stri
   }
 }
 
-const tableBlock = ({ header, rows, raw }: Tokens.Table, { file, line }: MarkdownLocation): Block => {
+const tableBlock = ({ header, rows, raw }: Tokens.Table, { file, line }: MarkdownLocation): ProseBlock => {
   // Reject a row with more cells than the header, because the Markdown parser would silently drop the extra cells.
   const overfull = raw.split('\n').findIndex(row => cellCount(row) > header.length)
   if (overfull >= 0)
@@ -89,7 +89,7 @@ const tableBlock = ({ header, rows, raw }: Tokens.Table, { file, line }: Markdow
       { file, line: line + overfull },
       'this row has more cells than the table has headings; add a heading, or write \\| for a bar within a cell',
     )
-  const cellsOf = (row: readonly Tokens.TableCell[], offset: number): Inline[][] =>
+  const cellsOf = (row: readonly Tokens.TableCell[], offset: number): InlineText[][] =>
     row.map(({ tokens }) => parseInlines(tokens, { file, line: line + offset }))
   return { kind: 'table', rows: [cellsOf(header, 0), ...rows.map((row, at) => cellsOf(row, at + 2))] }
 }
@@ -105,8 +105,8 @@ const cellCount = (row: string): number =>
  * Converts a Markdown list. A `list` block holds one paragraph per item. An item with more content therefore splits the
  * list in two, and the extra content goes in between, indented.
  */
-const listBlocks = ({ ordered, start, items }: Tokens.List, first: MarkdownLocation, margin: string): Block[] => {
-  const blocks: Block[] = []
+const listBlocks = ({ ordered, start, items }: Tokens.List, first: MarkdownLocation, margin: string): ProseBlock[] => {
+  const blocks: ProseBlock[] = []
   const indented = margin + (ordered ? '   ' : '  ')
   for (const [index, [token, where]] of locateTokens(items, first).entries()) {
     const { tokens, task, checked } = token as Tokens.ListItem

@@ -13,9 +13,9 @@ const COURSE_FILE_HEADER =
   '# The tracks and the order of their lessons. The lesson b of the track a is the folder a/b.\ntracks:\n'
 
 /** The whole text of course.yaml after a lesson was added to it, and that lesson's id. */
-export interface AddedLesson {
-  readonly id: string
-  readonly text: string
+export interface CourseYamlEdit {
+  readonly lessonId: string
+  readonly courseYaml: string
 }
 
 /** An item of a YAML list, in block style (`lines`) and in flow style (`inline`). */
@@ -80,18 +80,21 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
  * `course` is null if there is no course.yaml yet. `name` is either `track/lesson` or just `lesson`. A new track is
  * created as needed, and a lesson without a track goes into the last track.
  */
-export const addLessonToCourse = (course: TextFile | null, name: string): AddedLesson => {
+export const addLessonToCourse = (course: TextFile | null, name: string): CourseYamlEdit => {
   const tracks = course === null ? [] : validateYaml(parseYamlFile(course.file, course.text), courseSchema).tracks
-  const id = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`
-  const [track = '', lesson = ''] = id.split('/')
+  const lessonId = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`
+  const [track = '', lesson = ''] = lessonId.split('/')
   if (course === null || tracks.length === 0) {
     const comments = course?.text.match(/^#.*\n/gm)?.join('') ?? ''
-    return { id, text: comments + COURSE_FILE_HEADER + blockOf(trackEntry(track, lesson), '  ') }
+    return { lessonId, courseYaml: comments + COURSE_FILE_HEADER + blockOf(trackEntry(track, lesson), '  ') }
   }
   const at = tracks.findIndex(candidate => candidate.id === track)
   if (tracks[at]?.lessons.includes(lesson))
-    throw new ContentError({ file: course.file }, `the lesson ${id} already exists; choose another name`)
+    throw new ContentError({ file: course.file }, `the lesson ${lessonId} already exists; choose another name`)
   const list = parseDocument(course.text).getIn(at < 0 ? ['tracks'] : ['tracks', at, 'lessons'])
-  if (!isSeq(list)) throw new Error(`${course.file} has no list for ${id}`)
-  return { id, text: appendToList(course.text, list, at < 0 ? trackEntry(track, lesson) : lessonEntry(lesson)) }
+  if (!isSeq(list)) throw new Error(`${course.file} has no list for ${lessonId}`)
+  return {
+    lessonId,
+    courseYaml: appendToList(course.text, list, at < 0 ? trackEntry(track, lesson) : lessonEntry(lesson)),
+  }
 }

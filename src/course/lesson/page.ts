@@ -2,8 +2,8 @@ import { idFromText, STABLE_ID_PATTERN } from '../../kernel/stable-ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import { ContentError } from '../loading/content-error.ts'
 import { parseMarkdown } from './markdown.ts'
-import type { Block } from './prose.ts'
-import { DEFAULT_SHOW_LIST, isLabShowEntry, type LabShowEntry, shownNames } from './show-list.ts'
+import type { ProseBlock } from './prose.ts'
+import { DEFAULT_SHOW_LIST, isLabShowEntry, type LabShowEntry, namesInShowList } from './show-list.ts'
 
 /** What a page asks of the learner. */
 export type PageTask =
@@ -63,9 +63,9 @@ export interface Page {
    * page's `show:` setting.
    */
   readonly showsBackgroundTraffic: boolean
-  readonly blocks: readonly Block[]
+  readonly blocks: readonly ProseBlock[]
   /** The page's "More" section: extra detail, which the learner opens from the `?` menu. */
-  readonly more: readonly Block[]
+  readonly more: readonly ProseBlock[]
   /** The line number of the page's title in `lesson.md`. */
   readonly line: number
   /** Whether the page is off the main path, and offered as "going deeper" at the end of the lesson. */
@@ -255,7 +255,7 @@ const showListOf = (settings: PageSettings, file: string, previous: PageDraft | 
         )
       return entry
     })
-  const hasPanel = shownNames(splitWords(value), 'panel').length > 0
+  const hasPanel = namesInShowList(splitWords(value), 'panel').length > 0
   const baseEntries: readonly ShowEntry[] =
     builtInEntries.length > 0 || hasPanel
       ? builtInEntries

@@ -5,7 +5,7 @@ import type { CategoricalColour } from '../../lab/panels/label.ts'
  * - `term` opens a glossary entry (the field `term`) or a real system in the atlas (the field `system`).
  * - `highlight` points out something on the stage (the field `highlight`).
  */
-export interface Inline {
+export interface InlineText {
   readonly text: string
   readonly style?: 'strong' | 'emphasis' | 'code' | 'term' | 'highlight'
   /** For a link to the stage: the name of the thing to highlight, such as `n1` in `[the leader](stage:n1)`. */
@@ -22,7 +22,7 @@ export interface Inline {
 }
 
 /** One list of inlines for the block's paragraph, or for each list item or table cell. A code block has none. */
-export const blockTexts = (block: Block): readonly (readonly Inline[])[] => {
+export const inlinesOfBlock = (block: ProseBlock): readonly (readonly InlineText[])[] => {
   if (block.kind === 'code') return []
   if (block.kind === 'table') return block.rows.flat()
   return block.kind === 'list' ? block.items : [block.text]
@@ -33,38 +33,38 @@ export const blockTexts = (block: Block): readonly (readonly Inline[])[] => {
  * in the atlas (`system`) or things on the stage (`highlight`).
  */
 export const proseLinkTargetsOf = (
-  blocks: readonly Block[],
+  blocks: readonly ProseBlock[],
   to: 'term' | 'system' | 'highlight' = 'term',
 ): readonly string[] => {
-  const texts = blocks.flatMap(blockTexts).flat()
+  const texts = blocks.flatMap(inlinesOfBlock).flat()
   return [...new Set(texts.flatMap(inline => inline[to] ?? []))]
 }
 
 /** A block of a lesson's prose. Code keeps its line breaks; everything else is wrapped to the pane. */
-export type Block = {
+export type ProseBlock = {
   /** What is drawn to the left of a nested block: a bar for each quote around it, and an indent for each list item. */
   readonly margin?: string
 } & (
-  | { readonly kind: 'paragraph'; readonly text: readonly Inline[] }
+  | { readonly kind: 'paragraph'; readonly text: readonly InlineText[] }
   | {
       readonly kind: 'list'
       readonly ordered: boolean
       /** The number of the first item (default 1). */
       readonly start?: number
-      readonly items: readonly (readonly Inline[])[]
+      readonly items: readonly (readonly InlineText[])[]
     }
   | { readonly kind: 'code'; readonly language: string; readonly lines: readonly string[] }
   /** The first row holds the headings. All rows have the same number of cells. */
-  | { readonly kind: 'table'; readonly rows: readonly (readonly (readonly Inline[])[])[] }
+  | { readonly kind: 'table'; readonly rows: readonly (readonly (readonly InlineText[])[])[] }
 )
 
-export const paragraphBlock = (...text: readonly (Inline | string)[]): Block => ({
+export const paragraphBlock = (...text: readonly (InlineText | string)[]): ProseBlock => ({
   kind: 'paragraph',
   text: text.map(part => (typeof part === 'string' ? { text: part } : part)),
 })
 
 /** A copy of the block with `change` applied to each piece of its text. A code block is returned unchanged. */
-export const mapInlines = (block: Block, change: (inline: Inline) => Inline): Block => {
+export const mapInlines = (block: ProseBlock, change: (inline: InlineText) => InlineText): ProseBlock => {
   if (block.kind === 'code') return block
   if (block.kind === 'table') return { ...block, rows: block.rows.map(row => row.map(cell => cell.map(change))) }
   if (block.kind === 'list') return { ...block, items: block.items.map(item => item.map(change)) }

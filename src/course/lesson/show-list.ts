@@ -7,7 +7,7 @@ export type LabShowEntry = `${'cards' | 'chart' | 'panel'}=${string}`
 export const isLabShowEntry = (showEntry: string): showEntry is LabShowEntry => /^(cards|chart|panel)=/.test(showEntry)
 
 /** The names after `kind=`. For example, the list `map panel=queue` and the kind `panel` yield `['queue']`. */
-export const shownNames = (showList: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
+export const namesInShowList = (showList: readonly string[], kind: 'cards' | 'chart' | 'panel'): readonly string[] =>
   showList.filter(entry => entry.startsWith(`${kind}=`)).map(entry => entry.slice(kind.length + 1))
 
 /**

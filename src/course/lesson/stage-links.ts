@@ -2,7 +2,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Page } from './page.ts'
-import { blockTexts, type Inline, mapInlines } from './prose.ts'
+import { type InlineText, inlinesOfBlock, mapInlines } from './prose.ts'
 
 /**
  * Gives each link to the stage, such as `[the leader](stage:n1)`, the colour that its target has in the lab. Throws
@@ -10,7 +10,7 @@ import { blockTexts, type Inline, mapInlines } from './prose.ts'
  */
 export const resolveStageLinks = (page: Page, lab: LabDefinition, file: string): Page => {
   const malformedLink = [...page.blocks, ...page.more]
-    .flatMap(blockTexts)
+    .flatMap(inlinesOfBlock)
     .flat()
     .flatMap(({ text, style }) => (style === 'code' ? [] : (/\]\(stage:([^)]*)\)/.exec(text)?.[1] ?? [])))
     .at(0)
@@ -19,7 +19,7 @@ export const resolveStageLinks = (page: Page, lab: LabDefinition, file: string):
       { file, line: page.line },
       `a name with a space needs brackets; write (<stage:${malformedLink}>)`,
     )
-  const colour = (inline: Inline): Inline => {
+  const colour = (inline: InlineText): InlineText => {
     const hue = inline.highlight === undefined ? undefined : lookup(lab.colours ?? {}, inline.highlight)
     return hue === undefined ? inline : { ...inline, hue }
   }

@@ -9,7 +9,7 @@ import { validateTrackQuizPages } from '../quiz/track-quiz.ts'
 import { checkRoute } from '../route/check-route.ts'
 import { listRouteFiles, type RouteContext, routeIdOfFile } from '../route/read-route.ts'
 import { labWarnings, lessonWarnings } from '../warnings/content-warnings.ts'
-import { checkLesson, type LessonCheckResult, type UiConstraints } from './check-lesson.ts'
+import { checkLesson, type LessonCheckResult, type LessonUiChecks } from './check-lesson.ts'
 import { ContentError, catchContentError } from './content-error.ts'
 import { listedLessonIds } from './course-file.ts'
 import { createLabValidator } from './lab-validator.ts'
@@ -38,7 +38,7 @@ interface PartCheckResult extends LessonCheckResult {
 }
 
 /** What the checks need from netsplit itself: its reserved keys, its page layout and its bundled course. */
-export interface CourseCheckContext extends UiConstraints {
+export interface CourseCheckContext extends LessonUiChecks {
   /** The course that ships with netsplit, whose glossary and misconceptions the checked course may refer to. */
   readonly bundled?: Course
 }
@@ -78,7 +78,7 @@ export const partsToCheck = (folder: string, checkContext: CourseCheckContext): 
  * Returns an error if an exercise is meant to follow a lesson (its `after` field) that does not exist. The lesson may
  * be in the exercise's own course or in the bundled course.
  */
-export const precedingLessonErrors = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
+export const unknownPrecedingLessonErrors = (exerciseFolder: string, bundled: Course): readonly ContentError[] =>
   errorsOf(() => {
     const course = join(exerciseFolder, '..', '..')
     const localIds = findFile(course, 'course.yaml') ? listedLessonIds(readCourseFile(course)) : []
@@ -96,7 +96,7 @@ const memoizeCheck = ({ name, check }: CoursePart): CoursePart => {
   }
 }
 
-const routePart = (name: string, context: RouteContext, uiChecks: UiConstraints): CoursePart => ({
+const routePart = (name: string, context: RouteContext, uiChecks: LessonUiChecks): CoursePart => ({
   name: `routes/${routeIdOfFile(name)}`,
   check: () => ({ lesson: null, errors: checkRoute(name, context, uiChecks), warnings: [] }),
 })
@@ -116,7 +116,7 @@ const labsPart = (folder: string): CoursePart => ({
   },
 })
 
-const lessonPart = (id: string, folder: string, shared: SharedContent, uiChecks: UiConstraints): CoursePart => ({
+const lessonPart = (id: string, folder: string, shared: SharedContent, uiChecks: LessonUiChecks): CoursePart => ({
   name: id,
   check: () => {
     const files = catchContentError(() => readLessonFiles(id, folder))

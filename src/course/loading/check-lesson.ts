@@ -4,19 +4,19 @@ import { puzzleErrors } from '../../lab/tasks/check-puzzle.ts'
 import type { ClaimResult } from '../../lab/tasks/claim.ts'
 import { goalErrors } from '../../lab/tasks/goal.ts'
 import { predictionDefinitionErrors } from '../../lab/tasks/prediction.ts'
-import { CLAIM_COUNT_REFERENCE, LOOSE_CLAIM_REFERENCE } from '../lesson/claim-reference.ts'
+import { bypassableGoalErrors } from '../lesson/bypassable-goals.ts'
+import { CLAIM_FREQUENCY_PLACEHOLDER, LOOSE_CLAIM_PLACEHOLDER } from '../lesson/claim-placeholders.ts'
 import { corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
-import { goalShortcutErrors } from '../lesson/goal-shortcuts.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
 import { mainPath } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
-import { blockTexts } from '../lesson/prose.ts'
+import { inlinesOfBlock } from '../lesson/prose.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
-import { type ClaimVerifier, type LabValidator, labOf } from './lab-validator.ts'
+import { type ClaimVerifier, type LabValidator, toRunnableLab } from './lab-validator.ts'
 import { parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
@@ -27,7 +27,7 @@ export interface LessonCheckResult {
 }
 
 /** The checks of a lesson that need the screens. They are passed in because `course/` cannot import `tui/`. */
-export interface UiConstraints {
+export interface LessonUiChecks {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
   /**
@@ -47,19 +47,19 @@ export interface UiConstraints {
 export const checkLesson = (
   files: LessonFiles,
   labValidator: LabValidator & ClaimVerifier,
-  uiChecks: UiConstraints,
+  uiChecks: LessonUiChecks,
 ): LessonCheckResult => {
   const { reservedKeys, findPageProblems } = uiChecks
   const lesson = catchContentError(() => loadLesson(files, labValidator))
   if (lesson instanceof ContentError) return { lesson: null, errors: [lesson] }
-  const lab = labOf(lesson.lab)
+  const lab = toRunnableLab(lesson.lab)
   const { yaml } = parseAndMigrateLabYaml(files.lab)
   const labErrors = [
     ...reservedKeyErrors(lab, reservedKeys),
     ...duplicateOptionErrors(lab),
     ...unusedTaskErrors(lesson, lab),
     ...lab.goals.flatMap(goal => goalErrors(lab, goal)),
-    ...goalShortcutErrors(lesson.pages, lab),
+    ...bypassableGoalErrors(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
     ...lab.claims.flatMap((claim, index) => claimErrors(labValidator.verifyClaim(lab, claim), claim, index)),
   ]
@@ -97,10 +97,10 @@ const checkPuzzle = (
   { puzzle, pages }: Lesson,
   files: LessonFiles,
   { verifyClaim }: ClaimVerifier,
-  { reservedKeys }: UiConstraints,
+  { reservedKeys }: LessonUiChecks,
 ): readonly ContentError[] => {
   if (puzzle === undefined || files.puzzle === undefined) return []
-  const lab = labOf(puzzle)
+  const lab = toRunnableLab(puzzle)
   const { yaml } = parseAndMigrateLabYaml(files.puzzle)
   return [
     ...reservedKeyErrors(lab, reservedKeys),
@@ -172,9 +172,9 @@ const unusedTaskErrors = (lesson: Lesson, lab: Lab): readonly LabError[] => {
  */
 const mistypedPlaceholderErrors = ({ pages }: Lesson, { claims }: Lab, file: string): readonly ContentError[] =>
   pages.flatMap(({ blocks, more, line }) => {
-    const inlines = [...blocks, ...more].flatMap(blockTexts).flat()
+    const inlines = [...blocks, ...more].flatMap(inlinesOfBlock).flat()
     const prose = inlines.map(({ text, style }) => (style === 'code' ? ' ' : text)).join('')
-    return [...prose.matchAll(LOOSE_CLAIM_REFERENCE)].flatMap(([typed, name = '']) => {
+    return [...prose.matchAll(LOOSE_CLAIM_PLACEHOLDER)].flatMap(([typed, name = '']) => {
       const claim = claims.find(({ id }) => id === name.toLowerCase())
       const remedy = `write it in lower case and without spaces, as in {{${claim?.id}.value}}`
       return claim ? [new ContentError({ file, line }, `${typed} is not replaced by a number; ${remedy}`)] : []
@@ -189,7 +189,7 @@ const missingExpectErrors = ({ file, text }: LessonFiles['lesson'], { claims }: 
   text
     .split('\n')
     .flatMap((line, index) =>
-      [...line.matchAll(CLAIM_COUNT_REFERENCE)]
+      [...line.matchAll(CLAIM_FREQUENCY_PLACEHOLDER)]
         .filter(([, id]) => claims.some(claim => claim.id === id && claim.expect === null))
         .map(
           ([, id, statistic]) =>

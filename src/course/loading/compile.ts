@@ -11,7 +11,7 @@ import { quizSchema } from '../quiz/quiz-question.ts'
 import { routeSchema } from '../route/route-file.ts'
 import { courseSchema } from './course-file.ts'
 import { createLabValidator } from './lab-validator.ts'
-import { COMPILED_FILE_NAMES } from './load.ts'
+import { COMPILED_COURSE_FILES } from './load.ts'
 import { loadCourseFolder } from './load-course-folder.ts'
 
 const schemas = {
@@ -27,7 +27,7 @@ const schemas = {
 
 /**
  * Checks the course in the folder `from`, and compiles it into the folder `to`. The output is the JSON files named in
- * `COMPILED_FILE_NAMES`, plus JSON Schemas for editors. Throws ContentError.
+ * `COMPILED_COURSE_FILES`, plus JSON Schemas for editors. Throws ContentError.
  */
 export const compileCourse = (from: string, to: string): void => {
   const course = loadCourseFolder(from, createLabValidator())
@@ -35,14 +35,14 @@ export const compileCourse = (from: string, to: string): void => {
   if (broken) throw broken.error
   const write = (file: string, value: unknown): void => writeFileSync(join(to, file), JSON.stringify(value))
   mkdirSync(join(to, 'schema'), { recursive: true })
-  write(COMPILED_FILE_NAMES.index, course.index)
-  write(COMPILED_FILE_NAMES.glossary, course.glossary())
-  write(COMPILED_FILE_NAMES.exercises, course.exercises())
-  write(COMPILED_FILE_NAMES.atlas, course.atlas())
-  write(COMPILED_FILE_NAMES.trackQuizzes, course.trackQuizzes())
-  write(COMPILED_FILE_NAMES.labs, course.labs)
-  write(COMPILED_FILE_NAMES.legacyLabs, course.legacyLabs())
-  for (const { id } of allLessons(course.index)) write(COMPILED_FILE_NAMES.lesson(id), course.lesson(id))
+  write(COMPILED_COURSE_FILES.index, course.index)
+  write(COMPILED_COURSE_FILES.glossary, course.glossary())
+  write(COMPILED_COURSE_FILES.exercises, course.exercises())
+  write(COMPILED_COURSE_FILES.atlas, course.atlas())
+  write(COMPILED_COURSE_FILES.trackQuizzes, course.trackQuizzes())
+  write(COMPILED_COURSE_FILES.labs, course.labs)
+  write(COMPILED_COURSE_FILES.legacyLabs, course.legacyLabs())
+  for (const { id } of allLessons(course.index)) write(COMPILED_COURSE_FILES.lesson(id), course.lesson(id))
   for (const [name, schema] of Object.entries(schemas))
     write(join('schema', `${name}.json`), z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }))
 }

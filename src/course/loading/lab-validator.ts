@@ -2,12 +2,12 @@ import type { Claim, Lab } from '../../lab/definition/lab.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { resolveLab } from '../../lab/definition/resolve-lab.ts'
 import type { LabNames } from '../../lab/language/lab-names.ts'
-import { CLAIM_STATISTICS, type ClaimResult, checkClaim, claimStatistic } from '../../lab/tasks/claim.ts'
+import { CLAIM_STATISTICS, type ClaimResult, checkClaim, valueOfClaimStatistic } from '../../lab/tasks/claim.ts'
 import { protocolsByName } from '../../protocols/registry.ts'
 import { memoizeInMemory } from './memoize.ts'
 
 /** `resolveLab` with all built-in protocols. It does the work anew on each call, and throws LabError. */
-export const labOf = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
+export const toRunnableLab = (definition: LabDefinition): Lab => resolveLab(definition, protocolsByName)
 
 /** Validates labs for the content parsers, and computes the numbers that lessons quote from the labs' claims. */
 export interface LabValidator {
@@ -38,14 +38,14 @@ export const createLabValidator = (memoize = memoizeInMemory()): LabValidator & 
   return {
     verifyClaim,
     validate: (definition, checkWithNames) => {
-      const { names } = labOf(definition)
+      const { names } = toRunnableLab(definition)
       checkWithNames?.(names)
     },
     statisticOfClaim: (definition, id, field) => {
       const [statistic = '', label] = field.split(':')
       const known = CLAIM_STATISTICS.find(candidate => candidate === statistic)
       if (!known) throw new Error(`a claim has no figure "${statistic}"; it has ${CLAIM_STATISTICS.join(', ')}`)
-      const lab = labOf(definition)
+      const lab = toRunnableLab(definition)
       const claim = lab.claims.find(candidate => candidate.id === id)
       if (!claim)
         throw new Error(
@@ -53,7 +53,7 @@ export const createLabValidator = (memoize = memoizeInMemory()): LabValidator & 
         )
       const result = verifyClaim(lab, claim)
       if (!result.holds) throw new Error(result.sentence)
-      const value = claimStatistic(result, known, label)
+      const value = valueOfClaimStatistic(result, known, label)
       const labels = result.variants.map(variant => variant.label)
       if (label !== undefined && !labels.includes(label))
         throw new Error(`the claim ${id} has no variant "${label}"; it has ${labels.join(', ') || 'none'}`)

@@ -2,13 +2,13 @@ import { existsSync, lstatSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { fileNamesIn, findFile, listFolder } from '../../files/list-files.ts'
 import { labSchema } from '../../lab/definition/lab-schema.ts'
-import { withSystemLinks } from '../atlas/links.ts'
+import { withLinksToAtlas } from '../atlas/links.ts'
 import { parseAtlas } from '../atlas/parse-atlas.ts'
 import type { AtlasSystem } from '../atlas/system.ts'
 import type { CourseIndex, LessonSummary, OptionalPage } from '../catalogue/course.ts'
 import { type GlossaryEntry, glossarySchema } from '../catalogue/glossary.ts'
 import { exerciseSummary } from '../exercises/exercise.ts'
-import { exerciseFolders, readExercises } from '../exercises/read-exercise.ts'
+import { exerciseDefinitionFolders, readExercises } from '../exercises/read-exercise.ts'
 import { unknownTermMessages } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { LessonFiles } from '../lesson/lesson-files.ts'
@@ -87,7 +87,7 @@ const rejectUnlistedLessons = (folder: string, course: CourseFile): void => {
  */
 export const readCourseFile = (folder: string): CourseFile => {
   const hasFile = findFile(folder, 'course.yaml') !== null
-  const hasExercises = exerciseFolders(folder).length > 0
+  const hasExercises = exerciseDefinitionFolders(folder).length > 0
   if (!hasFile && !hasExercises)
     throw new ContentError(
       { file: join(folder, 'course.yaml') },
@@ -147,7 +147,7 @@ export const loadCourseFolder = (
       const lesson = memoize(`Reading the lesson ${id}`, texts, () => loadLesson(files, labValidator))
       validateSharedContent(lesson, files, shared)
       validateTrackQuizPages(lesson, join(folder, track.id))
-      lessons.set(id, withSystemLinks(lesson, atlas))
+      lessons.set(id, withLinksToAtlas(lesson, atlas))
       return lessonSummaryOf(lesson)
     }),
     ...summariseTrackQuiz(track.id, quizzes[track.id] ?? [], [...lessons.values()]),

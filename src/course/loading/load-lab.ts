@@ -1,7 +1,7 @@
 import { type LabIdentity, parseLab } from '../lesson/parse-lab.ts'
 import { isLegacyLab } from '../migrations/detect-format.ts'
 import { migrateLab, type UnvalidatedLab } from '../migrations/lab/migrate-lab.ts'
-import type { LoadedLab } from '../migrations/notices.ts'
+import type { LoadedLabDefinition } from '../migrations/notices.ts'
 import type { LabValidator } from './lab-validator.ts'
 import type { TextFile } from './read-content-file.ts'
 import { parseYamlFile } from './yaml-file.ts'
@@ -20,11 +20,11 @@ export const validateLabYaml = (
   { yaml, migration }: UnvalidatedLab,
   identity: LabIdentity,
   labValidator: LabValidator,
-): LoadedLab => ({
+): LoadedLabDefinition => ({
   ...parseLab(yaml, identity, labValidator),
   ...(migration && { migration }),
 })
 
 /** Loads a lab file in the current or the legacy format. Throws ContentError. */
-export const loadLab = (text: TextFile, identity: LabIdentity, labValidator: LabValidator): LoadedLab =>
+export const loadLab = (text: TextFile, identity: LabIdentity, labValidator: LabValidator): LoadedLabDefinition =>
   validateLabYaml(parseAndMigrateLabYaml(text), identity, labValidator)

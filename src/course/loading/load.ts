@@ -47,7 +47,7 @@ export interface Course {
 }
 
 /** The JSON files into which the build compiles a course. The lesson `cap/cp-or-ap` is in `cap.cp-or-ap.json`. */
-export const COMPILED_FILE_NAMES = {
+export const COMPILED_COURSE_FILES = {
   index: 'course.json',
   glossary: 'glossary.json',
   exercises: 'exercises.json',
@@ -69,20 +69,20 @@ export const unknownLessonError = (id: string, index: Pick<CourseIndex, 'tracks'
 /** Opens the content that the build compiled. */
 export const openCompiledCourse = (folder: string): Course => {
   const read = (file: string): unknown => JSON.parse(readFileSync(join(folder, file), 'utf8'))
-  const index = read(COMPILED_FILE_NAMES.index) as CourseIndex
+  const index = read(COMPILED_COURSE_FILES.index) as CourseIndex
   return {
     index,
     lesson: id => {
       if (!allLessons(index).some(lesson => lesson.id === id)) throw unknownLessonError(id, index)
-      return read(COMPILED_FILE_NAMES.lesson(id)) as Lesson
+      return read(COMPILED_COURSE_FILES.lesson(id)) as Lesson
     },
-    exercises: () => read(COMPILED_FILE_NAMES.exercises) as readonly Exercise[],
-    glossary: () => read(COMPILED_FILE_NAMES.glossary) as readonly GlossaryEntry[],
-    trackQuizzes: () => read(COMPILED_FILE_NAMES.trackQuizzes) as TrackQuizzes,
-    atlas: () => read(COMPILED_FILE_NAMES.atlas) as readonly AtlasSystem[],
-    legacyLabs: () => read(COMPILED_FILE_NAMES.legacyLabs) as readonly ShippedLegacyLab[],
+    exercises: () => read(COMPILED_COURSE_FILES.exercises) as readonly Exercise[],
+    glossary: () => read(COMPILED_COURSE_FILES.glossary) as readonly GlossaryEntry[],
+    trackQuizzes: () => read(COMPILED_COURSE_FILES.trackQuizzes) as TrackQuizzes,
+    atlas: () => read(COMPILED_COURSE_FILES.atlas) as readonly AtlasSystem[],
+    legacyLabs: () => read(COMPILED_COURSE_FILES.legacyLabs) as readonly ShippedLegacyLab[],
     get labs() {
-      return read(COMPILED_FILE_NAMES.labs) as readonly SandboxLab[]
+      return read(COMPILED_COURSE_FILES.labs) as readonly SandboxLab[]
     },
   }
 }

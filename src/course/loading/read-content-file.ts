@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { findFile } from '../../files/list-files.ts'
-import { decodeTextOrThrow, readUserFile, UnreadableFile } from '../../files/read-file.ts'
+import { decodeTextOrThrow, readUserFile, UnreadableFileError } from '../../files/read-file.ts'
 import { ContentError } from './content-error.ts'
 import { indexOfControlCharacter } from './control-character.ts'
 
@@ -34,7 +34,7 @@ const readText = (file: string): string => {
     const bytes = readUserFile(file, MAX_FILE_BYTES)
     if (bytes !== null) return decodeTextOrThrow(bytes)
   } catch (error) {
-    throw error instanceof UnreadableFile ? new ContentError({ file }, `the file ${error.message}`) : error
+    throw error instanceof UnreadableFileError ? new ContentError({ file }, `the file ${error.message}`) : error
   }
   throw new ContentError({ file }, 'there is no such file; add it')
 }

@@ -6,14 +6,14 @@
 import { LabError } from '../../lab/definition/lab-error.ts'
 import { labSchema } from '../../lab/definition/lab-schema.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
 import { legacyLabSchema } from './lab/lab-schema.ts'
 import { LEGACY_PAGE_HEADING } from './lesson/pages.ts'
 
 /**
  * Whether a lab file is in the legacy format. The file is validated against both the legacy and the current schema, and
- * the schema that finds fewer errors wins. A file that passes both counts as legacy only if `labOf` rejects it
+ * the schema that finds fewer errors wins. A file that passes both counts as legacy only if `toRunnableLab` rejects it
  * unmigrated, for example because it sets a removed option.
  */
 export const isLegacyLab = ({ value }: YamlFile): boolean => {
@@ -23,7 +23,7 @@ export const isLegacyLab = ({ value }: YamlFile): boolean => {
     return legacy.success || legacy.error.issues.length < current.error.issues.length
   }
   try {
-    labOf({ ...current.data, id: '', title: '' })
+    toRunnableLab({ ...current.data, id: '', title: '' })
     return false
   } catch (error) {
     if (!(error instanceof LabError)) throw error

@@ -4,21 +4,21 @@ import { ContentError } from '../loading/content-error.ts'
 import type { MigrationReport } from './lab/migrate-lab.ts'
 
 /** A lab's definition, with the report of its migration if it was written in the legacy format. */
-export type LoadedLab = LabDefinition & { readonly migration?: MigrationReport }
+export type LoadedLabDefinition = LabDefinition & { readonly migration?: MigrationReport }
 
 /**
  * A line to print for each `MigrationNotice` of the lab, except for those about mere changes of display. There are none
  * for a lab in the current format.
  */
 export const formatMigrationNotices = ({ id, definition }: Lab): readonly string[] => {
-  const { migration }: LoadedLab = definition
+  const { migration }: LoadedLabDefinition = definition
   return (migration?.notes ?? []).flatMap(({ kind, line, message }) =>
     kind === 'display-changed' ? [] : `${id}, line ${line}: ${message}.`,
   )
 }
 
 /** An error for each part of a legacy lab that the migration dropped because the part needs a removed feature. */
-export const removedFeatureErrors = (file: string, { migration }: LoadedLab): readonly ContentError[] =>
+export const removedFeatureErrors = (file: string, { migration }: LoadedLabDefinition): readonly ContentError[] =>
   (migration?.notes ?? [])
     .filter(({ kind }) => kind === 'dropped')
     .map(

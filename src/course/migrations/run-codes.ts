@@ -1,8 +1,8 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import { type ParsedRunCode, RunCodeError } from '../../lab/session/run-code.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import { whyLegacyRunIsUnsupported } from './lab/unsupported-inputs.ts'
-import type { LoadedLab } from './notices.ts'
+import type { LoadedLabDefinition } from './notices.ts'
 import type { ShippedLegacyLab } from './shipped-labs.ts'
 
 /**
@@ -15,7 +15,7 @@ import type { ShippedLegacyLab } from './shipped-labs.ts'
 export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly ShippedLegacyLab[]): Lab | undefined => {
   const found = legacyLabs.find(({ hash, lab }) => lab.id === code.lab && code.labHash.startsWith(hash))
   if (found === undefined) return undefined
-  const lab = labOf(found.lab)
+  const lab = toRunnableLab(found.lab)
   return { ...lab, hash: () => `${found.hash}.${lab.hash()}` }
 }
 
@@ -23,7 +23,7 @@ export const findShippedLegacyLab = (code: ParsedRunCode, legacyLabs: readonly S
  * Throws RunCodeError if a legacy run code uses a knob value or key binding that the migration dropped from its lab.
  * Any other run code passes.
  */
-export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLab): void => {
+export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: LoadedLabDefinition): void => {
   const wasMadeAfterMigration = code.labHash.includes('.')
   if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)

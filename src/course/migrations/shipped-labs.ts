@@ -2,12 +2,12 @@ import { fileNamesIn } from '../../files/list-files.ts'
 import type { LabValidator } from '../loading/lab-validator.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile } from '../loading/yaml-file.ts'
-import type { LoadedLab } from './notices.ts'
+import type { LoadedLabDefinition } from './notices.ts'
 
 /** A lab from an earlier release, converted to the current format, and the hash by which old run codes refer to it. */
 export interface ShippedLegacyLab {
   readonly hash: string
-  readonly lab: LoadedLab
+  readonly lab: LoadedLabDefinition
 }
 
 /**

@@ -1,9 +1,9 @@
 import type { QuestionSet } from '../catalogue/course.ts'
-import type { AnswerState, Progress } from '../learner/progress.ts'
+import type { Progress, QuestionProgress } from '../learner/progress.ts'
 import { compareEventsByTime, lessonProgress } from '../learner/progress.ts'
 
 /** The progress event that records one answer to a question. */
-export type AnswerEvent = AnswerState['history'][number]
+export type AnswerEvent = QuestionProgress['history'][number]
 
 /**
  * Every answer that the learner gave to the questions in `sets`, oldest first. A set holds the questions of one lesson,

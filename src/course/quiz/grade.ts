@@ -5,7 +5,7 @@ import type { QuizQuestion } from './quiz-question.ts'
 export type Certainty = 1 | 2 | 3
 
 /** The lowest `Certainty`: the learner said that they were guessing. */
-export const CERTAINTY_GUESS = 1
+export const CERTAINTY_GUESSED = 1
 /** The default `Certainty`: the learner said neither that they were guessing nor that they were sure. */
 export const CERTAINTY_FAIRLY_SURE: Certainty = 2
 /** The highest `Certainty`: the learner said that they were sure of the answer. */
@@ -16,7 +16,7 @@ export const CERTAINTY_SURE = 3
  * the learner gave them. Both hold 0-based indexes into the lists in `quiz.yaml`, however those lists were shuffled on
  * the screen.
  */
-export type Answer =
+export type QuizAnswer =
   | { readonly kind: 'choices'; readonly choices: readonly number[] }
   | { readonly kind: 'order'; readonly order: readonly number[] }
   | { readonly kind: 'number'; readonly value: number }
@@ -74,9 +74,9 @@ export const optionTexts = (question: QuizQuestion): readonly string[] => {
 
 /**
  * Grades an answer. A question of kind `run` only refers to a prediction in the lab file, so convert it with
- * `resolveQuizQuestion` first.
+ * `toGradableQuestion` first.
  */
-export const gradeAnswer = (question: Exclude<QuizQuestion, { kind: 'run' }>, answer: Answer): AnswerGrade => {
+export const gradeAnswer = (question: Exclude<QuizQuestion, { kind: 'run' }>, answer: QuizAnswer): AnswerGrade => {
   switch (question.kind) {
     case 'single':
     case 'multiple':

@@ -4,13 +4,13 @@ import { allLessons, type CourseIndex, type QuestionSet, questionSets, type Trac
 import { GENERATED_QUESTION_KINDS, type GeneratedQuestionKind } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import type { Route } from '../route/route.ts'
-import { CERTAINTY_GUESS, CERTAINTY_SURE } from './grade.ts'
+import { CERTAINTY_GUESSED, CERTAINTY_SURE } from './grade.ts'
 import { shuffle } from './shuffle.ts'
 
 /** Identifies a question that `netsplit quiz` or the review can ask. */
 export type QuestionRef =
   /** The owner is the lesson or track whose `quiz.yaml` holds the question. */
-  | { readonly kind: 'hand-written'; readonly lesson: string; readonly item: string }
+  | { readonly kind: 'hand-written'; readonly ownerId: string; readonly questionId: string }
   | { readonly kind: 'generated'; readonly generatedKind: GeneratedQuestionKind; readonly seed: number }
 
 export type HandWrittenQuestionRef = Extract<QuestionRef, { kind: 'hand-written' }>
@@ -109,7 +109,7 @@ const ASKING_ORDER = ['confidently-wrong', 'unanswered', 'wrong', 'guessed', 'ri
 const answerStatusOf = (progress: Progress, ownerId: string, questionId: string): (typeof ASKING_ORDER)[number] => {
   const answer = lessonProgress(progress, ownerId).answers.get(questionId)
   if (answer === undefined) return 'unanswered'
-  if (answer.right) return answer.certainty === CERTAINTY_GUESS ? 'guessed' : 'right'
+  if (answer.right) return answer.certainty === CERTAINTY_GUESSED ? 'guessed' : 'right'
   return answer.certainty === CERTAINTY_SURE ? 'confidently-wrong' : 'wrong'
 }
 
@@ -121,7 +121,7 @@ const questionsInAskingOrder = (
   shuffle(questionIds, ownerId)
     .map(questionId => ({ questionId, rank: ASKING_ORDER.indexOf(answerStatusOf(progress, ownerId, questionId)) }))
     .sort((a, b) => a.rank - b.rank)
-    .map(({ questionId }): QuestionRef => ({ kind: 'hand-written', lesson: ownerId, item: questionId }))
+    .map(({ questionId }): QuestionRef => ({ kind: 'hand-written', ownerId, questionId }))
 
 /**
  * The hand-written questions of a topic that are not in `done`, in the order in which to ask them. The lessons are

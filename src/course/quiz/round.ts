@@ -1,9 +1,9 @@
 import type { CourseIndex } from '../catalogue/course.ts'
 import type { Progress } from '../learner/progress.ts'
 import { type AnswerEvent, answersTo } from './answer-history.ts'
-import { CERTAINTY_GUESS } from './grade.ts'
+import { CERTAINTY_GUESSED } from './grade.ts'
 import { type HandWrittenQuestionRef, QUESTIONS_PER_ROUND, type QuizTopic } from './quiz-topic.ts'
-import { RETRY_QUIZ_ID, teachingLessonOf } from './scores.ts'
+import { RETRY_QUIZ_ID, whereQuestionIsTaught } from './scores.ts'
 import { shuffle } from './shuffle.ts'
 
 /**
@@ -25,18 +25,18 @@ interface Candidate {
 const HALF_ROUND = QUESTIONS_PER_ROUND / 2
 
 const candidatesOf = (course: CourseIndex, topic: QuizTopic, answers: readonly AnswerEvent[]): readonly Candidate[] => {
-  const whichLessonIds = course.tracks.find(({ id }) => id === topic.id)?.whichLessonQuestions ?? []
+  const whichLessonIds = course.tracks.find(({ id }) => id === topic.id)?.whichLessonQuestionIds ?? []
   return topic.handWrittenSets.flatMap(({ id, questionIds }) =>
     questionIds.map((questionId): Candidate => {
-      const ref: HandWrittenQuestionRef = { kind: 'hand-written', lesson: id, item: questionId }
+      const ref: HandWrittenQuestionRef = { kind: 'hand-written', ownerId: id, questionId }
       const history = answers.filter(
         answer => answer.lesson === id && answer.item === questionId && answer.quiz !== RETRY_QUIZ_ID,
       )
       const last = history.at(-1)
       return {
         ref,
-        lesson: teachingLessonOf(course, ref).id,
-        status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === CERTAINTY_GUESS ? 'guessed' : 'known',
+        lesson: whereQuestionIsTaught(course, ref).id,
+        status: !last ? 'unseen' : !last.right ? 'missed' : last.certainty === CERTAINTY_GUESSED ? 'guessed' : 'known',
         attemptCount: history.length,
         isWhichLessonQuestion: id === topic.id && whichLessonIds.includes(questionId),
       }
@@ -171,7 +171,10 @@ export const currentRound = (course: CourseIndex, topic: QuizTopic, progress: Pr
     isUnfinished ? answers.slice(0, answers.indexOf(first)) : answers,
     id,
   )
-    .filter(({ lesson, item }) => !givenAnswers.some(answer => answer.lesson === lesson && answer.item === item))
+    .filter(
+      ({ ownerId, questionId }) =>
+        !givenAnswers.some(answer => answer.lesson === ownerId && answer.item === questionId),
+    )
     .slice(0, QUESTIONS_PER_ROUND - givenAnswers.length)
   return { id, givenAnswers, remainingQuestions }
 }

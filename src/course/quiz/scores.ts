@@ -3,15 +3,15 @@ import { type CourseIndex, questionSets, type TeachingPage } from '../catalogue/
 import { GENERATED_QUESTION_KINDS } from '../generated/kinds.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
 import { type AnswerEvent, answersTo } from './answer-history.ts'
-import { CERTAINTY_GUESS, type Certainty } from './grade.ts'
+import { CERTAINTY_GUESSED, type Certainty } from './grade.ts'
 import type { HandWrittenQuestionRef, QuestionRef } from './quiz-topic.ts'
 
 /** Saved as an answer's `quiz` id when the learner retries their mistakes straight after a quiz. */
 export const RETRY_QUIZ_ID = 'retry'
 
 /** What scoring needs to know about an answer, whether it comes from the journal or was just given. */
-export interface ScoredAnswer {
-  readonly source: QuestionRef
+export interface ScorableAnswer {
+  readonly questionRef: QuestionRef
   readonly right: boolean
   readonly certainty: Certainty
 }
@@ -28,13 +28,13 @@ export interface LessonScore {
   readonly page: TeachingPage | undefined
 }
 
-export const toScoredAnswer = ({
+export const toScorableAnswer = ({
   lesson,
   item,
   right,
   certainty,
-}: AnswerEvent): ScoredAnswer & { readonly source: HandWrittenQuestionRef } => ({
-  source: { kind: 'hand-written', lesson, item },
+}: AnswerEvent): ScorableAnswer & { readonly questionRef: HandWrittenQuestionRef } => ({
+  questionRef: { kind: 'hand-written', ownerId: lesson, questionId: item },
   right,
   certainty,
 })
@@ -43,9 +43,9 @@ export const toScoredAnswer = ({
  * The latest answer to each question. Retries straight after a quiz are ignored, because the learner had just been
  * shown the right answer.
  */
-const latestScoredAnswers = (answers: readonly AnswerEvent[]): readonly ReturnType<typeof toScoredAnswer>[] => {
+const latestScorableAnswers = (answers: readonly AnswerEvent[]): readonly ReturnType<typeof toScorableAnswer>[] => {
   const counted = answers.filter(({ quiz }) => quiz !== RETRY_QUIZ_ID)
-  return [...new Map(counted.map(answer => [`${answer.lesson} ${answer.item}`, toScoredAnswer(answer)])).values()]
+  return [...new Map(counted.map(answer => [`${answer.lesson} ${answer.item}`, toScorableAnswer(answer)])).values()]
 }
 
 /**
@@ -55,15 +55,18 @@ const latestScoredAnswers = (answers: readonly AnswerEvent[]): readonly ReturnTy
  * A generated question has no page of its own. It borrows the page of a similar hand-written question, which is named
  * by `taughtLike` in `GENERATED_QUESTION_KINDS`.
  */
-export const teachingLessonOf = (course: CourseIndex, ref: QuestionRef): Pick<LessonScore, 'id' | 'title' | 'page'> => {
-  const { lesson, item } =
+export const whereQuestionIsTaught = (
+  course: CourseIndex,
+  ref: QuestionRef,
+): Pick<LessonScore, 'id' | 'title' | 'page'> => {
+  const { ownerId, questionId } =
     ref.kind === 'hand-written'
       ? ref
       : (GENERATED_QUESTION_KINDS.find(({ name }) => name === ref.generatedKind) ?? GENERATED_QUESTION_KINDS[0])
           .taughtLike
   const sets = questionSets(course.tracks)
-  const page = lookup(sets.find(({ id }) => id === lesson)?.teachingPageByQuestion ?? {}, item)
-  const id = page?.lesson ?? lesson
+  const page = lookup(sets.find(({ id }) => id === ownerId)?.teachingPageByQuestion ?? {}, questionId)
+  const id = page?.lesson ?? ownerId
   // A user's own course may lack the lesson that explains a generated question. The title then comes from the kind of
   // question.
   const generatedKind = GENERATED_QUESTION_KINDS.find(
@@ -76,8 +79,8 @@ export const teachingLessonOf = (course: CourseIndex, ref: QuestionRef): Pick<Le
  * The score of each lesson that these answers cover, in order of first appearance. A track's own questions that belong
  * to no lesson's material get a score under the track's id.
  */
-export const lessonScores = (course: CourseIndex, answers: readonly ScoredAnswer[]): readonly LessonScore[] => {
-  const all = answers.map(answer => ({ ...answer, ...teachingLessonOf(course, answer.source) }))
+export const lessonScores = (course: CourseIndex, answers: readonly ScorableAnswer[]): readonly LessonScore[] => {
+  const all = answers.map(answer => ({ ...answer, ...whereQuestionIsTaught(course, answer.questionRef) }))
   return [...new Map(all.map(({ id, title }) => [id, title]))].map(([id, title]) => {
     const lessonAnswers = all.filter(answer => answer.id === id)
     const pages = lessonAnswers.flatMap(({ right, page }) => (right ? [] : (page ?? [])))
@@ -88,7 +91,7 @@ export const lessonScores = (course: CourseIndex, answers: readonly ScoredAnswer
       title,
       asked: lessonAnswers.length,
       right: right.length,
-      rightWithoutGuessing: right.filter(({ certainty }) => certainty !== CERTAINTY_GUESS).length,
+      rightWithoutGuessing: right.filter(({ certainty }) => certainty !== CERTAINTY_GUESSED).length,
       page: pages.toSorted((a, b) => mistakesOn(b) - mistakesOn(a))[0],
     }
   })
@@ -101,8 +104,8 @@ export const weakLessons = (scores: readonly LessonScore[]): readonly LessonScor
     .sort((a, b) => a.right / a.asked - b.right / b.asked || b.asked - a.asked)
 
 /** `lessonScores` for the learner's latest saved answer to each question of the course. */
-export const courseScores = (course: CourseIndex, progress: Progress): readonly LessonScore[] =>
-  lessonScores(course, latestScoredAnswers(answersTo(questionSets(course.tracks), progress)))
+export const latestLessonScores = (course: CourseIndex, progress: Progress): readonly LessonScore[] =>
+  lessonScores(course, latestScorableAnswers(answersTo(questionSets(course.tracks), progress)))
 
 /**
  * How many of a lesson's questions the learner must get right, without saying that they guessed, before it is safe to
@@ -128,8 +131,8 @@ export const unstartedLessonsWithPerfectScore = (
     scores.some(score => score.id === id && score.rightWithoutGuessing === score.asked)
   const isTrackScore = ({ id }: LessonScore): boolean => course.tracks.some(track => track.id === id)
   // Any wrong attempt disqualifies a lesson, even if corrected later, because by then the answer had been shown.
-  const scoresOfAllAttempts = lessonScores(course, answers.map(toScoredAnswer))
-  return lessonScores(course, latestScoredAnswers(answers))
+  const scoresOfAllAttempts = lessonScores(course, answers.map(toScorableAnswer))
+  return lessonScores(course, latestScorableAnswers(answers))
     .filter(score => !isTrackScore(score) && lessonProgress(progress, score.id).status === 'new')
     .filter(({ id }) => isPerfectIn(quizScores, id) && isPerfectIn(scoresOfAllAttempts, id))
 }

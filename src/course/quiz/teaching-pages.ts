@@ -1,4 +1,4 @@
-import type { TeachingPage, TeachingPages, TrackQuizSummary } from '../catalogue/course.ts'
+import type { TeachingPage, TeachingPageByQuestion, TrackQuizSummary } from '../catalogue/course.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { predictionQuestionId } from '../review/question-history.ts'
 import type { QuizQuestion } from './quiz-question.ts'
@@ -26,7 +26,7 @@ const teachingPage = ({ id: lesson, pages }: Lesson, name: string | undefined): 
  * For each question of a lesson, the page that teaches it, by the question's id. The lesson's predictions are included
  * under their `predictionQuestionId`, because the review asks them as questions.
  */
-export const teachingPagesOf = (lesson: Lesson): TeachingPages => {
+export const teachingPagesOf = (lesson: Lesson): TeachingPageByQuestion => {
   const pageOf = (prediction: string): string | undefined =>
     lesson.pages.find(({ task }) => task.kind === 'predict' && task.prediction === prediction)?.id ??
     lesson.quiz.find(question => question.kind === 'run' && question.prediction === prediction)?.page
@@ -56,7 +56,7 @@ export const summariseTrackQuiz = (
   )
   return {
     questionIds: questions.map(({ id }) => id),
-    whichLessonQuestions: whichLessonQuestions.map(({ question }) => question.id),
+    whichLessonQuestionIds: whichLessonQuestions.map(({ question }) => question.id),
     teachingPageByQuestion: Object.fromEntries(
       withLesson.map(({ question, lesson }) => [question.id, teachingPage(lesson, teachingPageIdIn(question, lesson))]),
     ),

@@ -4,8 +4,8 @@ import type { QuestionRef } from '../quiz/quiz-topic.ts'
 
 /** A question that is scheduled for spaced repetition. Its ids are those of its `QuestionHistory`. */
 export interface ScheduledQuestion {
-  readonly lesson: string
-  readonly item: string
+  readonly ownerId: string
+  readonly questionId: string
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
   /**
@@ -56,10 +56,10 @@ export const pickReviewQuestions = (schedule: readonly ScheduledQuestion[], nowM
   const due = dueQuestions(schedule, nowMs).toSorted(
     (a, b) => Number(b.wasConfidentlyWrong) - Number(a.wasConfidentlyWrong) || a.dueDay - b.dueDay,
   )
-  const byLesson = interleaveBy(due, ({ lesson }) => lesson)
-  return interleaveBy(byLesson, ({ lesson }) => lesson.split('/')[0])
+  const byLesson = interleaveBy(due, ({ ownerId }) => ownerId)
+  return interleaveBy(byLesson, ({ ownerId }) => ownerId.split('/')[0])
     .slice(0, QUESTIONS_PER_REVIEW)
-    .map(({ lesson, item }): QuestionRef => ({ kind: 'hand-written', lesson, item }))
+    .map(({ ownerId, questionId }): QuestionRef => ({ kind: 'hand-written', ownerId, questionId }))
 }
 
 /** A sentence that says how many questions are due, or when the next one will be. */

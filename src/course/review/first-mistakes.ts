@@ -1,9 +1,9 @@
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { LessonSummary } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { Course } from '../loading/load.ts'
-import { type Answer, gradeAnswer } from '../quiz/grade.ts'
+import { gradeAnswer, type QuizAnswer } from '../quiz/grade.ts'
 import type { SelfContainedQuestion } from '../quiz/quiz-question.ts'
 
 /** A question or prediction that the learner got wrong at the first attempt, with the correction to show them. */
@@ -25,7 +25,7 @@ export interface FirstAttemptMistake {
  */
 const describeMistake = (
   question: SelfContainedQuestion,
-  answer: Answer,
+  answer: QuizAnswer,
 ): Pick<FirstAttemptMistake, 'wrongAnswer' | 'correction'> | null => {
   if (question.kind === 'order') {
     const order = answer.kind === 'order' ? answer.order : []
@@ -61,7 +61,7 @@ export const firstAttemptMistakesIn = (
   const { predictions, answers } = lessonProgress(progress, id)
   const predicted = [...predictions].flatMap(([name, { firstChoice, truth }]) => {
     if (firstChoice === truth) return []
-    const prediction = labOf(course.lesson(id).lab).predictions.find(candidate => candidate.id === name)
+    const prediction = toRunnableLab(course.lesson(id).lab).predictions.find(candidate => candidate.id === name)
     const [chosen, right] = [firstChoice, truth].map(
       optionId => prediction?.options[indexOfStoredId(prediction.options, optionId)],
     )

@@ -1,9 +1,9 @@
 import type { QuestionSet } from '../catalogue/course.ts'
 import { lessonProgress, type Progress } from '../learner/progress.ts'
-import { CERTAINTY_GUESS, type Certainty } from '../quiz/grade.ts'
+import { CERTAINTY_GUESSED, type Certainty } from '../quiz/grade.ts'
 
 /** One answer to a question or prediction, as the review schedule sees it. `at` is an ISO 8601 time. */
-export interface AnswerAttempt {
+export interface DatedAnswer {
   readonly at: string
   readonly right: boolean
   readonly certainty: Certainty
@@ -12,10 +12,10 @@ export interface AnswerAttempt {
 /** A question or prediction, with every answer to it, oldest first. */
 export interface QuestionHistory {
   /** The id of the lesson or track that the question belongs to. */
-  readonly lesson: string
+  readonly ownerId: string
   /** For a prediction, this is its `predictionQuestionId`. */
-  readonly item: string
-  readonly attempts: readonly AnswerAttempt[]
+  readonly questionId: string
+  readonly attempts: readonly DatedAnswer[]
 }
 
 /**
@@ -31,21 +31,23 @@ export const predictionQuestionId = (prediction: string): string => `prediction:
 export const questionHistories = (sets: readonly QuestionSet[], progress: Progress): readonly QuestionHistory[] =>
   sets.flatMap(({ id: ownerId, predictionIds, questionIds }) => {
     const saved = lessonProgress(progress, ownerId)
-    const answersTo = (id: string): readonly AnswerAttempt[] => saved.answers.get(id)?.history ?? []
+    const answersTo = (id: string): readonly DatedAnswer[] => saved.answers.get(id)?.history ?? []
     const predicted = predictionIds.flatMap((id): QuestionHistory | [] => {
       const first = saved.predictions.get(id)
       if (first === undefined || first.truth === null) return []
-      const item = predictionQuestionId(id)
+      const questionId = predictionQuestionId(id)
       return {
-        lesson: ownerId,
-        item,
-        attempts: [{ ...first, right: first.firstChoice === first.truth }, ...answersTo(item)],
+        ownerId,
+        questionId,
+        attempts: [{ ...first, right: first.firstChoice === first.truth }, ...answersTo(questionId)],
       }
     })
-    const questions = questionIds.map((item): QuestionHistory => ({ lesson: ownerId, item, attempts: answersTo(item) }))
+    const questions = questionIds.map(
+      (questionId): QuestionHistory => ({ ownerId, questionId, attempts: answersTo(questionId) }),
+    )
     return [...predicted, ...questions.filter(({ attempts }) => attempts.length > 0)]
   })
 
 /** Such a question is scheduled for review, so a lucky guess counts like a mistake. */
 export const wasEverMissedOrGuessed = ({ attempts }: QuestionHistory): boolean =>
-  attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESS)
+  attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESSED)

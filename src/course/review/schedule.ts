@@ -4,7 +4,7 @@ import type { Progress } from '../learner/progress.ts'
 import { CERTAINTY_SURE } from '../quiz/grade.ts'
 import { dayNumberOf, type ScheduledQuestion } from './due.ts'
 import {
-  type AnswerAttempt,
+  type DatedAnswer,
   type QuestionHistory,
   questionHistories,
   wasEverMissedOrGuessed,
@@ -23,8 +23,8 @@ const RATINGS = { 1: Rating.Hard, 2: Rating.Good, 3: Rating.Easy } as const
  * Keeps one attempt per calendar day: the day's first wrong attempt, or its first attempt if all were right. A right
  * answer after a wrong one is ignored, because repeating a solution that was just shown proves nothing.
  */
-const oneAttemptPerDay = (attempts: readonly AnswerAttempt[]): ReadonlyMap<number, AnswerAttempt> => {
-  const days = new Map<number, AnswerAttempt>()
+const oneAttemptPerDay = (attempts: readonly DatedAnswer[]): ReadonlyMap<number, DatedAnswer> => {
+  const days = new Map<number, DatedAnswer>()
   for (const attempt of attempts.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at))) {
     const day = dayNumberOf(attempt.at)
     const counted = days.get(day)
@@ -33,7 +33,7 @@ const oneAttemptPerDay = (attempts: readonly AnswerAttempt[]): ReadonlyMap<numbe
   return days
 }
 
-const scheduleQuestion = ({ lesson, item, attempts }: QuestionHistory): ScheduledQuestion => {
+const scheduleQuestion = ({ ownerId, questionId, attempts }: QuestionHistory): ScheduledQuestion => {
   let memory: FSRSState | null = null
   let dayBefore: number | undefined
   let next = { dueDay: 0, wasConfidentlyWrong: false }
@@ -46,7 +46,7 @@ const scheduleQuestion = ({ lesson, item, attempts }: QuestionHistory): Schedule
     }
     dayBefore = day
   }
-  return { lesson, item, ...next }
+  return { ownerId, questionId, ...next }
 }
 
 /**

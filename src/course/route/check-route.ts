@@ -1,9 +1,9 @@
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
 import type { Page } from '../lesson/page.ts'
-import type { UiConstraints } from '../loading/check-lesson.ts'
+import type { LessonUiChecks } from '../loading/check-lesson.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import { estimatedMinutes } from '../workshop/page-times.ts'
 import { type RouteContext, readRoute } from './read-route.ts'
 import { excerptForStop, type Route, type RouteStop } from './route.ts'
@@ -36,14 +36,14 @@ const addedTextKeys = ({ shownPages }: RouteStop, { id }: Page): readonly string
 const routeErrors = (
   name: string,
   context: RouteContext,
-  { findPageProblems }: UiConstraints,
+  { findPageProblems }: LessonUiChecks,
 ): readonly ContentError[] => {
   const { route, errorAt } = readRoute(name, context)
   const overflows = route.stops.flatMap((stop, at) => {
     const fullLesson = context.lesson(stop.lesson)
     const lesson = excerptForStop(stop, fullLesson)
     // Report only the pages to which the route adds text, because `checkLesson` covers the rest.
-    return findPageProblems(lesson, labOf(fullLesson.lab)).flatMap(({ page, problem }) => {
+    return findPageProblems(lesson, toRunnableLab(fullLesson.lab)).flatMap(({ page, problem }) => {
       const added = addedTextKeys(stop, page).join(' and ')
       if (added === '') return []
       return errorAt(
@@ -64,7 +64,7 @@ const routeErrors = (
  * Checks the route file `name`. It reports invalid content, a stated duration that is too short, and pages that
  * overflow the screen because of text that the route adds to them.
  */
-export const checkRoute = (name: string, context: RouteContext, uiChecks: UiConstraints): readonly ContentError[] => {
+export const checkRoute = (name: string, context: RouteContext, uiChecks: LessonUiChecks): readonly ContentError[] => {
   const errors = catchContentError(() => routeErrors(name, context, uiChecks))
   return errors instanceof ContentError ? [errors] : errors
 }

@@ -73,7 +73,7 @@ const stopOf = (
   return {
     lesson: lesson.id,
     title: definition.title ?? lesson.title,
-    remedy: definition.remedy,
+    advice: definition.remedy,
     shownPages: shownPages.map(({ id }) => parts.find(({ pageId: page }) => page === id) ?? toExcerptPage(id)),
   }
 }

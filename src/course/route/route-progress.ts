@@ -1,6 +1,6 @@
 import type { CourseIndex } from '../catalogue/course.ts'
 import { type LessonStatus, lessonProgress, type Progress } from '../learner/progress.ts'
-import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePage } from './route.ts'
+import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from './route.ts'
 
 /** Whether the learner has answered every question of the route's closing quiz, within that quiz. */
 const isQuizDone = ({ id, questions }: Route, progress: Progress): boolean =>
@@ -18,7 +18,7 @@ export const statusOfRoute = (route: Route, progress: Progress): LessonStatus =>
  * The page on which the learner left a route, or its first page if they have not begun. Null if they left on the last
  * page and have read it.
  */
-export const pageToResume = (route: Route, progress: Progress): RoutePage | null => {
+export const pageToResume = (route: Route, progress: Progress): RoutePageRef | null => {
   const pages = pagesOfRoute(route)
   const saved = progress.routes.get(route.id)
   const at = pageIndexInRoute(route, saved)

@@ -12,7 +12,7 @@ export interface RouteStop {
    * How to solve the problem that the stop's pages demonstrate, for the summary at the end of the route: "Make fewer
    * round trips, by asking for many things in one call." The YAML key is `remedy`.
    */
-  readonly remedy?: string | undefined
+  readonly advice?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
   readonly shownPages: readonly ExcerptPage[]
 }
@@ -45,7 +45,7 @@ export interface BrokenRoute {
 }
 
 /** The ids of a page on a route and of its lesson, under the same names as in a saved `position` event. */
-export interface RoutePage {
+export interface RoutePageRef {
   readonly lesson: string
   readonly page: string
 }
@@ -56,11 +56,11 @@ export const findRoute = (
 ): Route | undefined => routes.find(route => route.id === id)
 
 /** Each page that the route shows, in order. */
-export const pagesOfRoute = ({ stops }: Route): readonly RoutePage[] =>
+export const pagesOfRoute = ({ stops }: Route): readonly RoutePageRef[] =>
   stops.flatMap(({ lesson, shownPages }) => shownPages.map(({ pageId }) => ({ lesson, page: pageId })))
 
 /** The 0-based index of a page in the route, or -1 if the route does not have it. */
-export const pageIndexInRoute = (route: Route, wanted: RoutePage | undefined): number =>
+export const pageIndexInRoute = (route: Route, wanted: RoutePageRef | undefined): number =>
   pagesOfRoute(route).findIndex(({ lesson, page }) => lesson === wanted?.lesson && page === wanted.page)
 
 /**

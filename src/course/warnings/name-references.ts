@@ -1,7 +1,7 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { DefinitionPath } from '../../lab/definition/lab-error.ts'
 import { parseCondition } from '../../lab/language/condition-text.ts'
-import { parseMeasure, splitPlaceholders } from '../../lab/language/measure-selector.ts'
+import { parseMeasureSelector, splitPlaceholders } from '../../lab/language/measure-selector.ts'
 import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
@@ -38,7 +38,7 @@ export const factLabelsIn = (text: string, { names, nodes }: Lab): readonly stri
   if (!/\b(fact|shows)\b/.test(text)) return []
   // Panels and charts use `*` as a wildcard for a node. Substitute any real node, so that the text parses.
   const expression = text.replaceAll('*', nodes[0]?.id ?? '')
-  return [parseCondition, parseMeasure, parseKnobsAndScript].flatMap(parse => {
+  return [parseCondition, parseMeasureSelector, parseKnobsAndScript].flatMap(parse => {
     try {
       return stringsIn(parse(expression, names)).flatMap(([path, name]) => (path.at(-1) === 'fact' ? name : []))
     } catch (error) {

@@ -80,7 +80,7 @@ const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => 
  * It tries the runs that the lab file describes, then `extraRuns`, and then runs that press every keyboard key. It
  * stops as soon as `isEnough` returns true.
  */
-export const observeNames = (
+export const collectNamesBySimulating = (
   lab: Lab,
   extraRuns: readonly RunInputs[],
   isEnough: (names: ObservedNames) => boolean,

@@ -3,9 +3,9 @@ import { isLikelyTypo, sortBySimilarity } from '../../kernel/suggestion.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { possibleProtocols } from '../../lab/definition/possible-protocols.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
-import { DEFAULT_SENTENCES, FINDING_SENTENCES } from '../../lab/story/default-sentences.ts'
+import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../lab/story/default-sentences.ts'
 import type { NameReference } from './name-references.ts'
-import { type ObservedNames, observeNames } from './observed-names.ts'
+import { collectNamesBySimulating, type ObservedNames } from './observed-names.ts'
 
 type Reference = Pick<NameReference, 'kind' | 'name'>
 
@@ -17,7 +17,7 @@ const REQUEST_EVENTS = ['asks', 'answered', 'refused', 'unanswered'].flatMap(eve
 const storyKeysOf = ({ nodes, roles, knobs }: Lab, { notes, faults }: ObservedNames): readonly string[] => {
   const narrated = possibleProtocols({ roles, knobs }).flatMap(({ noteSentences }) => Object.keys(noteSentences ?? {}))
   return [
-    ...Object.keys({ ...DEFAULT_SENTENCES, ...FINDING_SENTENCES }),
+    ...Object.keys({ ...DEFAULT_SENTENCE_TEMPLATES, ...FINDING_SENTENCE_TEMPLATES }),
     ...[...faults].map(kind => `after ${kind}`),
     ...[...REQUEST_EVENTS, ...narrated, ...notes].flatMap(key => [key, ...nodes.map(({ id }) => `${id} ${key}`)]),
   ]
@@ -61,7 +61,7 @@ export const findUnknownNames = <T extends Reference>(
     const known = knownNames(lab, observed)
     return references.every(({ kind, name }) => isKnown(name, known[kind]))
   }
-  const known = knownNames(lab, observeNames(lab, extraRuns, isEnough))
+  const known = knownNames(lab, collectNamesBySimulating(lab, extraRuns, isEnough))
   return references.flatMap(reference => {
     const { kind, name } = reference
     if (isKnown(name, known[kind])) return []

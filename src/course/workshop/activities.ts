@@ -1,14 +1,14 @@
 import { sum } from '../../kernel/sum.ts'
-import { allLessons, BEFORE_FIRST_LESSON, type CourseIndex } from '../catalogue/course.ts'
+import { allLessons, type CourseIndex, NO_PRECEDING_LESSON } from '../catalogue/course.ts'
 import type { Exercise, ExerciseSummary } from '../exercises/exercise.ts'
 import { INCIDENT_CAUSES } from '../incidents/causes.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ChosenCourse } from './chosen-course.ts'
-import { type PastWorkshopEvents, pageTimes, type TimedPage } from './page-times.ts'
+import { type PastWorkshopEvents, type TimedPage, timedPagesOf } from './page-times.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
 /** `number` is the lesson's 1-based position in the workshop. */
-export interface PagesActivity {
+export interface LessonOrPuzzleActivity {
   readonly kind: 'lesson' | 'puzzle'
   readonly lesson: Lesson
   readonly number: number
@@ -23,13 +23,13 @@ export interface PagesActivity {
 
 /** One thing that a workshop can spend time on. */
 export type Activity =
-  | PagesActivity
+  | LessonOrPuzzleActivity
   | {
       readonly kind: 'exercise'
       readonly exercise: Exercise
       /** The exercise's position in the course's list of exercises, from 1. */
       readonly number: number
-      /** The lesson that the exercise follows in this workshop, or `BEFORE_FIRST_LESSON`. */
+      /** The lesson that the exercise follows in this workshop, or `NO_PRECEDING_LESSON`. */
       readonly afterLessonId: string
       readonly minutes: number
     }
@@ -62,25 +62,25 @@ const exercisesAfter = (
  * Everything that a workshop on `course` could do if time were unlimited. Each lesson is followed by its puzzle and its
  * exercises. Page times measured in `pastWorkshop` replace the estimates.
  */
-export const agendaOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
+export const candidateActivitiesOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
   const exercises = course.prescribedExercises ?? nonProjectExercises(course)
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
     const lesson = course.lesson(id)
-    const timed = pageTimes(lesson, pastWorkshop)
+    const timed = timedPagesOf(lesson, pastWorkshop)
     const parts = (['lesson', 'puzzle'] as const).flatMap(kind => {
       const pages = timed.filter(({ page }) => (page.task.kind === 'puzzle') === (kind === 'puzzle'))
       return pages.length === 0 ? [] : { kind, lesson, number: at + 1, pages, minutes: totalMinutes(pages) }
     })
     return [...parts, ...exercisesAfter(id, exercises, course)]
   })
-  return [...exercisesAfter(BEFORE_FIRST_LESSON, exercises, course), ...lessons]
+  return [...exercisesAfter(NO_PRECEDING_LESSON, exercises, course), ...lessons]
 }
 
 /**
  * The exercises of `lesson`, then those of the lesson before it, and so on, except those that belong to a project. The
  * order of lessons comes from `fullIndex`, because `course` may list only the workshop's lessons.
  */
-export const standaloneExercisesLatestFirst = (
+export const nonProjectExercisesUpTo = (
   lesson: string,
   course: ChosenCourse,
   fullIndex: CourseIndex,
@@ -100,7 +100,7 @@ export const incidentsIn = (activity: Activity): readonly number[] =>
     : []
 
 /** An activity for each incident that `incidentsIn` finds in none of `activities`. */
-export const incidentsNotOnAgenda = (activities: readonly Activity[]): readonly Activity[] =>
+export const incidentsNotIn = (activities: readonly Activity[]): readonly Activity[] =>
   INCIDENT_CAUSES.flatMap((_, at) =>
     activities.flatMap(incidentsIn).includes(at + 1)
       ? []

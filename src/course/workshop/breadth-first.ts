@@ -4,8 +4,8 @@ import { corePageCandidates } from '../lesson/core-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Course } from '../loading/load.ts'
 import { type Activity, totalMinutes } from './activities.ts'
-import { type PastWorkshopEvents, pageTimes } from './page-times.ts'
-import { type LessonSelection, shortenLesson, type WorkshopSelection } from './selection.ts'
+import { type PastWorkshopEvents, timedPagesOf } from './page-times.ts'
+import { type SelectedLesson, shortenLesson, type WorkshopSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
 type ExerciseActivity = Extract<Activity, { kind: 'exercise' }>
@@ -27,8 +27,8 @@ const essentialLessons = (lessons: readonly NumberedLesson[]): readonly Numbered
   return essential.length > 0 ? essential : lessons
 }
 
-const minutesFor = (lesson: Lesson, selection: LessonSelection, pastWorkshop: PastWorkshopEvents): number =>
-  totalMinutes(pageTimes(shortenLesson(lesson, selection), pastWorkshop))
+const minutesFor = (lesson: Lesson, selection: SelectedLesson, pastWorkshop: PastWorkshopEvents): number =>
+  totalMinutes(timedPagesOf(shortenLesson(lesson, selection), pastWorkshop))
 
 /**
  * How many minutes a workshop needs for the core pages (the short version) of all lessons that are not marked
@@ -37,14 +37,14 @@ const minutesFor = (lesson: Lesson, selection: LessonSelection, pastWorkshop: Pa
 export const minutesForCorePages = (course: Course, pastWorkshop: PastWorkshopEvents): number =>
   sum(
     essentialLessons(numberedLessons(course)).map(({ lesson, number }) =>
-      minutesFor(lesson, { number, includesCorePages: true }, pastWorkshop),
+      minutesFor(lesson, { number, isShortenedToCorePages: true }, pastWorkshop),
     ),
   )
 
 class WorkshopSelectionBuilder {
   readonly #budgetMinutes: number
   readonly #pastWorkshop: PastWorkshopEvents
-  readonly #lessons = new Map<number, { readonly selection: LessonSelection; readonly minutes: number }>()
+  readonly #lessons = new Map<number, { readonly selection: SelectedLesson; readonly minutes: number }>()
   readonly #exercises = new Set<ExerciseActivity>()
 
   constructor(budgetMinutes: number, pastWorkshop: PastWorkshopEvents) {
@@ -62,7 +62,7 @@ class WorkshopSelectionBuilder {
    */
   #trySelect(
     { lesson, number }: NumberedLesson,
-    pageFilter: Omit<LessonSelection, 'number'>,
+    pageFilter: Omit<SelectedLesson, 'number'>,
     minAddedMinutes = 0,
   ): boolean {
     const selection = { number, ...pageFilter }
@@ -74,7 +74,7 @@ class WorkshopSelectionBuilder {
   }
 
   trySelectCorePages(entry: NumberedLesson): boolean {
-    return this.#trySelect(entry, { includesCorePages: true })
+    return this.#trySelect(entry, { isShortenedToCorePages: true })
   }
 
   trySelectWhole(entry: NumberedLesson): boolean {
@@ -100,7 +100,7 @@ class WorkshopSelectionBuilder {
           task.kind !== 'predict' &&
           this.#trySelect(
             entry,
-            { includesCorePages: withCorePages, upToPage: number },
+            { isShortenedToCorePages: withCorePages, upToPage: number },
             ACTIVITY_MINUTES.minLessonPart,
           ),
       )

@@ -1,9 +1,9 @@
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { findFile, hasExtension } from '../../files/list-files.ts'
-import { allLessons, BEFORE_FIRST_LESSON } from '../catalogue/course.ts'
+import { allLessons, NO_PRECEDING_LESSON } from '../catalogue/course.ts'
 import { type Exercise, type ExerciseSummary, exerciseSummary } from '../exercises/exercise.ts'
-import { exerciseFolders, readExercise } from '../exercises/read-exercise.ts'
+import { exerciseDefinitionFolders, readExercise } from '../exercises/read-exercise.ts'
 import { isPageChosen, promoteToMainPath } from '../lesson/excerpt.ts'
 import { findPage, formatPageChoices, type Lesson } from '../lesson/lesson.ts'
 import { inReadingOrder } from '../lesson/main-path.ts'
@@ -24,8 +24,8 @@ import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import { shuffledOrder } from '../quiz/shuffle.ts'
 import { rejectRouteFile } from '../route/reject-route-file.ts'
 import { excerptForStop, findRoute, type Route } from '../route/route.ts'
-import { parseSelection } from './selection.ts'
-import { splitSelection } from './split-selection.ts'
+import { resolveWorkshopSelection } from './selection.ts'
+import { splitOffSelectionSuffix } from './split-selection.ts'
 
 const pageNames = z.array(z.union([z.int().min(1), z.string().min(1)]))
 
@@ -101,7 +101,7 @@ const hasLesson = ({ index }: Course, id: string | undefined): boolean =>
  * names no lesson of `loadedCourse`, as when an exercise in a user's own course names a bundled lesson.
  */
 const withOrphanExercisesAtEnd = (chosen: ChosenCourse, loadedCourse: Course): ChosenCourse => {
-  const after = allLessons(chosen.index).at(-1)?.id ?? BEFORE_FIRST_LESSON
+  const after = allLessons(chosen.index).at(-1)?.id ?? NO_PRECEDING_LESSON
   const exercises = chosen.index.exercises.map(exercise =>
     hasLesson(loadedCourse, exercise.after) ? exercise : { ...exercise, after },
   )
@@ -120,7 +120,7 @@ const readLocalExercises = (
   const wanted = entries
     .map(({ exercise }) => exercise)
     .filter(id => !courseExercises.some(exercise => exercise.id === id))
-  return exerciseFolders(dirname(path)).flatMap(folder =>
+  return exerciseDefinitionFolders(dirname(path)).flatMap(folder =>
     wanted.includes(basename(folder)) ? readExercise(folder) : [],
   )
 }
@@ -144,7 +144,7 @@ const exerciseOf = (
   return {
     ...exerciseSummary(exercise),
     minutes: entry.minutes ?? exercise.minutes,
-    after: earlierEntries.findLast(({ lesson }) => lesson)?.lesson ?? BEFORE_FIRST_LESSON,
+    after: earlierEntries.findLast(({ lesson }) => lesson)?.lesson ?? NO_PRECEDING_LESSON,
   }
 }
 
@@ -230,8 +230,8 @@ const readOwnCourse = (folder: string, bundled: Course): ChosenCourse => {
  * The path that a command-line argument refers to, without a suffix that selects lessons, such as `:1-3`. For a
  * lesson.md or course.yaml, this is the folder that contains it.
  */
-export const contentPathOf = (argument: string): string => {
-  const { base } = splitSelection(argument)
+export const pathOfCourseArgument = (argument: string): string => {
+  const { base } = splitOffSelectionSuffix(argument)
   return ['lesson.md', 'course.yaml'].includes(basename(base).toLowerCase()) ? dirname(base) : base
 }
 
@@ -257,10 +257,10 @@ const namedCourse = (name: string, course: Course): ChosenCourse => {
   const lesson = allLessons(course.index).find(({ id }) => id === name)
   if (lesson !== undefined)
     return withOrphanExercisesAtEnd(courseWithOnlyLessons(course, lesson.title, [course.lesson(name)]), course)
-  const path = contentPathOf(name)
+  const path = pathOfCourseArgument(name)
   if (hasExtension(path, ['.yaml', '.yml'])) return readWorkshop(path, course)
   if (findFile(path, 'lesson.md')) return readSingleLesson(path, course)
-  if (findFile(path, 'course.yaml') || exerciseFolders(path).length > 0) return readOwnCourse(path, course)
+  if (findFile(path, 'course.yaml') || exerciseDefinitionFolders(path).length > 0) return readOwnCourse(path, course)
   throw new ContentError(
     { file: name },
     'this is not a lesson; name a lesson.md, its folder, or the YAML file of a workshop',
@@ -273,15 +273,20 @@ export const titleOfCourse = ({ title, index }: ChosenCourse): string =>
 
 /**
  * Narrows a course to the lessons and exercises in `selectionText`, a dot-separated list: `1.3-5` means lesson 1 and
- * lessons 3 to 5 (see `formatSelection`). An exercise whose lesson is not selected follows the last selected lesson.
+ * lessons 3 to 5 (see `formatWorkshopSelection`). An exercise whose lesson is not selected follows the last selected
+ * lesson.
  *
  * Throws ContentError if the selection is invalid or the course `hasFixedContent`. `argument` is what the user typed,
  * for the error message.
  */
-export const applySelection = (course: ChosenCourse, selectionText: string, argument = selectionText): ChosenCourse => {
+export const narrowCourseToSelection = (
+  course: ChosenCourse,
+  selectionText: string,
+  argument = selectionText,
+): ChosenCourse => {
   if (course.hasFixedContent)
     throw new ContentError({ file: argument }, `this already says which pages it has; leave out ":${selectionText}"`)
-  const { lessons, exercises } = parseSelection(selectionText, course, argument)
+  const { lessons, exercises } = resolveWorkshopSelection(selectionText, course, argument)
   const ids = lessons.map(({ id }) => id)
   const prescribedExercises = ids.flatMap(after =>
     exercises.flatMap(exercise =>
@@ -304,10 +309,10 @@ export const applySelection = (course: ChosenCourse, selectionText: string, argu
 /**
  * Returns `course` narrowed to what the user chose with the command-line argument `name`. The argument names a track, a
  * route, a lesson, a workshop file, or the folder of a lesson or course. A suffix can narrow the result further:
- * `fallacies:1-3` is the first three lessons of that track (see `formatSelection`).
+ * `fallacies:1-3` is the first three lessons of that track (see `formatWorkshopSelection`).
  */
 export const resolveChosenCourse = (name: string, course: Course): ChosenCourse => {
-  const { base, selection } = splitSelection(name)
+  const { base, selection } = splitOffSelectionSuffix(name)
   const baseCourse = namedCourse(base, course)
-  return selection === undefined ? baseCourse : applySelection(baseCourse, selection, name)
+  return selection === undefined ? baseCourse : narrowCourseToSelection(baseCourse, selection, name)
 }

@@ -5,12 +5,12 @@ import type { Page } from '../lesson/page.ts'
  * The pages that `displayedPageNumber` counts, which has no bearing on `Page.number`. Pages that a workshop or route
  * skips still count, and so leave gaps in the numbers, unless the lesson `isRenumbered`.
  */
-export const numberedPages = ({ pages, isRenumbered }: Lesson): readonly Page[] =>
+export const pagesCountedForNumbering = ({ pages, isRenumbered }: Lesson): readonly Page[] =>
   isRenumbered ? pages.filter(({ skipped }) => !skipped) : pages
 
 /**
- * The 1-based page number that the participants see. A page that is not among `numberedPages` gets 0, which the JSON of
- * `netsplit class report` shows as its `position`.
+ * The 1-based page number that the participants see. A page that is not among `pagesCountedForNumbering` gets 0, which
+ * the JSON of `netsplit class report` shows as its `position`.
  */
 export const displayedPageNumber = (lesson: Lesson, page: Page): number =>
-  numberedPages(lesson).findIndex(({ id }) => id === page.id) + 1
+  pagesCountedForNumbering(lesson).findIndex(({ id }) => id === page.id) + 1

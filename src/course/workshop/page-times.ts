@@ -3,7 +3,7 @@ import type { ProgressEvent } from '../learner/progress-event.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { mainPath, questionsOn } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
-import { displayedPageNumber, numberedPages } from './counted-pages.ts'
+import { displayedPageNumber, pagesCountedForNumbering } from './counted-pages.ts'
 import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
 
 /** A page, with the time that a workshop allows for it. */
@@ -39,14 +39,14 @@ export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number
 
 /** The minutes that a learner working alone needs for a lesson. For a shortened lesson, only the shown pages count. */
 export const selfStudyMinutes = (lesson: Lesson): number =>
-  lesson.isExcerpt ? Math.round(estimatedMinutes(lesson, numberedPages(lesson))) : lesson.minutes
+  lesson.isExcerpt ? Math.round(estimatedMinutes(lesson, pagesCountedForNumbering(lesson))) : lesson.minutes
 
 /**
  * How long a workshop needs for each page that is neither optional nor skipped. This is the median time that the
  * participants of `pastWorkshop` took, or an estimate if none of them finished the page. A prediction gets added time
  * for discussion, unless the measured time includes a discussion already.
  */
-export const pageTimes = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly TimedPage[] => {
+export const timedPagesOf = (lesson: Lesson, pastWorkshop: PastWorkshopEvents): readonly TimedPage[] => {
   const people = pastWorkshop.map(events => ({
     spent: minutesOnPages(events, lesson.id),
     // In a workshop, participants vote on a prediction, discuss it with a neighbour and vote again. A second vote

@@ -2,16 +2,16 @@ import { sum } from '../../kernel/sum.ts'
 import type { CourseIndex } from '../catalogue/course.ts'
 import {
   type Activity,
-  agendaOf,
-  incidentsNotOnAgenda,
-  type PagesActivity,
-  standaloneExercisesLatestFirst,
+  candidateActivitiesOf,
+  incidentsNotIn,
+  type LessonOrPuzzleActivity,
+  nonProjectExercisesUpTo,
   totalMinutes,
 } from './activities.ts'
 import { minutesForCorePages, selectBreadthFirst } from './breadth-first.ts'
-import { applySelection, type ChosenCourse } from './chosen-course.ts'
+import { type ChosenCourse, narrowCourseToSelection } from './chosen-course.ts'
 import type { PastWorkshopEvents } from './page-times.ts'
-import { formatSelection } from './selection.ts'
+import { formatWorkshopSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
 /**
@@ -32,8 +32,8 @@ export interface WorkshopPlan {
   readonly leftOut: readonly Activity[]
   readonly spareMinutes: number
   /**
-   * The lessons and pages that the plan keeps, in the syntax of `formatSelection`. For example, `1c.3` means the core
-   * pages of lesson 1, and all of lesson 3. Set only if the planner chose pages to leave out.
+   * The lessons and pages that the plan keeps, in the syntax of `formatWorkshopSelection`. For example, `1c.3` means
+   * the core pages of lesson 1, and all of lesson 3. Set only if the planner chose pages to leave out.
    */
   readonly selection?: string
   /**
@@ -58,8 +58,11 @@ const MIN_MINUTES_FOR_LONG_BREAKS = 120
  * Splits a lesson after the last page that fits, but never between a prediction and its answer. Null if the first part
  * would be too short.
  */
-const split = (activity: PagesActivity, budgetMinutes: number): readonly [PagesActivity, PagesActivity] | null => {
-  const part = (from: number, to?: number): PagesActivity => {
+const split = (
+  activity: LessonOrPuzzleActivity,
+  budgetMinutes: number,
+): readonly [LessonOrPuzzleActivity, LessonOrPuzzleActivity] | null => {
+  const part = (from: number, to?: number): LessonOrPuzzleActivity => {
     const pages = activity.pages.slice(from, to)
     return { ...activity, pages, minutes: totalMinutes(pages), isPartialLesson: true }
   }
@@ -142,7 +145,7 @@ const shortestWorkshopFor = (neededMinutes: number, minMinutes: number): number 
  * closing. Page times measured in `pastWorkshop` replace the estimates.
  */
 export const workshopMinutesForWholeCourse = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): number =>
-  shortestWorkshopFor(totalMinutes(agendaOf(course, pastWorkshop)), 1)
+  shortestWorkshopFor(totalMinutes(candidateActivitiesOf(course, pastWorkshop)), 1)
 
 const buildPlan = (
   minutes: number,
@@ -190,26 +193,27 @@ export const planWorkshop = (
   minutes: number,
   pastWorkshop: PastWorkshopEvents,
 ): WorkshopPlan => {
-  const candidates = agendaOf(course, pastWorkshop)
+  const candidates = candidateActivitiesOf(course, pastWorkshop)
   const budgetMinutes = usableMinutes(minutes)
   const planWithFillers = (activitySplit: ActivitySplit): WorkshopPlan => {
-    const latest = activitySplit.taken.findLast((activity): activity is PagesActivity => 'pages' in activity)
-    const exercises = without(standaloneExercisesLatestFirst(latest?.lesson.id ?? '', course, fullIndex), candidates)
+    const latest = activitySplit.taken.findLast((activity): activity is LessonOrPuzzleActivity => 'pages' in activity)
+    const exercises = without(nonProjectExercisesUpTo(latest?.lesson.id ?? '', course, fullIndex), candidates)
     const minutesLeft = activitySplit.taken.length > 0 ? budgetMinutes - totalMinutes(activitySplit.taken) : 0
     return buildPlan(
       minutes,
       activitySplit,
-      takeWhatFits([...exercises, ...incidentsNotOnAgenda(candidates)], minutesLeft).taken,
+      takeWhatFits([...exercises, ...incidentsNotIn(candidates)], minutesLeft).taken,
     )
   }
   if (course.hasFixedContent || totalMinutes(candidates) <= budgetMinutes)
     return planWithFillers(takeWhatFits(candidates, budgetMinutes))
 
   const chosen = selectBreadthFirst(course, candidates, budgetMinutes, pastWorkshop)
-  const selection = formatSelection(chosen)
+  const selection = formatWorkshopSelection(chosen)
   // Participants choose their pages by typing the `selection` string in a command. Build the plan by parsing the same
   // string, so that their pages always match the plan.
-  const taken = chosen.lessons.length === 0 ? [] : agendaOf(applySelection(course, selection), pastWorkshop)
+  const taken =
+    chosen.lessons.length === 0 ? [] : candidateActivitiesOf(narrowCourseToSelection(course, selection), pastWorkshop)
   const leftOut = without(candidates, taken)
   // If only exercises were dropped, participants need no selection, so the plan keeps the numbering of `candidates`.
   const keepsAllPages = pageCount(taken) === pageCount(candidates)

@@ -11,10 +11,10 @@ import type { Course } from '../loading/load.ts'
  * A lesson in a workshop, which is included whole, with its puzzle, unless an optional field shortens it. With both
  * fields, it keeps its core pages (the author's short version) and the pages up to `upToPage`.
  */
-export interface LessonSelection {
+export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
   readonly number: number
-  readonly includesCorePages?: boolean
+  readonly isShortenedToCorePages?: boolean
   /**
    * Includes the lesson's pages up to and including the one with this `Page.number`. The screen may show another
    * number, because a shortened lesson is renumbered.
@@ -27,13 +27,13 @@ export interface LessonSelection {
  * time budget, so that the command on a printed handout keeps its meaning if the time estimates change.
  */
 export interface WorkshopSelection {
-  readonly lessons: readonly LessonSelection[]
+  readonly lessons: readonly SelectedLesson[]
   /** 1-based positions in the course's list of exercises. */
   readonly exercises: readonly number[]
 }
 
-const pageSuffixOf = ({ includesCorePages, upToPage }: LessonSelection): string =>
-  `${includesCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}`
+const pageSuffixOf = ({ isShortenedToCorePages, upToPage }: SelectedLesson): string =>
+  `${isShortenedToCorePages ? 'c' : ''}${upToPage === undefined ? '' : `p${upToPage}`}`
 
 /**
  * Formats a workshop's choice of lessons and exercises for the command line, without any character that a shell
@@ -43,7 +43,7 @@ const pageSuffixOf = ({ includesCorePages, upToPage }: LessonSelection): string 
  * - `3-5cp4`: the core pages of lessons 3 to 5, each extended by its pages 1 to 4;
  * - `e3`: exercise 3.
  */
-export const formatSelection = ({ lessons, exercises }: WorkshopSelection): string => {
+export const formatWorkshopSelection = ({ lessons, exercises }: WorkshopSelection): string => {
   const ranges: { from: number; to: number; suffix: string }[] = []
   for (const lesson of lessons) {
     const [last, suffix] = [ranges.at(-1), pageSuffixOf(lesson)]
@@ -57,18 +57,18 @@ export const formatSelection = ({ lessons, exercises }: WorkshopSelection): stri
 }
 
 /**
- * Keeps the pages up to `upToPage` and, with `includesCorePages`, the core pages too. The other pages and the puzzle
- * are skipped, and the kept ones are renumbered. If neither field is set, the lesson is returned whole.
+ * Keeps the pages up to `upToPage` and, with `isShortenedToCorePages`, the core pages too. The other pages and the
+ * puzzle are skipped, and the kept ones are renumbered. If neither field is set, the lesson is returned whole.
  */
-export const shortenLesson = (lesson: Lesson, { includesCorePages, upToPage }: LessonSelection): Lesson => {
-  if (!includesCorePages && upToPage === undefined) return lesson
+export const shortenLesson = (lesson: Lesson, { isShortenedToCorePages, upToPage }: SelectedLesson): Lesson => {
+  if (!isShortenedToCorePages && upToPage === undefined) return lesson
   const candidates = corePageCandidates(lesson.pages)
   const firstPages = candidates.slice(0, candidates.findIndex(({ number }) => number === upToPage) + 1)
   // `excerptOf` uses a page's first entry. So a core page among `firstPages` gets no introduction, and it needs none,
   // because no page before it is skipped.
   const kept: readonly ExcerptPage[] = [
     ...firstPages.map(({ id }) => toExcerptPage(id)),
-    ...(includesCorePages ? corePagesOf(lesson) : []),
+    ...(isShortenedToCorePages ? corePagesOf(lesson) : []),
   ]
   const skipsOnlyPuzzle = candidates.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
@@ -80,10 +80,10 @@ const LESSON_RANGE = /^(\d{1,3})(?:-(\d{1,3}))?(c)?(?:p(\d{1,3}))?$/
 const EXERCISE = /^e(\d{1,3})$/
 
 /**
- * Parses a selection such as `1.3-5c`: lesson 1, and the core pages of lessons 3 to 5 (see `formatSelection`). Throws
- * ContentError, quoting the whole command-line `argument`, if the selection does not match `course`.
+ * Parses a selection such as `1.3-5c`: lesson 1, and the core pages of lessons 3 to 5 (see `formatWorkshopSelection`).
+ * Throws ContentError, quoting the whole command-line `argument`, if the selection does not match `course`.
  */
-export const parseSelection = (
+export const resolveWorkshopSelection = (
   text: string,
   course: Course,
   argument: string,
@@ -109,7 +109,7 @@ export const parseSelection = (
       const lesson = course.lesson(id)
       if (upToPage !== undefined && !corePageCandidates(lesson.pages).some(({ number }) => number === upToPage))
         throw error
-      lessons.push(shortenLesson(lesson, { number: from + at, includesCorePages: core !== undefined, upToPage }))
+      lessons.push(shortenLesson(lesson, { number: from + at, isShortenedToCorePages: core !== undefined, upToPage }))
     }
     previousLesson = to
   }

@@ -25,7 +25,7 @@ export const ACTIVITY_MINUTES = {
 export const MAX_IDLE_MINUTES = 10
 
 /** Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. */
-export const chronologicalEvents = (events: readonly StoredEvent[]): readonly ProgressEvent[] =>
+export const supportedProgressEventsByTime = (events: readonly StoredEvent[]): readonly ProgressEvent[] =>
   events.filter(isSupportedEvent).map(migrateEvent).sort(compareEventsByTime)
 
 /**

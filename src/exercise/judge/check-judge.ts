@@ -2,7 +2,7 @@ import type { Exercise, SampleSolution } from '../../course/exercises/exercise.t
 import { formatCount } from '../../kernel/plural.ts'
 import { type CodeError, formatCodeError } from '../code/code-error.ts'
 import type { Realm } from '../code/realm.ts'
-import { findScenarioProblem, withKeyPressFault } from '../run/scenario.ts'
+import { findScenarioProblem, withLearnerInjectedFault } from '../run/scenario.ts'
 import { FAULT_FREE_RUN_COUNT, SolutionRunner } from './solution-runner.ts'
 
 export interface JudgeCheckOptions {
@@ -83,7 +83,7 @@ export const checkJudge = async (
   }
   const solutionRunner = new SolutionRunner(realm, exercise, files.solution)
   for (const key of keys) {
-    const scenario = withKeyPressFault(solutionRunner.generateScenario(options.seed, 0), key, 0)
+    const scenario = withLearnerInjectedFault(solutionRunner.generateScenario(options.seed, 0), key, 0)
     const problem =
       findScenarioProblem(scenario, exercise) ?? [...(await solutionRunner.run(scenario)).breaches.values()][0]?.text
     report(

@@ -1,4 +1,4 @@
-import { CODE_ERROR_RULE } from '../../course/exercises/exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE } from '../../course/exercises/exercise.ts'
 import type { ExerciseScenario } from '../run/scenario.ts'
 import { scenarioSizeOf, shrinkFailure } from './shrink-failure.ts'
 import { FAULT_FREE_RUN_COUNT, type ScenarioResult, type SolutionRunner } from './solution-runner.ts'
@@ -122,7 +122,7 @@ export async function* judge(
   const failures: Failure[] = []
   const broken: Record<string, number> = {}
   const brokenRules = (): string[] =>
-    [CODE_ERROR_RULE, ...Object.keys(runner.exercise.rules)].filter(id => Object.hasOwn(broken, id))
+    [CODE_ERROR_PSEUDO_RULE, ...Object.keys(runner.exercise.rules)].filter(id => Object.hasOwn(broken, id))
   let runCount = 0
   const countRun = (originalScenario: ExerciseScenario, result: ScenarioResult): void => {
     runCount++
@@ -131,7 +131,7 @@ export async function* judge(
       failures.push({ ...result, originalScenario })
   }
   async function* runWhile(shouldContinue: () => boolean): AsyncGenerator<Partial<ExerciseVerdict>> {
-    while (runCount < runs && !(CODE_ERROR_RULE in broken) && shouldContinue()) {
+    while (runCount < runs && !(CODE_ERROR_PSEUDO_RULE in broken) && shouldContinue()) {
       const isLongSearch =
         runCount >= WORKER_THRESHOLD.runs &&
         (runner.totalCostInEvents / runCount) * (runs - runCount) > WORKER_THRESHOLD.events
@@ -170,8 +170,8 @@ export async function* judge(
 
   const limit = runner.totalCostInEvents + COUNTING_BUDGET_EVENTS
   yield* runWhile(() => runner.totalCostInEvents < limit)
-  for (const id of rule === CODE_ERROR_RULE ? [] : brokenRules())
-    if (maxReplays > 1 || id === CODE_ERROR_RULE)
+  for (const id of rule === CODE_ERROR_PSEUDO_RULE ? [] : brokenRules())
+    if (maxReplays > 1 || id === CODE_ERROR_PSEUDO_RULE)
       replays.push(...(await smallestReplays(runner, failures, id)).slice(0, 3))
   // A code error matters more than a broken rule, even if it was found later, so its run is shown first.
   replays.sort((a, b) => Number(b.codeError !== null) - Number(a.codeError !== null))

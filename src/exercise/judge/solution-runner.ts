@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import type { Breach, Day, Random, Rules } from '../../../lessons/exercises/netsplit-judge.d.ts'
-import { CODE_ERROR_RULE, type Exercise } from '../../course/exercises/exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE, type Exercise } from '../../course/exercises/exercise.ts'
 import { SeededRandom } from '../../course/generated/seeded-random.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import { type CodeError, sanitizeAndTruncate, UnusableCodeError } from '../code/code-error.ts'
@@ -37,7 +37,7 @@ export interface ScenarioResult {
   readonly scenario: ExerciseScenario
   /**
    * The broken rules, keyed by rule id, in the order of exercise.yaml. If the run ended early, the only entry is the
-   * code error (`CODE_ERROR_RULE`) or broken rule that ended it.
+   * code error (`CODE_ERROR_PSEUDO_RULE`) or broken rule that ended it.
    */
   readonly breaches: ReadonlyMap<string, Breach>
   readonly codeError: CodeError | null
@@ -77,7 +77,7 @@ export class SolutionRunner {
       './machines': machines,
       './netsplit-days': createScenarioHelpersModule(realm),
     }
-    for (const { id, judge } of exercise.earlierProjectStages)
+    for (const { id, judge } of exercise.earlierExercisesInProject)
       imports[`../${id}/judge`] = realm.load(judge, false, { ...imports })
     const judgeExports: unknown = this.#runAuthorCode(realm.load(exercise.files.judge, false, imports).evaluate)
     this.#judge = judgeExports as JudgeModule
@@ -209,7 +209,7 @@ export class SolutionRunner {
       codeError,
       swallowedError,
       costInEvents,
-      breaches: new Map([[CODE_ERROR_RULE, { text: codeError.text, atMs }]]),
+      breaches: new Map([[CODE_ERROR_PSEUDO_RULE, { text: codeError.text, atMs }]]),
     }
   }
 

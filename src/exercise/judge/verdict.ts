@@ -8,7 +8,7 @@ import type { ExerciseScenario } from '../run/scenario.ts'
  */
 export interface Replay extends ExerciseRecording {
   readonly scenario: ExerciseScenario
-  /** The id of the broken rule, or null if the run passes. It is `CODE_ERROR_RULE` if `codeError` is set. */
+  /** The id of the broken rule, or null if the run passes. It is `CODE_ERROR_PSEUDO_RULE` if `codeError` is set. */
   readonly rule: string | null
   readonly codeError: CodeError | null
   /**

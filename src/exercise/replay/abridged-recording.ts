@@ -2,7 +2,13 @@ import { formatWithCommas } from '../../kernel/format-number.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import type { ExercisePacket } from '../run/packet.ts'
-import type { ClusterState, ExerciseRecording, MessageBody, RecordedMessage, ReplayStep } from '../run/recording.ts'
+import type {
+  ExerciseRecording,
+  RecordedClusterState,
+  RecordedMessage,
+  RecordedMessageBody,
+  ReplayStep,
+} from '../run/recording.ts'
 import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
 import { entryTextOf, type RunLogEntry } from './run-log-entry.ts'
 import { type Summary, summariseEntries } from './summarise-entries.ts'
@@ -51,8 +57,8 @@ const selectEntries = (entries: readonly RunLogEntry[], summary: Summary): Reado
 const bodiesOf = (
   entriesByPriority: readonly RunLogEntry[],
   narrator: ExerciseNarrator,
-): ReadonlyMap<ExercisePacket | null, MessageBody> => {
-  const bodies = new Map<ExercisePacket | null, MessageBody>()
+): ReadonlyMap<ExercisePacket | null, RecordedMessageBody> => {
+  const bodies = new Map<ExercisePacket | null, RecordedMessageBody>()
   let room = BODY_LIMITS.totalChars
   for (const { packet } of entriesByPriority) {
     if (packet === null || bodies.has(packet)) continue
@@ -79,7 +85,7 @@ export const REPLAY_STEP_DEFAULTS = {
   summaryText: null,
   line: null,
   machine: null,
-  envelope: null,
+  arrow: null,
   messageBody: null,
 } as const
 
@@ -100,7 +106,7 @@ export const buildAbridgedRecording = (
   const summaryEntries = keptLatestFirst.filter(entry => summary.has(entry))
   const bodies = bodiesOf([...summaryEntries, ...keptLatestFirst.filter(entry => !summary.has(entry))], narrator)
   const summaryPackets = new Set(summaryEntries.map(({ packet }) => packet))
-  const [steps, messages, clusterStates]: [ReplayStep[], RecordedMessage[], ClusterState[]] = [[], [], []]
+  const [steps, messages, clusterStates]: [ReplayStep[], RecordedMessage[], RecordedClusterState[]] = [[], [], []]
   let skipped = 0
   let latestState: RunLogEntry['clusterState'] | null = null
   for (const entry of entries) {
@@ -122,8 +128,8 @@ export const buildAbridgedRecording = (
       const sentence = summary.get(entry)?.mergedText ?? text + (entry.summarySuffix ?? '')
       const summaryText = summary.has(entry) ? sanitizeAndTruncate(sentence, MAX_SUMMARY_SENTENCE_LENGTH) : null
       const latencyMs = arrowKind === 'lost' ? null : (latenciesMs[0] ?? atUs / 1000 - (packet?.atMs ?? 0))
-      const envelope = packet && arrowKind ? recordedMessageOf(packet, latencyMs, false) : null
-      steps.push({ atUs, kind, text, summaryText, line, machine, envelope, messageBody: bodies.get(packet) ?? null })
+      const arrow = packet && arrowKind ? recordedMessageOf(packet, latencyMs, false) : null
+      steps.push({ atUs, kind, text, summaryText, line, machine, arrow, messageBody: bodies.get(packet) ?? null })
     }
     if (clusterState !== latestState) clusterStates.push({ ...clusterState, atUs, stepCount: steps.length })
     latestState = clusterState

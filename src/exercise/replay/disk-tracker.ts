@@ -1,4 +1,4 @@
-import type { DiskEntry, MachineState } from '../run/recording.ts'
+import type { DiskEntry, RecordedMachineState } from '../run/recording.ts'
 import type { Snapshotter } from './snapshot.ts'
 
 const MAX_KEYS = 40
@@ -28,7 +28,7 @@ export class DiskTracker {
   }
 
   /** The entries that the screen shows, and how many more keys the disk holds. */
-  get state(): Pick<MachineState, 'disk' | 'omittedKeyCount'> {
+  get state(): Pick<RecordedMachineState, 'disk' | 'omittedKeyCount'> {
     const disk = [...this.#shownEntries.values()]
     return { disk, omittedKeyCount: this.#values.size - disk.filter(({ key }) => this.#values.has(key)).length }
   }

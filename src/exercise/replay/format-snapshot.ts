@@ -3,9 +3,9 @@ import { replaceUnprintable } from '../../check/format.ts'
 import {
   CLASS_NAME_KEY,
   containerKindOf,
+  entriesOfSnapshot,
   type InspectedVariables,
   isSnapshotContainer,
-  snapshotEntriesOf,
 } from './snapshot.ts'
 
 const UUID = /\b([0-9a-f]{4})[0-9a-f]{4}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g
@@ -25,17 +25,17 @@ const formatScalar = (value: unknown, isBrief: boolean): string => {
 const bracketsAndItemsOf = (value: object, isBrief: boolean): readonly [string, readonly string[], string] => {
   const kind = containerKindOf(value)
   const name = kind === 'object' ? Reflect.get(value, CLASS_NAME_KEY) : undefined
-  const items = snapshotEntriesOf(value)
+  const items = entriesOfSnapshot(value)
     .filter(([key]) => name === undefined || key !== CLASS_NAME_KEY)
     .map(([key, item]) => {
-      const text = formatSnapshot(item, isBrief)
-      return kind === 'array' || kind === 'set' ? text : `${formatSnapshot(key, isBrief)}: ${text}`
+      const text = formatValueSnapshot(item, isBrief)
+      return kind === 'array' || kind === 'set' ? text : `${formatValueSnapshot(key, isBrief)}: ${text}`
     })
-  return kind === 'array' ? ['[', items, ']'] : [name ? `${formatSnapshot(name)} {` : '{', items, '}']
+  return kind === 'array' ? ['[', items, ']'] : [name ? `${formatValueSnapshot(name)} {` : '{', items, '}']
 }
 
 /** Formats a value that `Snapshotter` has copied, on one line. `isBrief` cuts each UUID to its first four digits. */
-export const formatSnapshot = (value: unknown, isBrief = false): string => {
+export const formatValueSnapshot = (value: unknown, isBrief = false): string => {
   if (!isSnapshotContainer(value)) return formatScalar(value, isBrief)
   const [open, items, close] = bracketsAndItemsOf(value, isBrief)
   return open + items.join(', ') + close
@@ -45,8 +45,8 @@ export const formatSnapshot = (value: unknown, isBrief = false): string => {
  * Like `formatValueSnapshot`, but in about `maxLength` characters. An object keeps its first fields, and an array, Set
  * or Map its last items.
  */
-export const abbreviateSnapshot = (value: unknown, maxLength: number): string => {
-  const full = formatSnapshot(value, true)
+export const formatValueSnapshotToFit = (value: unknown, maxLength: number): string => {
+  const full = formatValueSnapshot(value, true)
   if (full.length <= maxLength) return full
   const truncated = `${full.slice(0, Math.max(1, maxLength - 2))}..`
   if (!isSnapshotContainer(value)) return truncated
@@ -55,7 +55,7 @@ export const abbreviateSnapshot = (value: unknown, maxLength: number): string =>
   let best = isRecord || items.length === 1 ? truncated : `${open}${items.length} items${close}`
   const prefix = open + (items.length > 1 ? `${items.length - 1} more, ` : '')
   if (Array.isArray(value) && maxLength - prefix.length > MIN_ITEM_LENGTH)
-    best = prefix + abbreviateSnapshot(value.at(-1), maxLength - prefix.length - 1) + close
+    best = prefix + formatValueSnapshotToFit(value.at(-1), maxLength - prefix.length - 1) + close
   for (let count = 1; count < items.length; count++) {
     const more = `${items.length - count} more`
     const text =
@@ -69,7 +69,9 @@ export const abbreviateSnapshot = (value: unknown, maxLength: number): string =>
 const MAX_VALUE_LENGTH = 40
 
 const formatItems = (items: readonly unknown[]): string =>
-  items.length > 3 ? `${items.length} items` : items.map(item => abbreviateSnapshot(item, MAX_VALUE_LENGTH)).join(', ')
+  items.length > 3
+    ? `${items.length} items`
+    : items.map(item => formatValueSnapshotToFit(item, MAX_VALUE_LENGTH)).join(', ')
 
 /**
  * The items that are not in `others`. Successive copies of a variable share their unchanged items, so items are
@@ -77,8 +79,10 @@ const formatItems = (items: readonly unknown[]): string =>
  */
 const difference = (items: readonly unknown[], others: readonly unknown[]): readonly unknown[] => {
   const [itemSet, otherSet] = [new Set(items), new Set(others)]
-  const unmatchedOthersAsText = new Set(others.filter(other => !itemSet.has(other)).map(other => formatSnapshot(other)))
-  return items.filter(item => !otherSet.has(item) && !unmatchedOthersAsText.has(formatSnapshot(item)))
+  const unmatchedOthersAsText = new Set(
+    others.filter(other => !itemSet.has(other)).map(other => formatValueSnapshot(other)),
+  )
+  return items.filter(item => !otherSet.has(item) && !unmatchedOthersAsText.has(formatValueSnapshot(item)))
 }
 
 const describeItemChanges = (
@@ -97,28 +101,28 @@ const describeItemChanges = (
 }
 
 const describeKeyedChanges = (name: string, before: object, after: object): readonly string[] => {
-  const [old, now] = [new Map(snapshotEntriesOf(before)), new Map(snapshotEntriesOf(after))]
+  const [old, now] = [new Map(entriesOfSnapshot(before)), new Map(entriesOfSnapshot(after))]
   const gone = [...old.keys()].filter(key => !now.has(key))
   const changes = [...now].flatMap(([key, item]) => {
-    const text = abbreviateSnapshot(key, MAX_VALUE_LENGTH)
+    const text = formatValueSnapshotToFit(key, MAX_VALUE_LENGTH)
     const path = /^[a-z_]\w*$/i.test(text) ? `${name}.${text}` : `${name}[${text}]`
     return old.has(key)
       ? describeChanges(path, old.get(key), item)
-      : `${path} = ${abbreviateSnapshot(item, MAX_VALUE_LENGTH)}`
+      : `${path} = ${formatValueSnapshotToFit(item, MAX_VALUE_LENGTH)}`
   })
   return [...(gone.length > 0 ? [`${name} loses ${formatItems(gone)}`] : []), ...changes]
 }
 
 const describeChanges = (name: string, before: unknown, after: unknown): readonly string[] => {
   if (isDeepStrictEqual(before, after)) return []
-  const assignment = [`${name} = ${abbreviateSnapshot(after, MAX_VALUE_LENGTH)}`]
+  const assignment = [`${name} = ${formatValueSnapshotToFit(after, MAX_VALUE_LENGTH)}`]
   if (!isSnapshotContainer(before) || !isSnapshotContainer(after) || containerKindOf(before) !== containerKindOf(after))
     return assignment
   const changes =
     Array.isArray(after) || after instanceof Set
       ? describeItemChanges(name, [...(before as unknown[])], [...after])
       : describeKeyedChanges(name, before, after)
-  return changes.length === 1 || (changes.length > 1 && formatSnapshot(after, true).length > MAX_VALUE_LENGTH)
+  return changes.length === 1 || (changes.length > 1 && formatValueSnapshot(after, true).length > MAX_VALUE_LENGTH)
     ? changes
     : assignment
 }

@@ -1,5 +1,5 @@
 import type { ExercisePacket } from '../run/packet.ts'
-import type { ClusterState, ReplayStep } from '../run/recording.ts'
+import type { RecordedClusterState, ReplayStep } from '../run/recording.ts'
 
 /**
  * Similar message faults, which the run's summary reports in one sentence, such as "12 messages are delayed". Log
@@ -59,7 +59,7 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
   readonly latenciesMs?: readonly number[]
   /** The kind of arrow to draw for the message in the space-time diagram. */
   readonly arrowKind?: 'lost' | 'arrives' | undefined
-  readonly clusterState: Omit<ClusterState, 'atUs' | 'stepCount'>
+  readonly clusterState: Omit<RecordedClusterState, 'atUs' | 'stepCount'>
 }
 
 export const entryTextOf = ({ text }: RunLogEntry): string => (typeof text === 'function' ? text() : (text ?? ''))

@@ -31,7 +31,7 @@ export const isSnapshotContainer = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
 /** For an array or a Set, the keys are indexes. */
-export const snapshotEntriesOf = (snapshot: object): readonly Pair[] => {
+export const entriesOfSnapshot = (snapshot: object): readonly Pair[] => {
   if (snapshot instanceof Map) return [...snapshot]
   return snapshot instanceof Set || Array.isArray(snapshot) ? [...[...snapshot].entries()] : Object.entries(snapshot)
 }
@@ -134,7 +134,7 @@ export class Snapshotter {
   }
 
   #copyContainer(value: object, kind: ContainerKind, before: unknown, parents: object[]): unknown {
-    const old = isSnapshotContainer(before) && containerKindOf(before) === kind ? snapshotEntriesOf(before) : null
+    const old = isSnapshotContainer(before) && containerKindOf(before) === kind ? entriesOfSnapshot(before) : null
     const [entries, count] = liveEntriesOf(value, kind)
     const pairs: Pair[] = []
     for (const [key, item] of entries) {

@@ -1,4 +1,4 @@
-import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.ts'
+import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 import type { FaultGroup, RunLogEntry } from './run-log-entry.ts'
 
@@ -30,7 +30,7 @@ export class TrafficTracker {
   }
 
   isBetweenSolutionMachines({ from, to }: ExercisePacket): boolean {
-    return this.#machines[from]?.runs === LEARNER_PROGRAM && this.#machines[to]?.runs === LEARNER_PROGRAM
+    return this.#machines[from]?.runs === LEARNER_CODE_KEYWORD && this.#machines[to]?.runs === LEARNER_CODE_KEYWORD
   }
 
   recordDelay(packet: ExercisePacket): void {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.ts'
+import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { msToUs } from '../../kernel/time.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
@@ -17,7 +17,7 @@ import type { VariableInspector } from '../replay/variable-inspector.ts'
 import { type DiskContents, prefixedDiskKey } from './disk-contents.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
 import type { ExercisePacket, PacketFate } from './packet.ts'
-import { EMPTY_MACHINE_STATE, type ExerciseRecording, type MachineState } from './recording.ts'
+import { EMPTY_RECORDED_MACHINE_STATE, type ExerciseRecording, type RecordedMachineState } from './recording.ts'
 
 /**
  * Logs everything that happens in a run of an exercise. `finish` condenses the log into an `ExerciseRecording`. This
@@ -280,7 +280,7 @@ export class Recorder {
   #inspect(machineProcess: MachineProcess, isMidEvent: boolean): void {
     if (this.inspector === null || !machineProcess.isSolution) return
     const { id } = machineProcess
-    const { variables: before, hasLostVariables } = this.#clusterState.machineStates[id] ?? EMPTY_MACHINE_STATE
+    const { variables: before, hasLostVariables } = this.#clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
     const isFirst = Object.keys(before).length === 0
     const after = this.inspector.read(machineProcess, before, isMidEvent) ?? (isMidEvent || isFirst ? null : {})
     if (after === null || (after === before && !hasLostVariables)) return
@@ -322,11 +322,14 @@ export class Recorder {
     return disk
   }
 
-  #setState(machine: string, change: Partial<MachineState>): void {
+  #setState(machine: string, change: Partial<RecordedMachineState>): void {
     const { machineStates } = this.#clusterState
     this.#clusterState = {
       ...this.#clusterState,
-      machineStates: { ...machineStates, [machine]: { ...EMPTY_MACHINE_STATE, ...machineStates[machine], ...change } },
+      machineStates: {
+        ...machineStates,
+        [machine]: { ...EMPTY_RECORDED_MACHINE_STATE, ...machineStates[machine], ...change },
+      },
     }
   }
 
@@ -335,7 +338,7 @@ export class Recorder {
   }
 
   #runsSolution(id: string | null | undefined): id is string {
-    return this.#exercise.machines[id ?? '']?.runs === LEARNER_PROGRAM
+    return this.#exercise.machines[id ?? '']?.runs === LEARNER_CODE_KEYWORD
   }
 
   #logLoss(packet: ExercisePacket, where: string, faultGroup: FaultGroup | undefined): void {

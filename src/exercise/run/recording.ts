@@ -13,7 +13,7 @@ export interface RecordedMessage {
 }
 
 /** The contents of a message, for the screen to show with a step. */
-export interface MessageBody {
+export interface RecordedMessageBody {
   /** A heading for the body, as in `shop's charge to bank`. */
   readonly title: string
   /** The body, which is truncated if the recording had no room for all of it. */
@@ -48,9 +48,9 @@ export interface ReplayStep {
    */
   readonly machine: string | null
   /** The arrow that the space-time diagram draws for this step, if any. */
-  readonly envelope: RecordedMessage | null
+  readonly arrow: RecordedMessage | null
   /** The body of the message that the step is about, or that caused it. A step without an arrow may have one too. */
-  readonly messageBody: MessageBody | null
+  readonly messageBody: RecordedMessageBody | null
 }
 
 /** One key on a machine's disk. Values are copies for display, and undefined means that the key is absent. */
@@ -65,7 +65,7 @@ export interface DiskEntry {
 }
 
 /** The variables and disk of a machine that runs the solution. Successive states share their unchanged parts. */
-export interface MachineState {
+export interface RecordedMachineState {
   /** What the solution's `machine.inspect` callback returned. */
   readonly variables: InspectedVariables
   /** Whether the machine has crashed, so that `variables` are stale values from before the crash. */
@@ -76,7 +76,7 @@ export interface MachineState {
 }
 
 /** Stands in for a machine whose variables and disk have not been recorded yet. */
-export const EMPTY_MACHINE_STATE: MachineState = {
+export const EMPTY_RECORDED_MACHINE_STATE: RecordedMachineState = {
   variables: {},
   hasLostVariables: false,
   disk: [],
@@ -84,7 +84,7 @@ export const EMPTY_MACHINE_STATE: MachineState = {
 }
 
 /** The state of the machines and links from `atUs` on. */
-export interface ClusterState {
+export interface RecordedClusterState {
   readonly atUs: number
   /** How many of the recording's `steps` come before this state. */
   readonly stepCount: number
@@ -93,14 +93,14 @@ export interface ClusterState {
   readonly statuses: Readonly<Record<string, NodeStatus>>
   /** The links that are cut, with one entry for each direction. */
   readonly cuts: readonly { readonly from: string; readonly to: string }[]
-  readonly machineStates: Readonly<Record<string, MachineState>>
+  readonly machineStates: Readonly<Record<string, RecordedMachineState>>
 }
 
 /** A run as plain data. The screen plays it forwards and backwards without running any of the learner's code. */
 export interface ExerciseRecording {
   readonly steps: readonly ReplayStep[]
   readonly messages: readonly RecordedMessage[]
-  readonly clusterStates: readonly ClusterState[]
+  readonly clusterStates: readonly RecordedClusterState[]
   /**
    * A hash of everything that the machines did, used to check that a rerun went the same way. It leaves out changes of
    * variables, because only a rerun with `machine.inspect` records them.

@@ -68,7 +68,7 @@ export const toExerciseScenario = (
  * Adds the fault of one of the exercise's `keys`. The fault strikes at `atMs`, or at the next matching action of a
  * machine, such as a send, if it targets one. By default, it strikes only once.
  */
-export const withKeyPressFault = (
+export const withLearnerInjectedFault = (
   scenario: ExerciseScenario,
   { fault }: Exercise['keys'][number],
   atMs: number,

@@ -4,7 +4,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { OperationKind } from '../../kernel/operation.ts'
 import type { ProtocolWithOptions } from '../../protocols/options.ts'
-import type { ClockSpec, Distribution, LinkSpec } from '../../sim/spec.ts'
+import type { ClockSpec, DurationDistributionMs, LinkSpec } from '../../sim/spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import type { LabNames } from '../language/lab-names.ts'
@@ -35,7 +35,7 @@ export interface LabNode {
   readonly config: ProtocolConfig
   readonly clock: ClockSpec
   /** How long the node's disk takes to make data durable. */
-  readonly syncMs: Distribution
+  readonly syncMs: DurationDistributionMs
   /** How many messages can queue while the node is paused or busy. Further messages are lost. */
   readonly inboxLimit: number
 }
@@ -64,7 +64,7 @@ export interface Zone {
 }
 
 /** A billing rate, such as dollars per GB, and the links or nodes that it applies to. A run's cost adds these up. */
-export interface Price {
+export interface ResourcePrice {
   readonly id: string
   readonly usdPerUnit: number
   /** A GB sent, an hour of CPU time, or a million calls. */
@@ -140,7 +140,7 @@ export interface Workload {
    */
   readonly load:
     | { readonly type: 'open'; readonly ratePerS: number; readonly even: boolean }
-    | { readonly type: 'closed'; readonly thinkMs: Distribution }
+    | { readonly type: 'closed'; readonly thinkMs: DurationDistributionMs }
   /** The kinds of operation. Each is picked in proportion to its `weight`. */
   readonly mix: readonly { readonly kind: OperationKind; readonly weight: number }[]
   /** The data keys that the operations use, each equally often. */
@@ -257,7 +257,7 @@ export interface Puzzle extends Goal {
   /** The scripted runs on which the learner's knob settings are tried. Empty exactly if `kind` is `break`. */
   readonly scenarios: readonly PuzzleScenario[]
   /** Null if the puzzle has no `why` in the lab file. */
-  readonly why: PuzzleExplanation | null
+  readonly explanation: PuzzleExplanation | null
 }
 
 /**
@@ -396,8 +396,8 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The panels by name: those of the lab file, or else the default ones of the lab's protocols. */
   readonly panels: ReadonlyMap<string, PanelDefinition>
   readonly charts: readonly LabChart[]
-  readonly tradeoff: TradeoffChart | null
-  readonly prices: readonly Price[]
+  readonly tradeoffChart: TradeoffChart | null
+  readonly prices: readonly ResourcePrice[]
   readonly predictions: readonly Prediction[]
   readonly goals: readonly Goal[]
   readonly puzzle: Puzzle | null

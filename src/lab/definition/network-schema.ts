@@ -1,6 +1,6 @@
 import * as z from 'zod'
 import type { Json } from '../../kernel/json.ts'
-import type { ProtocolOption } from '../../protocols/options.ts'
+import type { OptionDeclaration } from '../../protocols/options.ts'
 import type { LinkSpec } from '../../sim/spec.ts'
 import { durationDistributionOption, linkProperties } from '../language/link-properties.ts'
 import { defaultLocalLink } from './defaults.ts'
@@ -10,7 +10,7 @@ import { defaultLocalLink } from './defaults.ts'
  * calls the same function, so commands and lab files accept the same values. `defaultValue` appears only in the
  * description.
  */
-const optionSchema = <Value extends Json>({ accepts, expects, doc }: ProtocolOption<Value>, defaultValue?: Json) =>
+const optionSchema = <Value extends Json>({ accepts, expects, doc }: OptionDeclaration<Value>, defaultValue?: Json) =>
   z
     .custom<Value>(value => accepts(value as Json), `write ${expects}`)
     .exactOptional()
@@ -25,7 +25,7 @@ const optionSchema = <Value extends Json>({ accepts, expects, doc }: ProtocolOpt
 export const durationSchema = (doc: string, defaultValue?: number) =>
   optionSchema(durationDistributionOption({ default: 0, doc }), defaultValue)
 
-const property = <Value extends Json>(option: ProtocolOption<Value>) => optionSchema(option, option.default)
+const property = <Value extends Json>(option: OptionDeclaration<Value>) => optionSchema(option, option.default)
 
 const linkFields = {
   latencyMs: property(linkProperties.latencyMs),

@@ -5,13 +5,13 @@ import type { NodeView } from '../../kernel/view.ts'
 import type { NodeNames } from '../language/lab-names.ts'
 import { parseLinks } from '../language/link-text.ts'
 import type { RunCounters } from '../run/counters.ts'
-import type { Price } from './lab.ts'
+import type { ResourcePrice } from './lab.ts'
 import { withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { parseStaticNodeList } from './resolve-nodes.ts'
 
 /** Resolves a lab's prices in file order, and expands the links and nodes to which each applies. Throws LabError. */
-export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly Price[] =>
+export const resolvePrices = ({ prices }: LabDefinition, names: NodeNames): readonly ResourcePrice[] =>
   Object.entries(prices ?? {}).map(([id, price]) => {
     const path = ['prices', id]
     const links = 'links' in price ? price.links : []
@@ -33,7 +33,7 @@ const cpuMs = (node: NodeId, nodes: { view(node: NodeId): NodeView }): number =>
   nodes.view(node).facts.find(({ label }) => label === FACT_LABELS.cpu)?.amount ?? 0
 
 /** The run's usage so far, in the price's unit: GB sent, CPU hours or millions of calls. */
-const usageOf = (price: Price, counters: RunCounters, nodes: { view(node: NodeId): NodeView }): number => {
+const usageOf = (price: ResourcePrice, counters: RunCounters, nodes: { view(node: NodeId): NodeView }): number => {
   switch (price.unit) {
     case 'GB':
       return (
@@ -49,5 +49,8 @@ const usageOf = (price: Price, counters: RunCounters, nodes: { view(node: NodeId
 }
 
 /** What the run has cost so far under one price, in US dollars. */
-export const costSoFarUsd = (price: Price, counters: RunCounters, nodes: { view(node: NodeId): NodeView }): number =>
-  price.usdPerUnit * usageOf(price, counters, nodes)
+export const costSoFarUsd = (
+  price: ResourcePrice,
+  counters: RunCounters,
+  nodes: { view(node: NodeId): NodeView },
+): number => price.usdPerUnit * usageOf(price, counters, nodes)

@@ -1,6 +1,6 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import { type MeasureSelector, parseMeasure } from '../language/measure-selector.ts'
+import { type MeasureSelector, parseMeasureSelector } from '../language/measure-selector.ts'
 import { RATE_COUNTER_BY_MEASURE } from '../story/rate-counts.ts'
 import type { Lab, LabChart, TradeoffChart } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
@@ -16,7 +16,9 @@ const resolveTable = (
   rows: Object.entries(rows).map(([nodes, label]) => ({
     label,
     measures: columns.map(({ measure }, column) =>
-      withLabErrorPath([...path, 'columns', column, 'measure'], () => parseMeasure(measure.replace('*', nodes), names)),
+      withLabErrorPath([...path, 'columns', column, 'measure'], () =>
+        parseMeasureSelector(measure.replace('*', nodes), names),
+      ),
     ),
   })),
 })
@@ -26,7 +28,7 @@ const resolveTable = (
  * without a statistic such as `p99`.
  */
 const parseRate = (measure: string, path: DefinitionPath, names: LabNames): MeasureSelector => {
-  const selector = withLabErrorPath(path, () => parseMeasure(measure, names))
+  const selector = withLabErrorPath(path, () => parseMeasureSelector(measure, names))
   if (selector.name in RATE_COUNTER_BY_MEASURE && selector.statistic === undefined) return selector
   throw new LabError(
     path,
@@ -51,7 +53,7 @@ export const resolveCharts = (charts: readonly ChartDefinition[], names: LabName
       quantity:
         measure === undefined
           ? value
-          : withLabErrorPath(['charts', chart, 'bars', bar, 'measure'], () => parseMeasure(measure, names)),
+          : withLabErrorPath(['charts', chart, 'bars', bar, 'measure'], () => parseMeasureSelector(measure, names)),
     })),
   }))
 

@@ -6,7 +6,7 @@ import { type DefinitionPath, LabError } from './lab-error.ts'
 import type { KnobDefinition, KnobValueDefinition, LabDefinition } from './lab-schema.ts'
 import { resolveZones } from './resolve-map.ts'
 import { resolveLinks } from './resolve-network.ts'
-import { parseFixedNodeSet, parseStaticNodeList } from './resolve-nodes.ts'
+import { parseStaticNodeList, parseStaticNodes } from './resolve-nodes.ts'
 import {
   protocolsOfLabRole,
   requireProtocolByName,
@@ -61,7 +61,7 @@ const protocolOverridesOf = (
       optionsByRole[target] = { ...optionsByRole[target], [option]: checked }
       continue
     }
-    for (const id of parseFixedNodeSet(target, context.names, optionPath)) {
+    for (const id of parseStaticNodes(target, context.names, optionPath)) {
       const role = context.nodes.find(node => node.id === id)?.role ?? ''
       optionsByNode[id] = {
         ...optionsByNode[id],

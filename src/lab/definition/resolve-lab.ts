@@ -13,7 +13,7 @@ import type { LabDefinition } from './lab-schema.ts'
 import { resolvePrices } from './price.ts'
 import { resolveCharts, resolveTradeoffChart } from './resolve-charts.ts'
 import { resolveKnobs } from './resolve-knobs.ts'
-import { resolveMap, resolveZones } from './resolve-map.ts'
+import { resolveMapPositions, resolveZones } from './resolve-map.ts'
 import { resolveNetwork } from './resolve-network.ts'
 import { requireNode, resolveNodeNames, resolveNodes } from './resolve-nodes.ts'
 import { resolvePuzzle } from './resolve-puzzle.ts'
@@ -137,7 +137,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     definition,
     nodes,
     roles,
-    map: resolveMap(definition.map, nodes),
+    map: resolveMapPositions(definition.map, nodes),
     zones: resolveZones(definition.zones ?? {}, names, ['zones']),
     ...resolveNetwork(definition, nodes, names),
     groups: names.groups,
@@ -151,7 +151,7 @@ export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry
     model: withDefaults.model ?? defaultModel(parts),
     knobs,
     charts: resolveCharts(withDefaults.charts ?? [], names),
-    tradeoff:
+    tradeoffChart:
       withDefaults.tradeoff === undefined ? null : resolveTradeoffChart(withDefaults.tradeoff, { nodes, knobs }),
     prices,
     panels: new Map(Object.entries(panelDefinitionsOf(definition))),

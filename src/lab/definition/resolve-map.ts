@@ -124,7 +124,10 @@ const firstOfCrowd = ({ id, role, kind }: MapNode, nodes: readonly MapNode[]): N
  * position. Without a drawing, the layout is automatic. Three or more numbered clients of one role, such as `c1..c8`,
  * share one position unless the drawing places them separately. Throws LabError.
  */
-export const resolveMap = (drawing: readonly string[] | undefined, nodes: readonly MapNode[]): MapPositions => {
+export const resolveMapPositions = (
+  drawing: readonly string[] | undefined,
+  nodes: readonly MapNode[],
+): MapPositions => {
   const visible = nodes.filter(node => firstOfCrowd(node, nodes) === node.id)
   for (const [row, line] of (drawing ?? []).entries())
     for (const name of line.split(/\s+/).filter(word => word !== '')) requireNode(name, nodes, ['map', row])

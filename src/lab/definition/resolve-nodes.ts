@@ -32,7 +32,7 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
  * Parses a node set in a lab definition, such as `n1..n3,gate` or a group's name. Static means known before the run, so
  * a role such as `leader` is an error. Throws a LabError at `path`.
  */
-export const parseFixedNodeSet = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
+export const parseStaticNodes = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   withLabErrorPath(path, () => {
     const scanner = new Scanner(text)
     const nodes = scanStaticNodes(scanner, names)
@@ -45,7 +45,7 @@ export const parseStaticNodeList = (
   texts: readonly string[],
   names: NodeNames,
   path: DefinitionPath,
-): readonly NodeId[] => texts.flatMap((text, index) => parseFixedNodeSet(text, names, [...path, index]))
+): readonly NodeId[] => texts.flatMap((text, index) => parseStaticNodes(text, names, [...path, index]))
 
 const createNode = (
   name: string,

@@ -87,6 +87,6 @@ export const resolvePuzzle = (
     ...goal,
     kind: scenarios.length > 0 ? 'hold' : 'break',
     scenarios,
-    why: resolveExplanation(definition, context),
+    explanation: resolveExplanation(definition, context),
   }
 }

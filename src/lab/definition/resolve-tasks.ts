@@ -5,7 +5,7 @@ import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import { parseKnobSettings } from '../language/knob-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts'
+import { parseMeasureSelector, splitPlaceholders } from '../language/measure-selector.ts'
 import { parseScript } from '../language/script-text.ts'
 import { findingsMentionedIn } from '../run/condition-holds.ts'
 import type { Claim, DeclaredRun, Goal, KnobSettings, Lab, Prediction } from './lab.ts'
@@ -102,7 +102,7 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     const partPath = [...path, 'steps', index]
     // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const [position, piece] of splitPlaceholders(progressTemplate ?? '').entries())
-      if (position % 2 === 1) withLabErrorPath([...partPath, 'now'], () => parseMeasure(piece, context.names))
+      if (position % 2 === 1) withLabErrorPath([...partPath, 'now'], () => parseMeasureSelector(piece, context.names))
     return { description, when: parseConditionField(when, context.names, [...partPath, 'when']), progressTemplate }
   })
   const knobs = Object.keys(context.names.knobs)
@@ -159,7 +159,8 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
     findingInAllInterleavings: definition.orders ? (finding ?? null) : null,
     expect,
     expectedFrequency: definition.in ?? 'always',
-    measure: measure === undefined ? null : withLabErrorPath([...path, 'measure'], () => parseMeasure(measure, names)),
+    measure:
+      measure === undefined ? null : withLabErrorPath([...path, 'measure'], () => parseMeasureSelector(measure, names)),
     atLeast: definition.atLeast ?? null,
     atMost: definition.atMost ?? null,
   }

@@ -33,13 +33,13 @@
  * within the depth limit. With a counterexample, it means that there is no shorter one.
  */
 import type { FindingName } from '../../check/finding.ts'
-import { type InterruptibleWork, runSubtask } from '../../check/interruptible-work.ts'
+import { type InterruptibleWork, runNestedWork } from '../../check/interruptible-work.ts'
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { createRequestAction } from '../run/resolve-command.ts'
 import type { RunInputs } from '../run/run-state.ts'
-import { showsFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
+import { reproducesFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
 import { countInterleavings, type InterleavingCounts } from './count-interleavings.ts'
 import { GRACE_PERIOD_BY_FINDING } from './finding-monitor.ts'
 import { commandsForPath } from './replay-path.ts'
@@ -184,7 +184,7 @@ function* alternateSearches(
       [exhaustive, exhaustivePaths],
       [delayBounded, delayBoundedPaths],
     ] as const) {
-      while (search.table.size < limit) {
+      while (search.visited.size < limit) {
         const { done, value } = paths.next()
         if (done) {
           if (search === exhaustive) return
@@ -213,7 +213,7 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
   ): Exploration => {
     // A search stores the initial state from the outset, so count the delay-bounded search only once it has stored
     // more.
-    const states = exhaustive.table.size + (delayBounded.table.size > 1 ? delayBounded.table.size : 0)
+    const states = exhaustive.visited.size + (delayBounded.visited.size > 1 ? delayBounded.visited.size : 0)
     return {
       states,
       depth,
@@ -221,10 +221,10 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
       complete: incompleteReason === null,
       found,
       incompleteReason,
-      bytes: exhaustive.table.bytes + delayBounded.table.bytes,
+      bytes: exhaustive.visited.bytes + delayBounded.visited.bytes,
     }
   }
-  const plain = yield* runSubtask(findRunByTryingSeeds(options, requests), incompleteReason => ({
+  const plain = yield* runNestedWork(findRunByTryingSeeds(options, requests), incompleteReason => ({
     ...resultOf(incompleteReason),
     phase: 'fault-free',
   }))
@@ -233,7 +233,7 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
   for (const [search, path] of alternateSearches(exhaustive, delayBounded)) {
     yield resultOf
     if (path === null) continue
-    const found = yield* runSubtask(reproduce(options, requests, path), incompleteReason => ({
+    const found = yield* runNestedWork(reproduce(options, requests, path), incompleteReason => ({
       ...resultOf(incompleteReason),
       phase: 'replaying',
     }))
@@ -264,7 +264,7 @@ export function* shrinkCounterexample(
     found,
     bytes: 0,
   })
-  if (!showsFinding(lab, inputs, finding)) return resultOf(null)
+  if (!reproducesFinding(lab, inputs, finding)) return resultOf(null)
   const work = shrinkCommandsStepwise(lab, inputs, finding)
   for (;;) {
     const { done, value: commands } = work.next()

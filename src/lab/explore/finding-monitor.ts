@@ -1,7 +1,7 @@
+import type { DetectorContext } from '../../check/detector-context.ts'
 import type { Detector, FindingName } from '../../check/finding.ts'
 import { allDetectors } from '../../check/findings/detectors.ts'
-import type { RunContext } from '../../check/run-context.ts'
-import { type History, isOpen, type Operation } from '../../kernel/operation.ts'
+import { type History, isAwaitingReply, type Operation } from '../../kernel/operation.ts'
 import type { TraceCause, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { Interner } from './interner.ts'
@@ -28,7 +28,7 @@ const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
 
 /** What detectors can see of the cluster after a transition. */
 export type ClusterSnapshot = Pick<
-  RunContext,
+  DetectorContext,
   'servers' | 'clients' | 'view' | 'status' | 'faulty' | 'serverMessagesInFlight' | 'initial' | 'invariants'
 >
 
@@ -203,7 +203,7 @@ export class FindingMonitor {
     for (const { op, result } of completions)
       history = history.map(item => (item.id === op ? completeOperation(item, result, atUs) : item))
     const event: TraceEvent = { index: atUs, atUs, cause, effects }
-    const snapshot: RunContext = {
+    const snapshot: DetectorContext = {
       ...cluster,
       nowUs: atUs,
       history,
@@ -294,7 +294,7 @@ const completeOperation = (
   result: LocalTransition['completions'][number]['result'],
   atUs: number,
 ): Operation => {
-  if (!isOpen(open)) return open
+  if (!isAwaitingReply(open)) return open
   if (result.outcome === 'unknown') return { ...open, ...result, gaveUpUs: atUs }
   const { gaveUpUs: _waiting, ...rest } = open
   return { ...rest, ...result, returnedUs: atUs }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
-import { isOpen } from '../../kernel/operation.ts'
+import { isAwaitingReply } from '../../kernel/operation.ts'
 import { toSimulationTimeRange } from '../../sim/timers.ts'
 import type { LocalTransitionCache } from './local-transition-cache.ts'
 import { pendingEnvelopes, type SearchOrigin } from './search-origin.ts'
@@ -49,7 +49,7 @@ export const initialStateVectorOf = (
       for (const us of [minUs, maxUs]) timerRangesUs.push(isNever ? NEVER_US : Math.max(0, us + setUs - world.nowUs))
     }
   }
-  const waiting = clients.map(client => (world.history.some(op => op.client === client && isOpen(op)) ? 1 : 0))
+  const waiting = clients.map(client => (world.history.some(op => op.client === client && isAwaitingReply(op)) ? 1 : 0))
   const head = new Array<number>(FIRST_CLIENT_SLOT).fill(0)
   head[MONITOR_SLOT] = initialMonitorStateId
   if (isTimed) head[NOW_SLOT] = world.nowUs

@@ -1,7 +1,7 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, copyJson, type Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import type { ClientRequest, Completion } from '../../kernel/operation.ts'
+import type { ClientRequest, OperationCompletion } from '../../kernel/operation.ts'
 import type { NodeEvent, ProtocolState, TimerRange } from '../../kernel/protocol.ts'
 import type { MessageRecord, TraceCause, TraceEffect } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -40,7 +40,7 @@ export interface LocalTransition {
   /** The event that the node handles, as the simulator's trace would record it. */
   readonly cause: TraceCause
   readonly effects: readonly TraceEffect[]
-  readonly completions: readonly { readonly op: RequestId; readonly result: Completion }[]
+  readonly completions: readonly { readonly op: RequestId; readonly result: OperationCompletion }[]
   /**
    * Whether the node began or ceased to act as leader, primary or lease holder, or changed its term or scope as one.
    * Detectors watch for this.

@@ -1,6 +1,6 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { copyJson, type Json } from '../../kernel/json.ts'
-import type { Completion } from '../../kernel/operation.ts'
+import type { OperationCompletion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, TimerRange } from '../../kernel/protocol.ts'
 import type { Sealed, Signed } from '../../kernel/signature.ts'
 import { msToUs } from '../../kernel/time.ts'
@@ -27,7 +27,7 @@ export class RecordingOutbox implements Outbox<Json, string> {
   /** The ids of the messages sent to other nodes. */
   readonly sends: number[] = []
   readonly effects: TraceEffect[] = []
-  readonly completions: { readonly op: RequestId; readonly result: Completion }[] = []
+  readonly completions: { readonly op: RequestId; readonly result: OperationCompletion }[] = []
   /**
    * The node's pending timers, by name. A timer that was just set maps to its range of delays, corrected for clock
    * drift. A timer that was already running maps to its index in the node's previous `NodeLocalState.timers`. The
@@ -67,7 +67,7 @@ export class RecordingOutbox implements Outbox<Json, string> {
     else this.sends.push(id)
   }
 
-  complete(op: RequestId, completion: Completion): void {
+  complete(op: RequestId, completion: OperationCompletion): void {
     const result = copyJson(completion)
     this.completions.push({ op, result })
     const output = result.outcome === 'ok' ? result.output : null

@@ -32,5 +32,5 @@ export const requestsToInterleave = (
  * The simulated time at which the model checker starts: when the learner takes control of the run (`openAtMs`), or the
  * last fixed time in the lab's script, whichever is later.
  */
-export const searchStartUs = (lab: Lab): number =>
+export const explorationStartUs = (lab: Lab): number =>
   Math.max((lab.openAtMs ?? 0) * 1000, ...lab.script.map(({ when }) => (when.type === 'at' ? when.atUs : 0)))

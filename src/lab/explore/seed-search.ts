@@ -2,7 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { RunInputs } from '../run/run-state.ts'
-import { showsFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
+import { reproducesFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
 import type { RequestCommand } from './requests.ts'
 
 /** How many seeds are tried to make the simulator show a finding. The seed decides latencies and timeouts. */
@@ -47,12 +47,12 @@ export function* shrinkIfReproduced(
   finding: FindingName,
 ): Generator<void, RunInputs | null, void> {
   const run = { ...inputs, untilUs: Math.max(lab.untilUs, settledUs(lab, inputs.commands)) }
-  if (!showsFinding(lab, run, finding)) return null
+  if (!reproducesFinding(lab, run, finding)) return null
   const work = shrinkCommandsStepwise(lab, run, finding)
   for (let next = work.next(); ; next = work.next()) {
     if (next.done) {
       const short = { ...run, commands: next.value, untilUs: lab.untilUs }
-      return showsFinding(lab, short, finding) ? short : { ...run, commands: next.value }
+      return reproducesFinding(lab, short, finding) ? short : { ...run, commands: next.value }
     }
     yield
   }
@@ -69,7 +69,7 @@ function* searchSeeds(
     const run = { ...inputs, seed: firstSeed + attempt, commands }
     yield
     // Stop this run once the cluster has recovered. Little happens afterwards, and full runs of some labs are slow.
-    if (!showsFinding(lab, { ...run, untilUs: settledUs(lab, commands) }, finding)) continue
+    if (!reproducesFinding(lab, { ...run, untilUs: settledUs(lab, commands) }, finding)) continue
     const found = yield* shrinkIfReproduced(lab, run, finding)
     if (found !== null) return found
   }

@@ -1,6 +1,5 @@
 import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
-import { StateTable } from './state-table.ts'
 import {
   decodeTransition,
   KIND_DELIVER,
@@ -10,6 +9,7 @@ import {
   type SearchTransition,
   TRANSITION_KIND_COUNT,
 } from './transitions.ts'
+import { VisitedStates } from './visited-states.ts'
 
 /** Where a search of a state space stops, even if it has not visited everything. */
 export interface SearchLimits {
@@ -41,7 +41,7 @@ const transitionCost = (transition: number): number => {
  */
 export class StateSpaceSearch {
   /** Every state reached so far, expanded or not. */
-  readonly table = new StateTable()
+  readonly visited = new VisitedStates()
   /** The number of transitions in the longest path explored so far. */
   depth = 0
   /** Whether every state within the depth limit has been visited. */
@@ -58,7 +58,7 @@ export class StateSpaceSearch {
     this.#space = space
     this.#limits = limits
     this.#isDelayBounded = order === 'delay-bounded'
-    this.#frontier = [[this.table.intern(space.start, space.start.length, -1, 0)]]
+    this.#frontier = [[this.visited.intern(space.start, space.start.length, -1, 0)]]
   }
 
   /**
@@ -67,22 +67,22 @@ export class StateSpaceSearch {
    * anywhere in its range.
    */
   *counterexamples(): Generator<readonly SearchTransition[] | null, void, void> {
-    const { table } = this
+    const { visited } = this
     let count = 0
     for (let cost = 0; cost < this.#frontier.length; cost++) {
       for (const index of this.#frontier[cost] ?? []) {
         // Skip a state that has since been reached by a cheaper path.
         if (this.#costs[index] !== cost) continue
-        const state = table.stateAt(index)
+        const state = visited.stateAt(index)
         const depth = this.#depths[index] as number
         this.depth = Math.max(this.depth, depth)
         if (stateShowsFinding(this.#space, state, this.#isDelayBounded)) {
-          yield table.pathTo(index).map(transition => decodeTransition(transition, this.#space.tables))
+          yield visited.pathTo(index).map(transition => decodeTransition(transition, this.#space.tables))
           // Do not expand this state. Every path through it would begin with the counterexample that was just yielded.
           continue
         }
         if (depth >= this.#limits.depth) continue
-        if (table.size >= this.#limits.states) return
+        if (visited.size >= this.#limits.states) return
         if (count++ % 256 === 0) yield null
         const visit = (transition: number, next: Int32Array, size: number): void =>
           this.#enqueue(
@@ -103,12 +103,12 @@ export class StateSpaceSearch {
 
   // Adds a state to the frontier, unless it has already been reached by a path of the same or a lower total cost.
   #enqueue(parent: number, transition: number, state: Int32Array, size: number, cost: number, depth: number): void {
-    const { table } = this
-    const oldSize = table.size
-    const index = table.intern(state, size, parent, transition)
+    const { visited } = this
+    const oldSize = visited.size
+    const index = visited.intern(state, size, parent, transition)
     if (index < oldSize) {
       if ((this.#costs[index] as number) <= cost) return
-      table.setParent(index, parent, transition)
+      visited.setParent(index, parent, transition)
     }
     this.#costs[index] = cost
     this.#depths[index] = depth

@@ -4,9 +4,9 @@ import {
   defineOptions,
   numberOption,
   numberOrNullOption,
-  type ProtocolOption,
+  type OptionDeclaration,
 } from '../../protocols/options.ts'
-import type { Distribution, LinkSpec } from '../../sim/spec.ts'
+import type { DurationDistributionMs, LinkSpec } from '../../sim/spec.ts'
 
 const isNonNegative = (value: unknown): boolean => typeof value === 'number' && Number.isFinite(value) && value >= 0
 
@@ -18,7 +18,7 @@ const DISTRIBUTION_PARAMETERS: { readonly [shape: string]: readonly string[] } =
   pareto: ['scale', 'shape'],
 }
 
-const isDistribution = (value: Json | undefined): value is Distribution => {
+const isDistribution = (value: Json | undefined): value is DurationDistributionMs => {
   if (isNonNegative(value)) return true
   if (typeof value !== 'object' || value === null) return false
   const [[shape = '', parameters] = [], ...extra] = Object.entries(value)
@@ -47,9 +47,9 @@ const isDistribution = (value: Json | undefined): value is Distribution => {
  * on each use. It has the form of a protocol's option, so that it is validated and documented like one.
  */
 export const durationDistributionOption = (declaration: {
-  readonly default: Distribution
+  readonly default: DurationDistributionMs
   readonly doc: string
-}): ProtocolOption<Distribution> => ({
+}): OptionDeclaration<DurationDistributionMs> => ({
   ...declaration,
   expects:
     'a number of ms, {uniform: {min, max}}, {normal: {mean, sd}}, {exponential: {mean}}, {pareto: {scale, shape}}, ' +
@@ -57,7 +57,7 @@ export const durationDistributionOption = (declaration: {
   accepts: isDistribution,
 })
 
-const probability = (doc: string): ProtocolOption<number> => numberOption({ min: 0, max: 1, default: 0, doc })
+const probability = (doc: string): OptionDeclaration<number> => numberOption({ min: 0, max: 1, default: 0, doc })
 
 /** The default, documentation and validation of each link property that a lab file or a `link` command can set. */
 export const linkProperties = {
@@ -92,6 +92,6 @@ export const linkProperties = {
     expects: 'a name in lower-case letters, or null',
     accepts: value => value === null || (typeof value === 'string' && /^[a-z][a-z0-9-]*$/.test(value)),
   },
-} satisfies { readonly [name in keyof LinkSpec]-?: ProtocolOption<Exclude<LinkSpec[name], undefined>> }
+} satisfies { readonly [name in keyof LinkSpec]-?: OptionDeclaration<Exclude<LinkSpec[name], undefined>> }
 
 export const defaultLinkSpec: LinkSpec = defineOptions(linkProperties).defaults

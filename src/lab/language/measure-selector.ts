@@ -122,7 +122,7 @@ export const formatMeasureSelector = ({ name, fact, of, price, statistic }: Meas
  * Parses a whole text, such as `latency of alice p99`. Throws ScriptError for bad syntax or, if `names` is given, for a
  * name that the lab does not define.
  */
-export const parseMeasure = (text: string, names: LabNames | null = null): MeasureSelector => {
+export const parseMeasureSelector = (text: string, names: LabNames | null = null): MeasureSelector => {
   const scanner = new Scanner(text, names)
   const selector = scanMeasureSelector(scanner)
   scanner.expectEnd('the measure ends here; a statistic like p99 comes last.')

@@ -152,7 +152,7 @@ export const resolveNodeSet = (
 /**
  * Like `resolveNodeSet`, but skips an entry that selects no node, and keeps duplicates. `others` selects all servers.
  */
-export const matchingNodes = (set: NodeSet, context: NodeSetContext): readonly NodeId[] =>
+export const resolveNodeSetLeniently = (set: NodeSet, context: NodeSetContext): readonly NodeId[] =>
   set.flatMap(entry => resolveEntry(entry, context, []))
 
 /** Whether the set names a role that no node has now, such as `leader` during an election. */

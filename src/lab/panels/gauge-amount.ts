@@ -5,7 +5,7 @@ import type { GaugeAmountDefinition, GaugeOperandDefinition } from '../definitio
 import type { Condition } from '../language/condition.ts'
 import { parseCondition } from '../language/condition-text.ts'
 import type { LabNames } from '../language/lab-names.ts'
-import { parseMeasure } from '../language/measure-selector.ts'
+import { parseMeasureSelector } from '../language/measure-selector.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import { fillWildcard } from './wildcard.ts'
@@ -57,7 +57,7 @@ const compileOperand = (
   if (typeof operand === 'number') return () => operand
   if (typeof operand === 'string') {
     const selector = withLabErrorPath(path, () =>
-      parseMeasure(fillWildcard(operand, context.wildcardNode), context.names),
+      parseMeasureSelector(fillWildcard(operand, context.wildcardNode), context.names),
     )
     return run => run.measure(selector)
   }

@@ -7,13 +7,13 @@ import { type DefinitionPath, LabError, withLabErrorPath } from '../definition/l
 import type { LiveLabelDefinition } from '../definition/panels/live-label-schema.ts'
 import { requireNode } from '../definition/resolve-nodes.ts'
 import { parseCondition } from '../language/condition-text.ts'
-import { parseMeasure, splitPlaceholders } from '../language/measure-selector.ts'
+import { parseMeasureSelector, splitPlaceholders } from '../language/measure-selector.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { PanelPageContext } from './data-source.ts'
 import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
 import { type Label, tintFromLabFile } from './label.ts'
-import { formatKeyCopy, formatStoredValue } from './value-text.ts'
+import { formatStoredValue, formatValueOrSiblings } from './value-text.ts'
 import { fillWildcard } from './wildcard.ts'
 
 /** A label whose text is computed from the run. The result is undefined while there is nothing to show. */
@@ -25,7 +25,7 @@ type Placeholder = (run: RunView) => string | undefined
 
 const nodeFieldText = (view: NodeView, name: string): string | undefined => {
   const copy = lookup(view.values, name)
-  if (copy !== undefined) return formatKeyCopy(copy)
+  if (copy !== undefined) return formatValueOrSiblings(copy)
   const fact = view.facts.find(({ label }) => label === name)
   return fact?.value ?? (name === 'role' || name === 'term' ? view[name]?.toString() : undefined)
 }
@@ -53,7 +53,7 @@ const knobPlaceholder = (name: string, lab: Lab, path: DefinitionPath): Placehol
 
 const measurePlaceholder = (text: string, lab: Lab, path: DefinitionPath): Placeholder => {
   const [measure = '', name = 'count'] = text.split('|').map(part => part.trim())
-  const selector = withLabErrorPath(path, () => parseMeasure(measure, lab.names))
+  const selector = withLabErrorPath(path, () => parseMeasureSelector(measure, lab.names))
   const unit = QUANTITY_UNITS.find(candidate => candidate === name)
   if (unit === undefined)
     throw new LabError(path, `there is no unit "${name}"; ${formatSuggestion(name, QUANTITY_UNITS)}`)

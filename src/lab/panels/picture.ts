@@ -2,7 +2,7 @@ import type { GaugesShape } from './shapes/gauges.ts'
 import type { GridShape } from './shapes/grid.ts'
 import type { PoolShape } from './shapes/pool.ts'
 import type { SpansShape } from './shapes/spans.ts'
-import type { StatesShape } from './shapes/states.ts'
+import type { StateMachineShape } from './shapes/states.ts'
 import type { TextShape } from './shapes/text.ts'
 import type { BranchesShape, TreeShape } from './shapes/tree.ts'
 
@@ -14,7 +14,7 @@ export type Shape =
   | SpansShape
   | TreeShape
   | BranchesShape
-  | StatesShape
+  | StateMachineShape
   | GridShape
   | GaugesShape
   | PoolShape

@@ -9,7 +9,7 @@ export const formatStoredValue = (value: Json): string => {
 }
 
 /** Formats a node's copy of a key for the stage. Siblings (concurrent versions) are joined, as in `A+B`. */
-export const formatKeyCopy = ({ value, siblings = [] }: KeyCopy): string =>
+export const formatValueOrSiblings = ({ value, siblings = [] }: KeyCopy): string =>
   siblings.length > 1
     ? [...new Set(siblings.map(sibling => formatStoredValue(sibling.value)))].sort().join('+')
     : formatStoredValue(value)

@@ -1,5 +1,5 @@
+import type { DetectorContext } from '../../check/detector-context.ts'
 import type { Finding, FindingName } from '../../check/finding.ts'
-import type { RunContext } from '../../check/run-context.ts'
 import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
@@ -15,15 +15,15 @@ import { matchesMessage } from '../language/message-selector.ts'
 import {
   hasVacantProtocolRole,
   isInNodeSet,
-  matchingNodes,
   type NodeSet,
   type NodeSetContext,
   resolveNodeSet,
+  resolveNodeSetLeniently,
 } from '../language/node-set.ts'
 import type { OperationKindLookup } from '../language/operation-selector.ts'
 
 /** What a condition can read of a run, just after an event. */
-export interface ConditionContext extends RunContext, Pick<NodeSetContext, 'groups'> {
+export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 'groups'> {
   /** The event against which `sent`, `delivered` and `lost` conditions are tested. With null, they are false. */
   readonly event: TraceEvent | null
   readonly settings: KnobSettings
@@ -140,7 +140,9 @@ const hasValue = (view: NodeView, key: string, value: Json): boolean => {
 
 const reaches = (c: ConditionOf<'reaches'>, context: ConditionContext): boolean =>
   !hasVacantProtocolRole([...c.nodes, ...c.to], context) &&
-  matchingNodes(c.nodes, context).every(from => matchingNodes(c.to, context).every(to => !context.isCut(from, to)))
+  resolveNodeSetLeniently(c.nodes, context).every(from =>
+    resolveNodeSetLeniently(c.to, context).every(to => !context.isCut(from, to)),
+  )
 
 const messagesOf = (
   event: TraceEvent | null,

@@ -2,7 +2,7 @@ import { checkCausal } from '../../check/causal.ts'
 import {
   type IncrementalCheckState,
   updateIncrementalCheck,
-  verdictWithCounterexample,
+  verdictOfIncrementalCheck,
 } from '../../check/incremental.ts'
 import { checkLinearizable } from '../../check/linearizable.ts'
 import { type ObjectModel, objectModels } from '../../check/model.ts'
@@ -89,6 +89,6 @@ export const incrementalLinearizabilityVerdict = (
   lab: Lab,
 ): Verdict | null => {
   if (check === null) return null
-  const verdict = verdictWithCounterexample(check, history, objectModelOfLab(lab))
+  const verdict = verdictOfIncrementalCheck(check, history, objectModelOfLab(lab))
   return verdict.answer === 'unknown' ? null : verdict
 }

@@ -1,11 +1,11 @@
-import { intendedValueOf, isOverwrite } from '../../check/linearization/explain.ts'
+import { intendedValueOf, mayHaveSetValue } from '../../check/linearization/explain.ts'
 import { type NodeId, parseRequestId } from '../../kernel/ids.ts'
 import { isSameJson } from '../../kernel/json.ts'
-import { type History, isOpen, isRead, type Operation } from '../../kernel/operation.ts'
-import type { Price } from '../definition/lab.ts'
+import { type History, isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
+import type { ResourcePrice } from '../definition/lab.ts'
 import { costSoFarUsd } from '../definition/price.ts'
 import { MEASURES, type MeasureSelector, type Statistic } from '../language/measure-selector.ts'
-import { matchingNodes, type NodeSetContext } from '../language/node-set.ts'
+import { type NodeSetContext, resolveNodeSetLeniently } from '../language/node-set.ts'
 import type { CountsByNode, RunCounters } from './counters.ts'
 
 /** What is needed to compute a measure (a metric from `MEASURES`), besides the history and the `RunCounters`. */
@@ -17,7 +17,7 @@ export interface MeasureContext extends NodeSetContext {
   downtimeMs(client: NodeId): number
   readonly nowUs: number
   /** The lab file's unit prices for traffic and machines, for the measure `cost`. */
-  readonly prices?: readonly Price[]
+  readonly prices?: readonly ResourcePrice[]
 }
 
 const PERCENTILE_FRACTIONS: { readonly [name in 'median' | 'p90' | 'p95' | 'p99']: number } = {
@@ -74,7 +74,7 @@ export const stalenessOfReadsMs = (
   includes: (op: Operation) => boolean = () => true,
 ): readonly number[] => {
   const writes = new Map<string, Operation[]>()
-  for (const op of history) if (isOverwrite(op)) writes.set(op.key, [...(writes.get(op.key) ?? []), op])
+  for (const op of history) if (mayHaveSetValue(op)) writes.set(op.key, [...(writes.get(op.key) ?? []), op])
   return history.flatMap(op =>
     isRead(op) && op.outcome === 'ok' && includes(op) ? [stalenessUs(op, writes.get(op.key) ?? []) / 1000] : [],
   )
@@ -119,7 +119,7 @@ export const HISTORY_ONLY_MEASURES: readonly MeasureSelector['name'][] = [
 ]
 
 const waitingTimesInSeconds = (history: History, nowUs: number): readonly number[] =>
-  history.filter(isOpen).map(op => (nowUs - op.invokedUs) / 1e6)
+  history.filter(isAwaitingReply).map(op => (nowUs - op.invokedUs) / 1e6)
 
 const COUNTER_BY_MEASURE = {
   messages: (counters: RunCounters) => counters.sentMessages,
@@ -143,7 +143,7 @@ export const measuredValues = (
   counters: RunCounters,
   context: MeasureContext,
 ): readonly number[] => {
-  const selectedNodes = selector.of && new Set<string>(matchingNodes(selector.of, context))
+  const selectedNodes = selector.of && new Set<string>(resolveNodeSetLeniently(selector.of, context))
   const isIncluded: NodeFilter = node => selectedNodes === undefined || selectedNodes.has(node)
   // Filtered on demand: a measure may be evaluated after every event, and many do not need the history at all.
   const selectedHistory = (): History =>

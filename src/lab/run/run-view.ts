@@ -8,7 +8,14 @@ import type { History } from '../../kernel/operation.ts'
 import type { NodeStatus, TraceEvent } from '../../kernel/trace.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
-import { countMessages, hasActiveFault, isCut, messagesInFlight, nextEventUs, nodeView } from '../../sim/simulator.ts'
+import {
+  countUndeliveredMessages,
+  hasActiveFault,
+  isLinkCut,
+  messagesInFlight,
+  nextEventUs,
+  nodeView,
+} from '../../sim/simulator.ts'
 import type { InFlightMessage, World } from '../../sim/world.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
@@ -172,7 +179,7 @@ export class RunView implements ConditionContext {
     return [...compileSpec(this.spec).strategies.keys()]
   }
   isCut(from: NodeId, to: NodeId): boolean {
-    return isCut(this.run.world, from, to)
+    return isLinkCut(this.run.world, from, to)
   }
   // Whether any injected fault is active now.
   get faulty(): boolean {
@@ -190,7 +197,7 @@ export class RunView implements ConditionContext {
   // The number of messages in flight that could still change a replica. These are all messages between servers, except
   // heartbeats.
   get serverMessagesInFlight(): number {
-    this.#cache.serverMessagesInFlight ??= countMessages(this.run.world, ({ from, to, info }) => {
+    this.#cache.serverMessagesInFlight ??= countUndeliveredMessages(this.run.world, ({ from, to, info }) => {
       return info.purpose !== 'heartbeat' && this.servers.includes(from) && this.servers.includes(to)
     })
     return this.#cache.serverMessagesInFlight

@@ -4,7 +4,7 @@ import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { Session } from './session.ts'
 
 /** A node, link or message that the learner can select on the map of the cluster. */
-export type MapSelection =
+export type SelectableMapItem =
   | { readonly type: 'node'; readonly node: NodeId }
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly type: 'message'; readonly message: MessageId }
@@ -122,7 +122,7 @@ const messageMenuItems = (session: Session, id: MessageId): readonly CommandMenu
 }
 
 /** The items of the sandbox's menu: the commands that can be applied to the selected node, link or message now. */
-export const possibleCommands = (session: Session, selection: MapSelection): readonly CommandMenuItem[] => {
+export const possibleCommands = (session: Session, selection: SelectableMapItem): readonly CommandMenuItem[] => {
   switch (selection.type) {
     case 'node':
       return nodeMenuItems(session, selection.node)

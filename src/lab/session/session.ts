@@ -1,4 +1,4 @@
-import { isOpen } from '../../kernel/operation.ts'
+import { isAwaitingReply } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/command.ts'
@@ -72,7 +72,7 @@ export class Session extends RunView {
    */
   get isIdle(): boolean {
     if (this.run.constants.untilUs !== null) return false
-    return !this.history.some(isOpen) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
+    return !this.history.some(isAwaitingReply) && !isAnythingDue(this.run, Number.MAX_SAFE_INTEGER)
   }
 
   /**

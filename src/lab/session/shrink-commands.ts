@@ -17,7 +17,7 @@ export const isConfirmedAtEndOfRun = ({ name, final }: Finding): boolean => fina
  * Runs the lab, and returns whether the finding occurs. A tentative finding does not count, such as a write that looks
  * lost but might still turn up.
  */
-export const showsFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
+export const reproducesFinding = (lab: Lab, inputs: RunInputs, finding: FindingName): boolean =>
   runLab(lab, inputs, { findings: [finding], tracksGoalsAndLinearizability: false }).findings.some(
     isConfirmedAtEndOfRun,
   )
@@ -35,7 +35,7 @@ export function* shrinkCommandsStepwise(
   finding: FindingName,
 ): Generator<readonly ScheduledCommand[], readonly ScheduledCommand[], void> {
   const isReproducedBy = (commands: readonly ScheduledCommand[]): boolean =>
-    showsFinding(lab, { ...inputs, commands }, finding)
+    reproducesFinding(lab, { ...inputs, commands }, finding)
   let kept = inputs.commands ?? []
   for (let previousLength = -1; previousLength !== kept.length; ) {
     previousLength = kept.length

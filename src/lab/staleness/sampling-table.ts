@@ -1,5 +1,5 @@
 import { sampleDistributionMs } from '../../sim/distribution.ts'
-import type { Distribution } from '../../sim/spec.ts'
+import type { DurationDistributionMs } from '../../sim/spec.ts'
 
 /** A `SamplingTable` divides the uniform numbers from 0 to 1 into 2^INTERVAL_BITS equal intervals. */
 const INTERVAL_BITS = 10
@@ -22,7 +22,7 @@ const MAX_INTERPOLATION_ERROR = 1e-4
  * uniform numbers from 0 to 1 are divided into equal intervals, and each array has one entry per interval.
  */
 export interface SamplingTable {
-  readonly distribution: Distribution
+  readonly distribution: DurationDistributionMs
   /**
    * The sample at the start of each interval. NaN if the distribution curves or jumps too much in that interval for
    * linear interpolation.
@@ -39,7 +39,7 @@ const fractionOf = (word: number): number => (word + 0.5) / 0x100000000
  * Precomputes samples to interpolate between, because computing each one exactly takes logarithms and powers, which
  * would dominate the cost of sampling.
  */
-export const createSamplingTable = (distribution: Distribution): SamplingTable => {
+export const createSamplingTable = (distribution: DurationDistributionMs): SamplingTable => {
   const sampleAt = (interval: number): number =>
     sampleDistributionMs(distribution, fractionOf(Math.min(interval * INTERVAL_WIDTH, 0xffffffff)))
   const startValues = new Float64Array(INTERVAL_COUNT)

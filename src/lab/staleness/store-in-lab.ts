@@ -1,5 +1,5 @@
 import type { NodeId } from '../../kernel/ids.ts'
-import type { Distribution, SimSpec } from '../../sim/spec.ts'
+import type { DurationDistributionMs, SimSpec } from '../../sim/spec.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
@@ -19,7 +19,8 @@ export const warsModelOfLab = (
   coordinators: QuorumCoordinators,
   { r, w }: Pick<WarsModel, 'r' | 'w'>,
 ): WarsModel => {
-  const latencyOf = (from: NodeId, to: NodeId): Distribution => (from === to ? 0 : linkSpecOf(spec, from, to).latencyMs)
+  const latencyOf = (from: NodeId, to: NodeId): DurationDistributionMs =>
+    from === to ? 0 : linkSpecOf(spec, from, to).latencyMs
   const latencies = replicas.map(
     (replica): WarsLatencies => ({
       write: latencyOf(coordinators.write, replica),

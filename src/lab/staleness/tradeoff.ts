@@ -3,7 +3,7 @@ import { mean } from '../../kernel/sum.ts'
 import { clientOptions } from '../../protocols/clients/client.ts'
 import { quorumOptions } from '../../protocols/quorum/config.ts'
 import { quorumStore } from '../../protocols/quorum/quorum.ts'
-import { preferenceList } from '../../protocols/quorum/state.ts'
+import { replicasOfKey } from '../../protocols/quorum/state.ts'
 import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, Lab, TradeoffChart } from '../definition/lab.ts'
@@ -13,7 +13,7 @@ import { warsModelOfLab } from './store-in-lab.ts'
 import { runStalenessTrials } from './wars.ts'
 
 /** One point of the chart of latency against staleness: the result for one value of a knob. */
-export interface TradeoffPoint {
+export interface TradeoffChartPoint {
   /** The value of the knob that the chart varies, as it is written in the knob settings. */
   readonly knobValue: string
   readonly label: string
@@ -38,7 +38,7 @@ const estimateWriteThenRead = (
   { lab, spec }: { readonly lab: Lab; readonly spec: SimSpec },
   { writer, afterMs, key }: TradeoffChart,
   reader: NodeId,
-): Pick<TradeoffPoint, 'writePlusReadMs' | 'staleFraction'> | null => {
+): Pick<TradeoffChartPoint, 'writePlusReadMs' | 'staleFraction'> | null => {
   const nodeOf = (id: NodeId | null | undefined) => spec.nodes.find(node => node.id === id)
   const [writeCoordinator, readCoordinator] = [writer, reader].map(client =>
     nodeOf(lab.nodes.find(({ id }) => id === client)?.homeServer),
@@ -50,7 +50,7 @@ const estimateWriteThenRead = (
   const clientConfig = (client: NodeId) => clientOptions.withDefaults((nodeOf(client)?.config ?? {}) as object)
   const w = clientConfig(writer).w || config.w
   const r = clientConfig(reader).r || quorumOptions.withDefaults(readCoordinator.config as object).r
-  const replicas = preferenceList({ nodes: [writeCoordinator.id, ...writeCoordinator.peers].sort(), config }, key)
+  const replicas = replicasOfKey({ nodes: [writeCoordinator.id, ...writeCoordinator.peers].sort(), config }, key)
   if (Math.max(w, r) > replicas.length) return null
   const model = warsModelOfLab(spec, replicas, { write: writeCoordinator.id, read: readCoordinator.id }, { r, w })
   const { writeMs, readMs, freshAfterMs } = runStalenessTrials(model, SEED, 0, TRIALS_PER_READER)
@@ -76,7 +76,7 @@ const estimateWriteThenRead = (
   }
 }
 
-const pointsOf = (lab: Lab, tradeoff: TradeoffChart, settings: KnobSettings): readonly TradeoffPoint[] =>
+const pointsOf = (lab: Lab, tradeoff: TradeoffChart, settings: KnobSettings): readonly TradeoffChartPoint[] =>
   tradeoff.knob.values.flatMap(({ name, label }) => {
     const spec = buildSimSpec(lab, { ...settings, [tradeoff.knob.name]: name }, SEED)
     const results = tradeoff.readers.flatMap(reader => estimateWriteThenRead({ lab, spec }, tradeoff, reader) ?? [])
@@ -93,20 +93,20 @@ const pointsOf = (lab: Lab, tradeoff: TradeoffChart, settings: KnobSettings): re
  * Caches the points of each lab's chart, which is drawn many times a second. The inner map is keyed by the settings of
  * all knobs except the one that the chart varies.
  */
-const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffPoint[]>>()
+const pointsCache = new WeakMap<Lab, Map<string, readonly TradeoffChartPoint[]>>()
 
 /**
  * The points of the lab's chart of latency against stale reads: one for each value of the chart's knob that gives a
  * working quorum store, with the other knobs at `settings`. They are Monte Carlo estimates for the lab's network
  * without faults; the lab itself is not run. Empty if the lab has no such chart.
  */
-export const tradeoffPoints = (lab: Lab, settings: KnobSettings): readonly TradeoffPoint[] => {
-  const { tradeoff } = lab
-  if (tradeoff === null) return []
-  const cacheKey = JSON.stringify(Object.entries(settings).filter(([name]) => name !== tradeoff.knob.name))
-  const labCache = pointsCache.get(lab) ?? new Map<string, readonly TradeoffPoint[]>()
+export const estimateTradeoffChartPoints = (lab: Lab, settings: KnobSettings): readonly TradeoffChartPoint[] => {
+  const { tradeoffChart } = lab
+  if (tradeoffChart === null) return []
+  const cacheKey = JSON.stringify(Object.entries(settings).filter(([name]) => name !== tradeoffChart.knob.name))
+  const labCache = pointsCache.get(lab) ?? new Map<string, readonly TradeoffChartPoint[]>()
   pointsCache.set(lab, labCache)
-  const points = labCache.get(cacheKey) ?? pointsOf(lab, tradeoff, settings)
+  const points = labCache.get(cacheKey) ?? pointsOf(lab, tradeoffChart, settings)
   labCache.set(cacheKey, points)
   return points
 }

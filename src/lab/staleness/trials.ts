@@ -8,7 +8,7 @@ import { histogramPercentileMs, type LatencyHistogram, mergeHistograms } from '.
 export const READ_DELAYS_MS = [0, 1, 2, 5, 10, 20, 50, 100, 500, 1000] as const
 
 /** The combined results of Monte Carlo trials, each of one write and one read of a quorum store. */
-export interface StalenessTrials {
+export interface StalenessTrialResults {
   readonly count: number
   /** For each delay in `READ_DELAYS_MS`, the number of trials in which a read after that delay saw the write. */
   readonly freshCountByDelay: readonly number[]
@@ -18,7 +18,10 @@ export interface StalenessTrials {
   readonly writeMs: LatencyHistogram
 }
 
-export const mergeStalenessTrials = (a: StalenessTrials, b: StalenessTrials): StalenessTrials => ({
+export const mergeStalenessTrialResults = (
+  a: StalenessTrialResults,
+  b: StalenessTrialResults,
+): StalenessTrialResults => ({
   count: a.count + b.count,
   freshCountByDelay: a.freshCountByDelay.map((count, index) => count + (b.freshCountByDelay[index] ?? 0)),
   freshAfterMs: mergeHistograms(a.freshAfterMs, b.freshAfterMs),
@@ -56,7 +59,7 @@ export const stalenessReport = ({
   freshAfterMs,
   readMs,
   writeMs,
-}: StalenessTrials): StalenessReport => ({
+}: StalenessTrialResults): StalenessReport => ({
   trials: count,
   pConsistent: READ_DELAYS_MS.map((tMs, index) => {
     const hits = freshCountByDelay[index] ?? 0

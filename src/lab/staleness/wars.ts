@@ -12,17 +12,17 @@
  * Each trial therefore yields the smallest t at which its read is fresh, so one set of trials serves every t.
  */
 import { RANDOM_STREAMS, sampleRandomBits } from '../../sim/random.ts'
-import type { Distribution } from '../../sim/spec.ts'
+import type { DurationDistributionMs } from '../../sim/spec.ts'
 import { createLatencyHistogram, recordDurationMs } from './histogram.ts'
 import { createSamplingTable, type SamplingTable, sampleFromTableMs } from './sampling-table.ts'
-import { READ_DELAYS_MS, type StalenessTrials } from './trials.ts'
+import { READ_DELAYS_MS, type StalenessTrialResults } from './trials.ts'
 
 /** The one-way latencies between a coordinator and a replica, in ms: Write, Acknowledgement, Read and reSponse. */
 export interface WarsLatencies {
-  readonly write: Distribution
-  readonly acknowledgement: Distribution
-  readonly read: Distribution
-  readonly response: Distribution
+  readonly write: DurationDistributionMs
+  readonly acknowledgement: DurationDistributionMs
+  readonly read: DurationDistributionMs
+  readonly response: DurationDistributionMs
 }
 
 /** A quorum store in the WARS model of Bailis et al., named after its Write, Ack, Read and reSponse latencies. */
@@ -43,8 +43,8 @@ export interface WarsModel {
 type LatencyTables = { readonly [leg in keyof WarsLatencies]: SamplingTable }
 
 const tablesOf = ({ replicas }: WarsModel): readonly LatencyTables[] => {
-  const tables = new Map<Distribution, SamplingTable>()
-  const tableOf = (distribution: Distribution): SamplingTable => {
+  const tables = new Map<DurationDistributionMs, SamplingTable>()
+  const tableOf = (distribution: DurationDistributionMs): SamplingTable => {
     const table = tables.get(distribution) ?? createSamplingTable(distribution)
     tables.set(distribution, table)
     return table
@@ -80,7 +80,7 @@ export const runStalenessTrials = (
   seed: number,
   firstTrialNumber: number,
   count: number,
-): StalenessTrials => {
+): StalenessTrialResults => {
   const { r, w, remoteMs } = model
   const n = model.replicas.length
   const tables = tablesOf(model)

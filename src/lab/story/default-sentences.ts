@@ -9,7 +9,7 @@ import type { Operation, Outcome } from '../../kernel/operation.ts'
  * `{at}` is the server to which the client sends the request. If no message was sent, it is the server that the client
  * is attached to.
  */
-export const DEFAULT_SENTENCES: { readonly [key: string]: string } = {
+export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
   'asks read': '{client} asks {at} for {key}',
   'asks get': '{client} asks {at} for {key}',
   'asks write': '{client} asks {at} to write {value}',
@@ -35,7 +35,7 @@ export const DEFAULT_SENTENCES: { readonly [key: string]: string } = {
  * The default template for each finding, short enough for one line of the story. `{by}` is the affected client.
  * `{nodes}` are all the nodes involved, `{node}` is the first of them, and `{others}` are the rest.
  */
-export const FINDING_SENTENCES: { readonly [name in FindingName]: string } = {
+export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: string } = {
   'stale-read': '{by} reads an old value',
   'new-then-old': '{by} reads the new value, then the old one',
   'acked-write-lost': "{by}'s confirmed write is gone",

@@ -2,12 +2,12 @@ import type { Finding } from '../../check/finding.ts'
 import { toDisplayName } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import { isCut } from '../../sim/simulator.ts'
+import { isLinkCut } from '../../sim/simulator.ts'
 import { labKeyOf } from '../definition/key-press.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
-import { DEFAULT_SENTENCES } from './default-sentences.ts'
+import { DEFAULT_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
 import { withNetworkChange } from './network-change.ts'
 import { rateCountsAfterEvent } from './rate-counts.ts'
@@ -40,7 +40,9 @@ const storyContextOf = (
   templateFor: (key, node) =>
     lab.story[`${node} ${key}`] ??
     lab.story[key] ??
-    (node === null ? DEFAULT_SENTENCES[key] : spec.nodes.find(({ id }) => id === node)?.protocol.noteSentences?.[key]),
+    (node === null
+      ? DEFAULT_SENTENCE_TEMPLATES[key]
+      : spec.nodes.find(({ id }) => id === node)?.protocol.noteSentences?.[key]),
 })
 
 /** Describes the knob value that a command set, as in `Calls: all at once`. Undefined if it set no knob. */
@@ -100,7 +102,7 @@ export const storyAfterEvent = (run: RunState, event: TraceEvent, history: Story
   const story = withNetworkChange(
     narrateEvent(narrateDelayedFault(run, event), event, storyContextOf(run.constants, history)),
     event,
-    (from, to) => isCut(run.world, from, to),
+    (from, to) => isLinkCut(run.world, from, to),
   )
   const rateCounts = rateCountsAfterEvent(story.rateCounts, run.constants.lab.charts, event)
   return rateCounts === story.rateCounts ? story : { ...story, rateCounts }
@@ -154,8 +156,8 @@ export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[
       const template =
         lab.story[`asks ${first.kind}`] ??
         lab.story.asks ??
-        DEFAULT_SENTENCES[`asks ${first.kind}`] ??
-        DEFAULT_SENTENCES.asks ??
+        DEFAULT_SENTENCE_TEMPLATES[`asks ${first.kind}`] ??
+        DEFAULT_SENTENCE_TEMPLATES.asks ??
         ''
       const client = first.clients[0] as NodeId
       const server = lab.nodes.find(({ id }) => id === client)?.homeServer

@@ -2,7 +2,7 @@ import type { Finding } from '../../check/finding.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { type History, isOpen, isRead, type Operation } from '../../kernel/operation.ts'
+import { type History, isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
 import type { NodeStatus, TraceEffect, TraceEvent } from '../../kernel/trace.ts'
 import {
   arrowsOfEvent,
@@ -13,7 +13,7 @@ import {
   type StoryArrow,
   withPreviousHops,
 } from './arrows.ts'
-import { FINDING_SENTENCES, outcomeNameOf } from './default-sentences.ts'
+import { FINDING_SENTENCE_TEMPLATES, outcomeNameOf } from './default-sentences.ts'
 import type { RateCounts } from './rate-counts.ts'
 import { formatRepeatedSentence, placeholdersIn, type TemplateValues } from './sentence.ts'
 
@@ -176,7 +176,7 @@ const completionEntries = (
 const lossEntries = (effect: Extract<TraceEffect, { type: 'lost' }>, context: StoryContext): readonly NewEntry[] => {
   const { message, reason } = effect
   const op = operationOf(context, message.info.op)
-  if (op === undefined || !(isOpen(op) || (reason === 'dropped' && op.client === message.from))) return []
+  if (op === undefined || !(isAwaitingReply(op) || (reason === 'dropped' && op.client === message.from))) return []
   const key = reason === 'cut' ? 'cannot reach' : message.info.purpose === 'reply' ? 'lost answer' : 'lost request'
   const template = context.templateFor(key, null)
   if (!template) return []
@@ -356,7 +356,7 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
     index: finding.atIndex,
     kind: 'finding',
     good: finding.name === 'converged',
-    template: context.templateFor(finding.name, null) ?? FINDING_SENTENCES[finding.name],
+    template: context.templateFor(finding.name, null) ?? FINDING_SENTENCE_TEMPLATES[finding.name],
     values: { by, node: first, others: others.flat(), nodes: [...first, ...others.flat()] },
     times: 1,
     arrows: [],

@@ -2,7 +2,7 @@ import { protocolsByName } from '../../protocols/registry.ts'
 import type { LabDefinition } from '../definition/lab-schema.ts'
 import { resolveLab } from '../definition/resolve-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
-import type { StalenessTrials } from '../staleness/trials.ts'
+import type { StalenessTrialResults } from '../staleness/trials.ts'
 import { runStalenessTrials, type WarsModel } from '../staleness/wars.ts'
 import { runSeedBatch, type SeedSweepResults } from './lab-runs.ts'
 
@@ -19,7 +19,7 @@ export type SweepJob =
  * lab, or a Monte Carlo trial that only samples the latencies of one write and one read. The sweep's merged result does
  * not depend on how it is split into batches.
  */
-export type SweepBatchRunner = (first: number, count: number) => StalenessTrials | SeedSweepResults
+export type SweepBatchRunner = (first: number, count: number) => StalenessTrialResults | SeedSweepResults
 
 /** Returns a function that runs batches of this sweep. A lab is resolved only once, for all batches. */
 export const createBatchRunner = (job: SweepJob): SweepBatchRunner => {

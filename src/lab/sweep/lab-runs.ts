@@ -125,7 +125,7 @@ export const mergeSeedSweepResults = (a: SeedSweepResults, b: SeedSweepResults):
  * How often an outcome (a finding or a verdict) occurred in a sweep. The field names of this type and its subtypes are
  * keys in the JSON output of `netsplit sweep`.
  */
-export interface RunProportion {
+export interface ProportionOfRuns {
   /** The number of runs with the outcome. */
   readonly runs: number
   /** `runs` as a fraction of all runs. */
@@ -138,14 +138,14 @@ export interface RunProportion {
   readonly seed: number | null
 }
 
-const proportionOf = (occurrences: Occurrences | undefined, count: number): RunProportion => {
+const proportionOf = (occurrences: Occurrences | undefined, count: number): ProportionOfRuns => {
   const { runs, seed } = occurrences ?? { runs: 0, seed: null }
   const [lo, hi] = wilsonInterval(runs, count)
   return { runs, p: runs / count, lo, hi, seed }
 }
 
 /** The proportion of a sweep's runs in which `finding` occurred. */
-export interface FindingProportion extends RunProportion {
+export interface FindingProportion extends ProportionOfRuns {
   readonly finding: FindingName
   /**
    * Whether a linearizable database rules the finding out. The promise is linearizability, not what the lab's own
@@ -155,7 +155,7 @@ export interface FindingProportion extends RunProportion {
 }
 
 /** For every kind of finding, such as a stale read, the proportion of runs in which it occurred, even if that is 0. */
-export const findingProportions = ({ count, findings }: SeedSweepResults): readonly FindingProportion[] =>
+export const proportionsOfFindings = ({ count, findings }: SeedSweepResults): readonly FindingProportion[] =>
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
@@ -163,7 +163,7 @@ export const findingProportions = ({ count, findings }: SeedSweepResults): reado
   }))
 
 /** The proportion of a sweep's runs (one per seed) that are not linearizable. */
-export interface NonLinearizableProportion extends RunProportion {
+export interface NonLinearizableProportion extends ProportionOfRuns {
   /** The number of runs that the checker could not decide. They count towards the total, but not as violations. */
   readonly undecided: number
 }

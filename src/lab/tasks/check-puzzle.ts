@@ -2,13 +2,13 @@ import type { DeclaredRun, Goal, Knob, KnobSettings, Lab, Puzzle } from '../defi
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { Session } from '../session/session.ts'
-import { settingsAfterPressingEachKnob, settingsAtLastValues } from './knob-settings.ts'
+import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from './knob-settings.ts'
 import {
   declaredRunOfScenario,
   firstFailingScenario,
-  keyPressesIn,
   puzzleTimeLimitUs,
   type TimedLabKeyPress,
+  timedKeyPressesIn,
   toStaggeredCommands,
 } from './puzzle.ts'
 import { replayUntilCondition } from './replay-until-condition.ts'
@@ -24,7 +24,7 @@ const SOLUTION_PATH = ['puzzle', 'solution']
 
 const attemptOf = ({ settings, commands }: DeclaredRun): PuzzleAttempt => ({
   settings,
-  presses: keyPressesIn(commands),
+  presses: timedKeyPressesIn(commands),
 })
 
 const formatAttempt = ({ settings, presses }: PuzzleAttempt): string =>
@@ -116,12 +116,12 @@ const solutionProblem = (lab: Lab, puzzle: Puzzle): string | null => {
  * Checks the puzzle's decisive moment, if it has one: the condition at which playback pauses to show the explanation
  * (`why`). That condition must hold at some point in the run of the author's solution.
  */
-const decisiveMomentErrors = (lab: Lab, { why, scenarios, solution }: Puzzle): readonly LabError[] => {
-  if (!why?.decisiveMoment) return []
+const decisiveMomentErrors = (lab: Lab, { explanation, scenarios, solution }: Puzzle): readonly LabError[] => {
+  if (!explanation?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
-  const scenario = scenarios[why.scenarioIndex]
+  const scenario = scenarios[explanation.scenarioIndex]
   const run = scenario ? declaredRunOfScenario(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
-  if (replayUntilCondition(Session.create(lab, run), why.decisiveMoment, run.untilUs) !== null) return []
+  if (replayUntilCondition(Session.create(lab, run), explanation.decisiveMoment, run.untilUs) !== null) return []
   return [
     new LabError(
       ['puzzle', 'why', 'at'],
@@ -158,11 +158,11 @@ const naiveAttempts = (
   if (puzzle.kind === 'hold') {
     // The key `why` and the check 'pressing each switch once' were introduced together. A user's puzzle without `why`
     // may therefore be older than the check, and must remain valid.
-    const mayPredateCheck = puzzle.why === null
+    const mayPredateCheck = puzzle.explanation === null
     const once = mayPredateCheck ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
       ...common,
-      'turning everything on': [{ ...DO_NOTHING, settings: settingsAtLastValues(offeredKnobs) }],
+      'turning everything on': [{ ...DO_NOTHING, settings: settingsAtLastListedValues(offeredKnobs) }],
       'pressing each switch once': once,
     }
   }
@@ -190,7 +190,7 @@ export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly
   const isOffered = (knob: string): boolean => offeredKnobs.some(({ name }) => name === knob)
   const notOffered = ({ settings, commands }: DeclaredRun, path: DefinitionPath): readonly LabError[] =>
     [
-      ...keyPressesIn(commands).flatMap(({ key }) => (keys.includes(key) ? [] : `key ${key}`)),
+      ...timedKeyPressesIn(commands).flatMap(({ key }) => (keys.includes(key) ? [] : `key ${key}`)),
       ...Object.keys(settings).flatMap(knob => (isOffered(knob) ? [] : `switch ${knob}`)),
     ].map(
       control =>

@@ -2,7 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { Claim, DeclaredRun, Lab } from '../definition/lab.ts'
 import { countLabInterleavings } from '../explore/explore.ts'
-import { requestsToInterleave, searchStartUs } from '../explore/requests.ts'
+import { explorationStartUs, requestsToInterleave } from '../explore/requests.ts'
 import { formatMeasureSelector } from '../language/measure-selector.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
@@ -119,7 +119,7 @@ const checkOverAllOrders = (lab: Lab, claim: Claim, run: DeclaredRun, finding: F
   const requests = requestsToInterleave(lab, run.commands)
   const orderCounts =
     requests &&
-    countLabInterleavings({ lab, inputs: { ...run, commands: [] }, atUs: searchStartUs(lab), finding, requests })
+    countLabInterleavings({ lab, inputs: { ...run, commands: [] }, atUs: explorationStartUs(lab), finding, requests })
   const { total: orderCount, withFinding: matchingRunCount } = orderCounts ?? { total: 1, withFinding: 0 }
   const proportion = matchingRunCount / orderCount
   const holds = orderCounts !== null && hasExpectedFrequency(claim, matchingRunCount, orderCount)
@@ -204,7 +204,11 @@ type ClaimStatistic = (typeof CLAIM_STATISTICS)[number]
  * A claim has one variant for each combination of knob settings. `label` names the variant, as in `policy=CP`, and
  * defaults to the first. Returns null if no variant has that label, or if the statistic was not measured.
  */
-export const claimStatistic = (result: ClaimResult, statistic: ClaimStatistic, label?: string): number | null => {
+export const valueOfClaimStatistic = (
+  result: ClaimResult,
+  statistic: ClaimStatistic,
+  label?: string,
+): number | null => {
   const variant =
     label === undefined ? result.variants[0] : result.variants.find(candidate => candidate.label === label)
   if (variant === undefined) return null

@@ -5,7 +5,7 @@ export const nextKnobValue = ({ values }: Knob, current: string | undefined): st
   values[(values.findIndex(({ name }) => name === current) + 1) % values.length]?.name
 
 /** Sets each knob to the last value in its list, to imitate a learner who turns everything on. */
-export const settingsAtLastValues = (knobs: readonly Knob[]): KnobSettings =>
+export const settingsAtLastListedValues = (knobs: readonly Knob[]): KnobSettings =>
   Object.fromEntries(knobs.map(({ name, values, initial }) => [name, values.at(-1)?.name ?? initial]))
 
 /**

@@ -9,7 +9,7 @@ export interface TimedLabKeyPress {
 }
 
 /** The key presses among these commands that have a fixed time. */
-export const keyPressesIn = (commands: readonly ScheduledCommand[]): readonly TimedLabKeyPress[] =>
+export const timedKeyPressesIn = (commands: readonly ScheduledCommand[]): readonly TimedLabKeyPress[] =>
   commands.flatMap(({ do: command, when }) =>
     command.verb === 'key' && when.type === 'at' ? { key: command.key, atUs: when.atUs } : [],
   )
@@ -81,10 +81,10 @@ export const explainKnownMistake = (
   const settingsAndKeysOf = ({ settings, commands }: PuzzleMoves): string =>
     [
       ...lab.knobs.map(({ name, initial }) => settings[name] ?? initial),
-      ...keyPressesIn(commands).map(({ key }) => key),
+      ...timedKeyPressesIn(commands).map(({ key }) => key),
     ].join()
   const waitsOf = ({ commands }: PuzzleMoves): string =>
-    keyPressesIn(commands)
+    timedKeyPressesIn(commands)
       .map(({ atUs }, index, all) => atUs - (all[index - 1]?.atUs ?? lab.openAtMs * 1000) > SIMULTANEOUS_US)
       .join()
   const similar = [{ ...solution, because: null }, ...wrongAttempts].filter(

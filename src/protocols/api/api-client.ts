@@ -32,7 +32,7 @@ import {
   numberOption,
   textListOption,
 } from '../options.ts'
-import { afterUs, timerSuffix } from '../shared/timer.ts'
+import { afterUs, timerSubject } from '../shared/timer.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
 
 export const apiClientOptions = defineOptions({
@@ -340,7 +340,7 @@ const on = (
       onMessage(memory, event.from, event.message, event.now, out)
       break
     case 'timer':
-      finish(memory, timerSuffix(event.timer), event.now, out)
+      finish(memory, timerSubject(event.timer), event.now, out)
       break
     case 'configured':
       memory.config = apiClientOptions.withDefaults(event.config)

@@ -23,14 +23,14 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import { FACT_LABELS, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOption } from '../options.ts'
-import { afterUs, timerSuffix } from '../shared/timer.ts'
+import { afterUs, timerSubject } from '../shared/timer.ts'
 import { findIdleWorker } from '../shared/work-queue.ts'
 import { type ApiMessage, type ApiReply, type ApiRequest, bytesFact, describeApiMessage } from './messages.ts'
 import { contentKinds, type EncodingCost, estimateEncodingCost, type PayloadPart } from './payload.ts'
 
 const fieldPattern = new RegExp(`^\\S+ (${contentKinds.join('|')}) \\d+$`)
 
-export const apiOptions = defineOptions({
+export const apiServerOptions = defineOptions({
   fields: {
     ...textListOption({
       default: ['all json 100'],
@@ -64,7 +64,7 @@ export const apiOptions = defineOptions({
   }),
 })
 
-type ApiConfig = ConfigOf<typeof apiOptions>
+type ApiConfig = ConfigOf<typeof apiServerOptions>
 
 /** What the server stores under a key. `version` counts the writes, and `op` is the id of the latest write. */
 type Resource = { value: Json; version: number; op: RequestId | null }
@@ -284,10 +284,10 @@ const on = (state: ApiState, event: NodeEvent<ApiMessage, ApiTimer, Partial<ApiC
       onMessage(state, event.from, event.message, out)
       break
     case 'timer':
-      onWorkDone(state, timerSuffix(event.timer), out)
+      onWorkDone(state, timerSubject(event.timer), out)
       break
     case 'configured':
-      state.memory.config = apiOptions.withDefaults(event.config)
+      state.memory.config = apiServerOptions.withDefaults(event.config)
       state.memory.encoded = {}
       startWork(state, out)
       break
@@ -329,7 +329,7 @@ export const apiServer: Protocol<ApiDisk, ApiMemory, ApiMessage, ApiTimer, Parti
   boot: (_self, _peers, disk, config) => ({
     disk: disk ?? { resources: {} },
     memory: {
-      config: apiOptions.withDefaults(config),
+      config: apiServerOptions.withDefaults(config),
       cpuNs: 0,
       calls: 0,
       waiting: [],

@@ -20,7 +20,7 @@ import { sum } from '../../kernel/sum.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { messageInfo } from '../shared/call-message.ts'
-import { afterMs, afterUs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, afterUs, timerSubject } from '../shared/timer.ts'
 import { bytesFact, formatBytes } from './messages.ts'
 
 export const bulkTransferOptions = defineOptions({
@@ -158,7 +158,7 @@ const onAck = (memory: BulkMemory, from: NodeId, { op, n }: Ack, now: number, ou
 }
 
 const onTimer = (memory: BulkMemory, timer: BulkTimer, now: number, out: Out): void => {
-  const name = timerSuffix(timer)
+  const name = timerSubject(timer)
   if (timer.startsWith('more:')) {
     sendChunks(memory, name, now, out)
     return

@@ -29,7 +29,7 @@ import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '..
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
-import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs } from '../shared/timer.ts'
@@ -268,7 +268,7 @@ const on = (
       receive(state, event.from, event.message, out)
       break
     case 'request':
-      receiveCall(state, state.memory.self, callForLocalRequest(event.request), out)
+      receiveCall(state, state.memory.self, clientRequestToCall(event.request), out)
       break
     case 'timer':
       resend(state, out)

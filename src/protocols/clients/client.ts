@@ -17,7 +17,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
-import { type ClientRequest, type Completion, isRead } from '../../kernel/operation.ts'
+import { type ClientRequest, isRead, type OperationCompletion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -39,9 +39,9 @@ import {
   retryPolicyIgnoresClock,
   serverAfterTimeout,
   startAttemptTimer,
-  tryPassBreaker,
+  tryAcquireBreakerPermit,
 } from '../shared/retry-policy.ts'
-import { timerSuffix } from '../shared/timer.ts'
+import { timerSubject } from '../shared/timer.ts'
 
 /** The options of the protocol `client`, which most stores share. Other clients, such as PBFT's, declare their own. */
 export const clientOptions = defineOptions({
@@ -116,7 +116,12 @@ const serversOf = ({ servers, at, stick }: ClientConfig): readonly NodeId[] => {
   return stick ? [at] : [at, ...servers.filter(server => server !== at)]
 }
 
-const completeOperation = (memory: ClientMemory, { request }: OpenOperation, result: Completion, out: Out): void => {
+const completeOperation = (
+  memory: ClientMemory,
+  { request }: OpenOperation,
+  result: OperationCompletion,
+  out: Out,
+): void => {
   delete memory.open[request.id]
   out.cancelTimer(`timeout:${request.id}`)
   out.cancelTimer(`pause:${request.id}`)
@@ -154,7 +159,8 @@ const startAttempt = (memory: ClientMemory, operation: OpenOperation, now: numbe
   const { server } = memory
   const outcome = operation.attempts === 0 ? 'fail' : 'unknown'
   if (server === null) completeOperation(memory, operation, { outcome, reason: 'the client knows no server' }, out)
-  else if (!tryPassBreaker(memory, now)) completeOperation(memory, operation, { outcome, reason: 'circuit open' }, out)
+  else if (!tryAcquireBreakerPermit(memory, now))
+    completeOperation(memory, operation, { outcome, reason: 'circuit open' }, out)
   else sendAttempt(memory, operation, server, now, out)
 }
 
@@ -256,7 +262,7 @@ const receiveReply = (
 }
 
 const onTimer = (memory: ClientMemory, timer: RetryTimer, now: number, out: Out): void => {
-  const operation = memory.open[timerSuffix(timer)]
+  const operation = memory.open[timerSubject(timer)]
   if (operation === undefined) return
   // With no attempt in flight, the timer ends the pause before a retry. Otherwise it is the attempt's timeout.
   if (operation.currentAttempt === null) startAttempt(memory, operation, now, out)

@@ -19,7 +19,7 @@ import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
-import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo, scalarTextOrEmpty } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, afterUs } from '../shared/timer.ts'
@@ -235,7 +235,7 @@ export const lastWriterWinsStore: Protocol<Disk, Memory, Message, Timer, Partial
     if (type === 'configured') memory.config = lastWriterWinsStoreOptions.withDefaults(event.config)
     if (type === 'started' || type === 'configured' || (type === 'timer' && event.timer === 'ask'))
       requestTime(memory, now, out)
-    if (type === 'request') serve(state, memory.self, callForLocalRequest(event.request), now, out)
+    if (type === 'request') serve(state, memory.self, clientRequestToCall(event.request), now, out)
     if (type === 'message') {
       const { from, message } = event
       if (message.t === 'call') serve(state, from, message, now, out)

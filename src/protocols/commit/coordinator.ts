@@ -21,10 +21,10 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
-import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   markDiskChanged,
   noteDecisionAfterSync,
@@ -35,7 +35,7 @@ import {
 } from './durability.ts'
 import { describeTwoPhaseCommitMessage, type TwoPhaseCommitMessage } from './messages.ts'
 
-export const commitCoordinatorOptions = defineOptions({
+export const twoPhaseCommitCoordinatorOptions = defineOptions({
   participants: nodeListOption({ doc: 'The machines that all have to commit.' }),
   voteMs: numberOption({
     min: 0.001,
@@ -50,7 +50,7 @@ export const commitCoordinatorOptions = defineOptions({
   awaitSync: twoPhaseCommitAwaitSyncOption,
 })
 
-type CoordinatorConfig = ConfigOf<typeof commitCoordinatorOptions>
+type CoordinatorConfig = ConfigOf<typeof twoPhaseCommitCoordinatorOptions>
 
 /** The decision on a transaction, and the participants that have not acknowledged it. */
 type Decision = { readonly commits: boolean; unacknowledged: NodeId[] }
@@ -173,16 +173,16 @@ const on = (
       receive(state, event.from, event.message, out)
       break
     case 'request':
-      startTransaction(state, state.memory.self, callForLocalRequest(event.request), out)
+      startTransaction(state, state.memory.self, clientRequestToCall(event.request), out)
       break
     case 'timer': {
-      const op = timerSuffix(event.timer) as RequestId
+      const op = timerSubject(event.timer) as RequestId
       if (event.timer.startsWith('votes:')) decide(state, op, false, out)
       else sendDecision(state, op, out)
       break
     }
     case 'configured':
-      state.memory.config = commitCoordinatorOptions.withDefaults(event.config)
+      state.memory.config = twoPhaseCommitCoordinatorOptions.withDefaults(event.config)
       break
     case 'synced':
       onDiskSynced(state.memory, out)
@@ -205,7 +205,7 @@ const view = ({ disk, memory }: CoordinatorState): NodeView => {
 }
 
 /** The coordinator of two-phase commit, with presumed abort. */
-export const commitCoordinator: Protocol<
+export const twoPhaseCommitCoordinator: Protocol<
   TwoPhaseCommitCoordinatorDisk,
   TwoPhaseCommitCoordinatorMemory,
   TwoPhaseCommitMessage,
@@ -218,7 +218,7 @@ export const commitCoordinator: Protocol<
     disk: disk ?? { decisions: {} },
     memory: {
       self,
-      config: commitCoordinatorOptions.withDefaults(config),
+      config: twoPhaseCommitCoordinatorOptions.withDefaults(config),
       undecided: {},
       diskSync: createDiskSyncState(null),
     },

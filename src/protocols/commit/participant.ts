@@ -11,11 +11,11 @@ import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
-import { type Call, callForLocalRequest } from '../shared/call.ts'
+import { type Call, clientRequestToCall } from '../shared/call.ts'
 import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   markDiskChanged,
@@ -32,7 +32,7 @@ import {
   type TwoPhaseCommitWork,
 } from './messages.ts'
 
-export const commitParticipantOptions = defineOptions({
+export const twoPhaseCommitParticipantOptions = defineOptions({
   refuses: booleanOption({ default: false, doc: 'The participant votes no, as if it could not do its part.' }),
   askMs: numberOption({
     min: 0.001,
@@ -42,7 +42,7 @@ export const commitParticipantOptions = defineOptions({
   awaitSync: twoPhaseCommitAwaitSyncOption,
 })
 
-type ParticipantConfig = ConfigOf<typeof commitParticipantOptions>
+type ParticipantConfig = ConfigOf<typeof twoPhaseCommitParticipantOptions>
 
 /**
  * A participant's data, and its record of transactions. `prepared` holds the transactions on which it has voted yes and
@@ -135,13 +135,13 @@ const on = (
       break
     }
     case 'request':
-      serveRead(state, { from: memory.self, call: callForLocalRequest(event.request) }, out)
+      serveRead(state, { from: memory.self, call: clientRequestToCall(event.request) }, out)
       break
     case 'timer':
-      requestDecision(state, timerSuffix(event.timer) as RequestId, out)
+      requestDecision(state, timerSubject(event.timer) as RequestId, out)
       break
     case 'configured':
-      memory.config = commitParticipantOptions.withDefaults(event.config)
+      memory.config = twoPhaseCommitParticipantOptions.withDefaults(event.config)
       break
     case 'synced':
       onDiskSynced(memory, out)
@@ -162,7 +162,7 @@ const view = ({ disk }: ParticipantState): NodeView => ({
 })
 
 /** A participant in two-phase commit, which holds data and locks a key from its yes vote until the decision. */
-export const commitParticipant: Protocol<
+export const twoPhaseCommitParticipant: Protocol<
   TwoPhaseCommitParticipantDisk,
   TwoPhaseCommitParticipantMemory,
   TwoPhaseCommitMessage,
@@ -175,7 +175,7 @@ export const commitParticipant: Protocol<
     disk: disk ?? { applied: 0, values: {}, prepared: {}, committed: {} },
     memory: {
       self,
-      config: commitParticipantOptions.withDefaults(config),
+      config: twoPhaseCommitParticipantOptions.withDefaults(config),
       blockedReads: [],
       diskSync: createDiskSyncState(null),
     },

@@ -17,10 +17,10 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { type ConfigOf, defineOptions, nodeListOption, numberOption } from '../options.ts'
-import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 
 /**
  * The options of a saga's coordinator. Each client write starts a saga, which reserves ("books") the written key at
@@ -138,10 +138,10 @@ const on = (state: Node, event: NodeEvent<Call | CallReply, Timer, Partial<Confi
       else receiveReply(state, event.from, event.message, out)
       break
     case 'request':
-      startSaga(state, memory.self, callForLocalRequest(event.request), out)
+      startSaga(state, memory.self, clientRequestToCall(event.request), out)
       break
     case 'timer':
-      for (const saga of disk.sagas) if (saga.call.op === timerSuffix(event.timer)) proceed(state, saga, out)
+      for (const saga of disk.sagas) if (saga.call.op === timerSubject(event.timer)) proceed(state, saga, out)
       break
     case 'configured':
       memory.config = sagaOptions.withDefaults(event.config)

@@ -46,10 +46,10 @@ import {
   type DigestsMessage,
   describeAntiEntropyMessage,
   digestsOf,
-  itemBytes,
+  versionedItemBytes,
   versionsOfKeys,
 } from '../shared/anti-entropy.ts'
-import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
 import {
   type CausalContext,
@@ -57,7 +57,7 @@ import {
   emptyCausalContext,
   formatCausalContext,
   formatDot,
-  mergeContexts,
+  mergeCausalContexts,
   withDot,
 } from '../shared/causal-context.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
@@ -161,7 +161,7 @@ const seenPart = (item: VersionedItem | null, seen: CausalContext): VersionedIte
 /** Whether `item` has every change that the client has seen. */
 const containsAllSeen = (item: VersionedItem | null, seen: CausalContext): boolean => {
   const local = item?.context ?? emptyCausalContext
-  return formatCausalContext(mergeContexts(local, seen)) === formatCausalContext(local)
+  return formatCausalContext(mergeCausalContexts(local, seen)) === formatCausalContext(local)
 }
 
 const isTooStale = ({ config, peers, caughtUpUs }: CrdtMemory, now: number): boolean =>
@@ -268,7 +268,7 @@ const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<Cr
       receive(state, event.from, event.message, event.now, out)
       break
     case 'request':
-      receiveCall(state, memory.self, callForLocalRequest(event.request), event.now, out)
+      receiveCall(state, memory.self, clientRequestToCall(event.request), event.now, out)
       break
     case 'timer':
       gossip(state, out)
@@ -310,7 +310,7 @@ const describe = (m: CrdtMessage): MessageInfo => {
       return messageInfo(
         `merge ${m.key}, ${formatCount(m.item.versions.length, 'change')}`,
         'replicate',
-        itemBytes(m.item),
+        versionedItemBytes(m.item),
         m.op,
       )
     case 'digests':

@@ -13,7 +13,7 @@ import { textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Json, JsonObject } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import { type ClientRequest, type Completion, isRead } from '../../kernel/operation.ts'
+import { type ClientRequest, isRead, type OperationCompletion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import {
@@ -25,7 +25,7 @@ import {
   nodeOption,
   numberOption,
 } from '../options.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import { type DatabaseMessage, describeDatabaseMessage, formatKeyValuePairs } from './messages.ts'
 
 export const databaseClientOptions = defineOptions({
@@ -139,7 +139,7 @@ const sendRequest = (transaction: OpenTransaction, config: Config, message: Data
 const completeTransaction = (
   memory: Memory,
   { request, locks, server }: OpenTransaction,
-  result: Completion,
+  result: OperationCompletion,
   out: Out,
 ): void => {
   if (locks) out.send(server, { t: 'unlock', op: request.id })
@@ -276,7 +276,7 @@ const on = ({ memory }: Node, event: NodeEvent<DatabaseMessage, Timer, Partial<C
       receive(memory, event.message, out)
       break
     case 'timer': {
-      const transaction = memory.open[timerSuffix(event.timer)]
+      const transaction = memory.open[timerSubject(event.timer)]
       if (transaction === undefined) break
       if (transaction.phase === 'working')
         sendCommit(memory, transaction, evaluateSteps(transaction)?.writes ?? {}, out)

@@ -28,9 +28,9 @@ import {
   wasAttemptAccepted,
   withAcceptedAttempt,
 } from '../shared/admission-record.ts'
-import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
 export const leaseHolderOptions = defineOptions({
@@ -354,7 +354,7 @@ const receive = (state: LeaseHolderState, from: NodeId, m: LeaseMessage, now: nu
 const onTimer = (state: LeaseHolderState, timer: LeaseHolderTimer, now: number, out: Out): void => {
   const { activeJob, pendingReleases, config } = state.memory
   if (timer.startsWith('release:')) {
-    const token = timerSuffix(timer)
+    const token = timerSubject(timer)
     const key = pendingReleases[token]
     if (key !== undefined) release(state, key, Number(token), out)
   } else if (activeJob === null) return
@@ -379,7 +379,7 @@ const on = (
 ): void => {
   switch (event.type) {
     case 'request':
-      receiveCall(state, { from: state.memory.self, call: callForLocalRequest(event.request) }, event.now, out)
+      receiveCall(state, { from: state.memory.self, call: clientRequestToCall(event.request) }, event.now, out)
       break
     case 'message':
       receive(state, event.from, event.message, event.now, out)

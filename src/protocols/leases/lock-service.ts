@@ -25,7 +25,7 @@ import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, numberOption } from '../options.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
 export const lockServiceOptions = defineOptions({
@@ -155,7 +155,7 @@ const on = (
       break
     }
     case 'timer':
-      expireLease(state, timerSuffix(event.timer), out)
+      expireLease(state, timerSubject(event.timer), out)
       break
     case 'request':
       out.complete(event.request.id, { outcome: 'fail', reason: 'a lock service holds no data' })

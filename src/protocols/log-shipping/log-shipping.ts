@@ -25,7 +25,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   ARCHIVE_HEARTBEAT_INTERVAL_MS,
   receiveRecord,
@@ -96,7 +96,7 @@ const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, o
 
 const onTimer = (state: LogShippingState, timer: LogShippingTimer, out: LogShippingOutbox): void => {
   const { disk, memory } = state
-  const subject = timerSuffix(timer)
+  const subject = timerSubject(timer)
   if (timer === 'heartbeat') sendHeartbeat(state, out)
   else if (timer === 'count') broadcastSentCount(state, out)
   else if (timer.startsWith('ask:')) requestMissingRecords(state, subject as NodeId, out)

@@ -22,7 +22,7 @@ import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { valuesForName } from '../shared/name-value.ts'
 import { identityError } from '../shared/service-identity.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   currentAddresses,
   queryRegistry,
@@ -297,7 +297,7 @@ const onTimer = (
   if (timer === 'renew') subscribeAtRegistry(memory, out)
   else if (timer === 'lookup') memory.isQueryPending = false
   else {
-    const pending = memory.pendingCalls[timerSuffix(timer)]
+    const pending = memory.pendingCalls[timerSubject(timer)]
     const reasons = { 'looking up': 'the name was not resolved', opening: 'nobody answers there', calling: 'no answer' }
     if (pending !== undefined) retryOrGiveUp(state, pending, reasons[pending.phase], now, out)
   }

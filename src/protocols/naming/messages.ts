@@ -5,7 +5,7 @@ import type { ClientRequest } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-message.ts'
-import type { IdentityProof } from '../shared/service-identity.ts'
+import type { IdentityProofPayload } from '../shared/service-identity.ts'
 
 /** A node's name, used as a network address. The network may later route it to another node. */
 export type Address = NodeId
@@ -50,7 +50,12 @@ type ConnectionMessage =
       readonly name: string
       readonly nonce: number
     }
-  | { readonly t: 'opened'; readonly conn: string; readonly op: RequestId; readonly proof: Signed<IdentityProof> }
+  | {
+      readonly t: 'opened'
+      readonly conn: string
+      readonly op: RequestId
+      readonly proof: Signed<IdentityProofPayload>
+    }
   /** A call over an open connection. The server replies with its result, or with a `reset` message. */
   | { readonly t: 'use'; readonly conn: string; readonly call: ClientRequest }
   /** The result of a call. */

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
+import type { AdminDomainConfig } from './admin-domain-config.ts'
 import type { RootCa } from './certificate.ts'
-import type { AdminDomainConfig } from './company-service-config.ts'
 import {
   fictionalHoursSinceLocalSaturday,
   fictionalHoursSinceStart,

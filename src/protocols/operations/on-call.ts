@@ -17,7 +17,7 @@ import { type NodeId, requestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
-import { callForLocalRequest } from '../shared/call.ts'
+import { clientRequestToCall } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
 import { MS_PER_FICTIONAL_HOUR, US_PER_FICTIONAL_HOUR } from './local-time.ts'
 import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
@@ -75,7 +75,7 @@ const sendProbe = (memory: Memory, out: Out): void => {
   memory.probesSent += 1
   memory.isProbePending = true
   const id = requestId(`${self}-probe` as NodeId, memory.probesSent)
-  out.send(probeTarget, callForLocalRequest({ id, kind: 'add', key: 'probe', input: 1 }))
+  out.send(probeTarget, clientRequestToCall({ id, kind: 'add', key: 'probe', input: 1 }))
   out.setTimer('timeout', afterMs(PROBE_TIMEOUT_MS))
 }
 

@@ -3,7 +3,7 @@ import { copyJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Call } from '../shared/call.ts'
 import { redirectOrForward } from '../shared/forwarding.ts'
-import { commandOf, findCachedResult } from '../shared/kv-machine.ts'
+import { findCachedResult, kvCommandOf } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { appendAndApply, readLocalValue } from './log.ts'
 import {
@@ -44,7 +44,7 @@ const handleWrite = (state: PrimaryBackupState, from: NodeId, call: Call, out: P
   const cached = findCachedResult(disk.machine, call.session)
   if (cached?.is === 'expired') return
   if (cached === undefined) {
-    const output = appendAndApply(state, disk.epoch, commandOf(call), out)
+    const output = appendAndApply(state, disk.epoch, kvCommandOf(call), out)
     memory.pendingWrites.push({ index: disk.lastLogIndex, from, op, attempt, output })
   } else {
     // This is a retry of a command that has already been executed. Its reply must wait until the original log entry is

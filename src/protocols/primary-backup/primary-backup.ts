@@ -41,7 +41,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
-import { callForLocalRequest } from '../shared/call.ts'
+import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { relayReply, takeUnsentCalls } from '../shared/forwarding.ts'
 import { receiveFenced, receivePrimarySnapshot, receiveReplicate, tryFollowPrimary } from './backup.ts'
@@ -173,7 +173,7 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
       receive(state, event.from, event.message, event.now, out)
       break
     case 'request':
-      receivePrimaryBackupCall(state, memory.self, callForLocalRequest(event.request), event.now, out)
+      receivePrimaryBackupCall(state, memory.self, clientRequestToCall(event.request), event.now, out)
       break
     case 'timer':
       handleTimer(state, event.timer, event.now, out)

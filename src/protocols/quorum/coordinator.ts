@@ -27,12 +27,12 @@ import {
   allocateDot,
   isSuspectedDown,
   type PendingRequest,
-  preferenceList,
   preferenceListOf,
   type QuorumMemory,
   type QuorumOutbox,
   type QuorumState,
   type ReplicaProgress,
+  replicasOfKey,
 } from './state.ts'
 import { markSuspect } from './suspicion.ts'
 
@@ -81,7 +81,7 @@ export const requiredReplies = ({ config }: QuorumMemory, call: Call): number =>
 const shouldFailFast = (memory: QuorumMemory, call: Call): boolean => {
   const { minorityAnswer, sloppy } = memory.config
   if (minorityAnswer === 'silent' || sloppy) return false
-  const reachable = preferenceList(memory, call.key).filter(node => !isSuspectedDown(memory, node)).length
+  const reachable = replicasOfKey(memory, call.key).filter(node => !isSuspectedDown(memory, node)).length
   return reachable < requiredReplies(memory, call)
 }
 
@@ -147,7 +147,7 @@ const startRequest = (
   out: QuorumOutbox,
 ): PendingRequest => {
   const replicas: ReplicaProgress[] = []
-  for (const intendedReplica of preferenceList(memory, call.key)) {
+  for (const intendedReplica of replicasOfKey(memory, call.key)) {
     const contactedNode =
       memory.config.sloppy && isSuspectedDown(memory, intendedReplica)
         ? chooseFallbackNode(memory, call.key, replicas)

@@ -5,9 +5,9 @@ import {
   type AntiEntropyExchange,
   type DigestsMessage,
   describeAntiEntropyMessage,
-  itemBytes,
   type KeysWithVersions,
-  totalItemBytes,
+  totalVersionedItemBytes,
+  versionedItemBytes,
 } from '../shared/anti-entropy.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo, scalarTextOrEmpty } from '../shared/call-message.ts'
@@ -90,21 +90,21 @@ export const describeQuorumMessage = (m: QuorumMessage): MessageInfo => {
     case 'store': {
       const value = visibleValue(m.item)
       const label = `store ${m.key}=${JSON.stringify(value)} for ${m.slot}`
-      if (m.op !== null) return messageInfo(label, 'replicate', itemBytes(m.item), m.op)
-      if (!isHandoff(m)) return messageInfo(label, 'repair', itemBytes(m.item))
-      return messageInfo(`handoff ${label}`, 'repair', itemBytes(m.item), null, scalarTextOrEmpty(value))
+      if (m.op !== null) return messageInfo(label, 'replicate', versionedItemBytes(m.item), m.op)
+      if (!isHandoff(m)) return messageInfo(label, 'repair', versionedItemBytes(m.item))
+      return messageInfo(`handoff ${label}`, 'repair', versionedItemBytes(m.item), null, scalarTextOrEmpty(value))
     }
     case 'stored':
       return messageInfo(`stored ${m.key}`, 'acknowledge', 0, m.op)
     case 'fetch':
       return messageInfo(`fetch ${m.key}`, 'request', 0, m.op)
     case 'fetched':
-      return messageInfo(`${m.key}=${JSON.stringify(visibleValue(m.item))}`, 'reply', itemBytes(m.item), m.op)
+      return messageInfo(`${m.key}=${JSON.stringify(visibleValue(m.item))}`, 'reply', versionedItemBytes(m.item), m.op)
     case 'digests':
     case 'exchange':
       return describeAntiEntropyMessage(m)
     case 'copied':
-      return messageInfo(`copied +${m.items.length}`, 'repair', totalItemBytes(m.items))
+      return messageInfo(`copied +${m.items.length}`, 'repair', totalVersionedItemBytes(m.items))
     case 'copy':
       return messageInfo('copy', 'repair')
     case 'ping':

@@ -34,9 +34,9 @@ import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { armAntiEntropyTimer } from '../shared/anti-entropy.ts'
-import { callForLocalRequest } from '../shared/call.ts'
+import { clientRequestToCall } from '../shared/call.ts'
 import { countDotsFrom } from '../shared/causal-context.ts'
-import { timerSuffix } from '../shared/timer.ts'
+import { timerSubject } from '../shared/timer.ts'
 import { formatItemVersion, visibleValue } from '../shared/versioned-item.ts'
 import { type QuorumConfig, quorumOptions } from './config.ts'
 import {
@@ -66,12 +66,12 @@ import {
 import {
   bootQuorum,
   PING_TIMER,
-  preferenceList,
   type QuorumDisk,
   type QuorumMemory,
   type QuorumOutbox,
   type QuorumState,
   type QuorumTimer,
+  replicasOfKey,
 } from './state.ts'
 import { armPingTimer, markAlive, pingAndSuspectSilentNodes } from './suspicion.ts'
 
@@ -122,8 +122,8 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
   else if (timer === 'gossip') startAntiEntropyRound(state, out)
   else if (timer === 'handoff') handOffHints(state, out)
   else if (timer === 'rejoin') requestStateTransfers(state, out)
-  else if (timer.startsWith('late:')) handleReplicaTimeout(state, timerSuffix(timer), out)
-  else handleRequestTimeout(state, timerSuffix(timer), out)
+  else if (timer.startsWith('late:')) handleReplicaTimeout(state, timerSubject(timer), out)
+  else handleRequestTimeout(state, timerSubject(timer), out)
 }
 
 const handleStart = (state: QuorumState, restarted: boolean, now: number, out: QuorumOutbox): void => {
@@ -158,7 +158,7 @@ const on = (
       receive(state, event.from, event.message, event.now, out)
       break
     case 'request':
-      receiveQuorumCall(state, memory.self, callForLocalRequest(event.request), event.now, out)
+      receiveQuorumCall(state, memory.self, clientRequestToCall(event.request), event.now, out)
       break
     case 'timer':
       handleTimer(state, event.timer, event.now, out)
@@ -220,7 +220,7 @@ const quorumDetails = ({ disk, memory }: QuorumState): QuorumDetails => {
       requiredReplies: requiredReplies(memory, call),
       asked: replicas.map(({ contactedNode }) => contactedNode),
     })),
-    replicasOf: key => preferenceList({ nodes, config }, key),
+    replicasOf: key => replicasOfKey({ nodes, config }, key),
     storedValue: key => visibleValue(items.get(key) ?? null, config.conflict),
   }
 }

@@ -18,7 +18,7 @@ import {
   type ReplicaWriteReply,
   type ReplicaWriteRequest,
 } from './messages.ts'
-import { isSuspectedDown, preferenceList, type QuorumOutbox, type QuorumState, storedItem } from './state.ts'
+import { isSuspectedDown, type QuorumOutbox, type QuorumState, replicasOfKey, storedItem } from './state.ts'
 
 const HINTED_HANDOFF_RETRY_MS = 200
 
@@ -152,9 +152,7 @@ export const receiveHandoffAck = (
 
 /** The digests of the keys that this node stores and that `peer` replicates. */
 const sharedDigests = ({ disk, memory }: QuorumState, peer: NodeId): DigestsMessage['digests'] =>
-  digestsOf(
-    Object.fromEntries(Object.entries(disk.items).filter(([key]) => preferenceList(memory, key).includes(peer))),
-  )
+  digestsOf(Object.fromEntries(Object.entries(disk.items).filter(([key]) => replicasOfKey(memory, key).includes(peer))))
 
 /**
  * Starts a round of anti-entropy with the next peer in turn, and schedules the next round. The peer is sent a digest of

@@ -3,7 +3,7 @@ import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
 import type { Call } from '../shared/call.ts'
 import type { Dot } from '../shared/causal-context.ts'
-import { ringFrom } from '../shared/ring.ts'
+import { ringOrderForKey } from '../shared/ring.ts'
 import type { VersionedItem } from '../shared/versioned-item.ts'
 import { type QuorumConfig, quorumOptions } from './config.ts'
 import type { QuorumMessage } from './messages.ts'
@@ -140,10 +140,10 @@ export const preferenceListOf = (
   key: string,
 ): readonly NodeId[] =>
   // If every node holds every key, as in most labs, the order does not matter, so the nodes stay sorted by name.
-  config.n >= nodes.length ? nodes : ringFrom(nodes, key)
+  config.n >= nodes.length ? nodes : ringOrderForKey(nodes, key)
 
 /** The N nodes that replicate a key: the start of its preference list, without the fallback nodes. */
-export const preferenceList = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, key: string): readonly NodeId[] =>
+export const replicasOfKey = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, key: string): readonly NodeId[] =>
   preferenceListOf(memory, key).slice(0, memory.config.n)
 
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)

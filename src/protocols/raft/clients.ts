@@ -4,7 +4,13 @@ import { isRead } from '../../kernel/operation.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call } from '../shared/call.ts'
 import { redirectOrForward, takeUnsentCalls } from '../shared/forwarding.ts'
-import { commandOf, executeAtMostOnce, findCachedResult, type KvMachineState, readValue } from '../shared/kv-machine.ts'
+import {
+  executeAtMostOnce,
+  findCachedResult,
+  type KvMachineState,
+  kvCommandOf,
+  readValue,
+} from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { broadcastAppendEntries, propose } from './leader.ts'
@@ -79,12 +85,12 @@ const handleWrite = (state: RaftState, from: NodeId, call: Call, now: number, ou
   const position = { index: lastLogIndex(disk) + 1, term: disk.currentTerm }
   if (memory.config.writes === 'committed') memory.pendingWrites.push({ op, attempt, to: from, ...position })
   else {
-    const result = executeAtMostOnce(speculativeState(state), commandOf(call), position, (key, _, over) =>
+    const result = executeAtMostOnce(speculativeState(state), kvCommandOf(call), position, (key, _, over) =>
       out.note(NOTE_TEXTS.applied, { key, op, over, index: position.index }),
     )
     if (result.is !== 'expired') replyToCall(memory.self, out, from, call, { outcome: 'ok', output: result.output })
   }
-  propose(state, commandOf(call), now, out)
+  propose(state, kvCommandOf(call), now, out)
 }
 
 /**

@@ -41,7 +41,7 @@ import { isRead } from '../../kernel/operation.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
-import { callForLocalRequest } from '../shared/call.ts'
+import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { relayReply } from '../shared/forwarding.ts'
@@ -144,7 +144,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
       else handleHeartbeatTimeout(state, event.now, out)
       break
     case 'request':
-      receiveRaftCall(state, memory.self, callForLocalRequest(event.request), event.now, out)
+      receiveRaftCall(state, memory.self, clientRequestToCall(event.request), event.now, out)
       break
     case 'configured':
       memory.config = raftOptions.withDefaults(event.config)

@@ -4,7 +4,7 @@ import type { OperationKind } from '../../kernel/operation.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Sealed, Signed } from '../../kernel/signature.ts'
 import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-message.ts'
-import type { IdentityProof } from '../shared/service-identity.ts'
+import type { IdentityProofPayload } from '../shared/service-identity.ts'
 
 /**
  * The messages between a secure client, a secure server and an attacker in between. `ask` carries a request, and
@@ -21,7 +21,7 @@ import type { IdentityProof } from '../shared/service-identity.ts'
  */
 export type SecureMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
-  | { readonly t: 'certificate'; readonly conn: RequestId; readonly proof: Signed<IdentityProof> }
+  | { readonly t: 'certificate'; readonly conn: RequestId; readonly proof: Signed<IdentityProofPayload> }
   | { readonly t: 'ask'; readonly conn: RequestId; readonly body: RequestBody | Sealed<RequestBody> }
   | { readonly t: 'reply'; readonly conn: RequestId; readonly body: ReplyBody | Sealed<Signed<ReplyBody>> }
   | { readonly t: 'token'; readonly conn: RequestId; readonly token: Signed<AccessToken> }

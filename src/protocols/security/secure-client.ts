@@ -20,7 +20,7 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import type { ClientRequest, Completion } from '../../kernel/operation.ts'
+import type { ClientRequest, OperationCompletion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import type { NodeView } from '../../kernel/view.ts'
@@ -36,7 +36,7 @@ import {
 } from '../options.ts'
 import { valuesForName } from '../shared/name-value.ts'
 import { identityError } from '../shared/service-identity.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   type AccessToken,
   type CertificateMessage,
@@ -103,7 +103,7 @@ type Timer = `timeout:${string}`
 type Client = ProtocolState<Disk, Memory>
 type Out = Outbox<SecureMessage, Timer>
 
-const completeOperation = (memory: Memory, op: RequestId, result: Completion, out: Out): void => {
+const completeOperation = (memory: Memory, op: RequestId, result: OperationCompletion, out: Out): void => {
   delete memory.pending[op]
   out.cancelTimer(`timeout:${op}`)
   out.complete(op, result)
@@ -203,7 +203,7 @@ const on = (state: Client, event: NodeEvent<SecureMessage, Timer, Partial<Config
       }
       break
     case 'timer': {
-      const op = timerSuffix(event.timer) as RequestId
+      const op = timerSubject(event.timer) as RequestId
       if (memory.pending[op]?.isSent) completeOperation(memory, op, { outcome: 'unknown', reason: 'no answer' }, out)
       else completeOperation(memory, op, { outcome: 'fail', reason: 'nobody was there' }, out)
       break

@@ -35,9 +35,9 @@ import {
   withAcceptedAttempt,
   withRefusedAttempt,
 } from '../shared/admission-record.ts'
-import { type Call, type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   availableBackends,
   type BackendPool,
@@ -267,7 +267,7 @@ const sendHealthChecks = (memory: BalancerMemory, out: Out): void => {
 
 const handleTimer = (state: BalancerState, timer: BalancerTimer, out: Out): void => {
   const { memory } = state
-  const subject = timerSuffix(timer)
+  const subject = timerSubject(timer)
   if (timer === 'check') sendHealthChecks(memory, out)
   else if (timer.startsWith('back:')) readmitBackend(memory.pool, subject, memory.config, out)
   else handleTimeout(state, subject, out)
@@ -297,7 +297,7 @@ const on = (
       else receiveHealthCheckReply(memory.pool, event.from, event.message.round, out)
       break
     case 'request':
-      receiveCall(state, memory.self, callForLocalRequest(event.request), out)
+      receiveCall(state, memory.self, clientRequestToCall(event.request), out)
       break
     case 'timer':
       handleTimer(state, event.timer, out)

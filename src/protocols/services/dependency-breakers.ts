@@ -12,7 +12,7 @@ import {
   createRetryState,
   type RetryPolicy,
   type RetryState,
-  tryPassBreaker,
+  tryAcquireBreakerPermit,
 } from '../shared/retry-policy.ts'
 
 /**
@@ -35,7 +35,7 @@ export const tryAcquireDependencyPermit = (
   now: number,
 ): boolean => {
   const retry = lookup(dependencyBreakers, dependency)
-  return retry === undefined || tryPassBreaker({ config, retry }, now)
+  return retry === undefined || tryAcquireBreakerPermit({ config, retry }, now)
 }
 
 /**

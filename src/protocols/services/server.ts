@@ -24,11 +24,11 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type AdmissionRecord, emptyAdmissionRecord } from '../shared/admission-record.ts'
-import { type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { cacheResponse, findCachedResult, type KvMachineState } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
   createWorkQueue,
@@ -227,7 +227,7 @@ const receive = (state: ServerState, job: Job, out: Out): void => {
 }
 
 const handleTimer = (state: ServerState, timer: ServerTimer, now: number, out: Out): void => {
-  const subject = timerSuffix(timer)
+  const subject = timerSubject(timer)
   if (timer.startsWith('forget:')) {
     expireKey(state, subject, out)
     return
@@ -256,7 +256,7 @@ const on = (
       else if (event.message.t === 'check') out.send(event.from, { t: 'healthy', round: event.message.round })
       break
     case 'request':
-      receive(state, { from: state.memory.self, call: callForLocalRequest(event.request), arrivedUs: now }, out)
+      receive(state, { from: state.memory.self, call: clientRequestToCall(event.request), arrivedUs: now }, out)
       break
     case 'timer':
       handleTimer(state, event.timer, now, out)

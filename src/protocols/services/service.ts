@@ -31,7 +31,7 @@ import { isRead } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
 import { NO_ANSWER_PREFIX, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import { emptyAdmissionRecord, wasAttemptAccepted } from '../shared/admission-record.ts'
-import { type CallReply, callForLocalRequest } from '../shared/call.ts'
+import { type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import {
   createRetryState,
@@ -44,10 +44,10 @@ import {
   retryNoteSentences,
   serverAfterTimeout,
   startAttemptTimer,
-  tryPassBreaker,
+  tryAcquireBreakerPermit,
 } from '../shared/retry-policy.ts'
-import { ringFrom } from '../shared/ring.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { ringOrderForKey } from '../shared/ring.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   createWorkQueue,
   enqueueJob,
@@ -214,7 +214,7 @@ const backendForNextAttempt = (
 ): NodeId | null => {
   const { byKey, downstream } = config
   return byKey
-    ? (ringFrom(downstream, job.call.key)[downstreamAttemptCount % downstream.length] ?? null)
+    ? (ringOrderForKey(downstream, job.call.key)[downstreamAttemptCount % downstream.length] ?? null)
     : currentBackend
 }
 
@@ -225,7 +225,7 @@ const backendForNextAttempt = (
  */
 const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgress, now: number, out: Out): void => {
   const target = backendForNextAttempt(memory, progress)
-  if (target === null || !hasBulkheadRoom(memory, target) || !tryPassBreaker(memory, now)) {
+  if (target === null || !hasBulkheadRoom(memory, target) || !tryAcquireBreakerPermit(memory, now)) {
     const reason =
       target === null ? 'nothing behind it' : hasBulkheadRoom(memory, target) ? 'circuit open' : 'bulkhead full'
     finishJob(
@@ -354,7 +354,7 @@ const handleTimeout = (
 }
 
 const handleTimer = (memory: ServiceMemory, timer: ServiceTimer, now: number, out: Out): void => {
-  const worker = timerSuffix(timer)
+  const worker = timerSubject(timer)
   const progress = memory.queue.working[worker]
   if (progress === undefined) return
   if (timer.startsWith('work:')) finishProcessing(memory, worker, progress, now, out)
@@ -379,7 +379,7 @@ const on = (
         receiveCall(memory, { from: event.from, call: event.message, arrivedUs: now }, out)
       break
     case 'request':
-      receiveCall(memory, { from: memory.self, call: callForLocalRequest(event.request), arrivedUs: now }, out)
+      receiveCall(memory, { from: memory.self, call: clientRequestToCall(event.request), arrivedUs: now }, out)
       break
     case 'timer':
       handleTimer(memory, event.timer, now, out)

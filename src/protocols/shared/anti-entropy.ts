@@ -66,16 +66,16 @@ const jitteredInterval = (intervalMs: number): TimerRange => ({
 const VERSION_HEADER_BYTES = 24
 
 /** The size of a key's versions on the wire. Each version counts as its value plus a fixed header. */
-export const itemBytes = (item: VersionedItem | null): number =>
+export const versionedItemBytes = (item: VersionedItem | null): number =>
   (item?.versions ?? []).reduce((sum, { value }) => sum + VERSION_HEADER_BYTES + jsonBytes(value), 0)
 
 /** The size of these keys' versions on the wire, not counting the keys themselves. */
-export const totalItemBytes = (items: KeysWithVersions): number =>
-  items.reduce((sum, { item }) => sum + itemBytes(item), 0)
+export const totalVersionedItemBytes = (items: KeysWithVersions): number =>
+  items.reduce((sum, { item }) => sum + versionedItemBytes(item), 0)
 
 /** Gives a message its label on the screen, its category of traffic and its size. A digest counts as 16 bytes. */
 export const describeAntiEntropyMessage = (m: DigestsMessage | AntiEntropyExchange): MessageInfo => {
-  if (m.t === 'exchange') return messageInfo(`exchange +${m.items.length}`, 'repair', totalItemBytes(m.items))
+  if (m.t === 'exchange') return messageInfo(`exchange +${m.items.length}`, 'repair', totalVersionedItemBytes(m.items))
   const count = Object.keys(m.digests).length
   return messageInfo(`digests of ${count}`, 'repair', 16 * count)
 }

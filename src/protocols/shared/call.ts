@@ -29,7 +29,7 @@ export interface Call {
 }
 
 /** Wraps an operation that the lab has started directly on a server as a `Call`, as if a client had sent it. */
-export const callForLocalRequest = ({ id, kind, key, input }: ClientRequest): Call => ({
+export const clientRequestToCall = ({ id, kind, key, input }: ClientRequest): Call => ({
   t: 'call',
   op: id,
   attempt: 1,

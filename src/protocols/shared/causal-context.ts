@@ -40,7 +40,7 @@ const compareDots = (a: Dot, b: Dot): number => (a.node === b.node ? a.n - b.n :
  * Returns the context that has seen the writes of both `a` and `b`. The result is compacted, so that a set of writes
  * has only one representation: the vector `{n1: 2}` and the dot `n1.3` become the vector `{n1: 3}`.
  */
-export const mergeContexts = (a: CausalContext, b: CausalContext): CausalContext => {
+export const mergeCausalContexts = (a: CausalContext, b: CausalContext): CausalContext => {
   const vector: { [node: string]: number } = { ...a.vector }
   for (const [node, n] of Object.entries(b.vector)) vector[node] = Math.max(n, vector[node] ?? 0)
   const cloud: Dot[] = []
@@ -54,7 +54,7 @@ export const mergeContexts = (a: CausalContext, b: CausalContext): CausalContext
 
 /** A copy of the context that has also seen the write with this dot. */
 export const withDot = (context: CausalContext, dot: Dot): CausalContext =>
-  mergeContexts(context, { vector: {}, cloud: [dot] })
+  mergeCausalContexts(context, { vector: {}, cloud: [dot] })
 
 /** The canonical text of a context: equal contexts give equal strings. */
 export const formatCausalContext = ({ vector, cloud }: CausalContext): string =>

@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import { canonicalJson, copyJson, isSameJson, type Json, kvText } from '../../kernel/json.ts'
+import { canonicalJson, copyJson, isSameJson, type Json, toKvModelValue } from '../../kernel/json.ts'
 import type { Call, IdempotencyKey } from './call.ts'
 
 /**
@@ -46,7 +46,7 @@ export const DEFAULT_RESPONSES_PER_SESSION = 16
 export type KvCommand = Pick<Call, 'op' | 'kind' | 'key' | 'input' | 'session'>
 
 /** The part of a call that is stored in a log. It has no attempt number, so every retry gives the same command. */
-export const commandOf = ({ op, kind, key, input, session }: Call): KvCommand => ({
+export const kvCommandOf = ({ op, kind, key, input, session }: Call): KvCommand => ({
   op,
   kind,
   key,
@@ -162,7 +162,7 @@ export const executeCommand = (
     }
     case 'append': {
       const old = readValue(machine, key)
-      set(key, kvText(old) + kvText(input))
+      set(key, toKvModelValue(old) + toKvModelValue(input))
       return null
     }
     case 'add':

@@ -21,7 +21,7 @@ import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Fact } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
-import { createRttEstimator, doubleTimeout, type RttEstimator, recordRoundTrip } from './rtt-estimator.ts'
+import { backOffTimeout, createRttEstimator, type RttEstimator, recordRoundTrip } from './rtt-estimator.ts'
 import { afterUs } from './timer.ts'
 
 export const retryOptions = defineOptions({
@@ -120,7 +120,7 @@ export const refillRetryBudget = ({ config, retry }: Caller): void => {
  * Asks the circuit breaker to let a call through. If this returns true, the caller must send the call: the breaker may
  * have turned half-open, and then blocks all other calls until it learns the outcome of this one.
  */
-export const tryPassBreaker = ({ config, retry }: Caller, now: number): boolean => {
+export const tryAcquireBreakerPermit = ({ config, retry }: Caller, now: number): boolean => {
   const { circuit } = retry
   if (config.breakerFailures === 0 || circuit.is === 'closed') return true
   if (circuit.is === 'half-open' || now < circuit.untilUs) return false
@@ -159,7 +159,7 @@ export const countBreakerFailure = ({ config, retry }: Caller, now: number): voi
 /** Counts a timeout as a failure for the circuit breaker, and backs off an adaptive timeout. */
 export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAttempt, now: number): void => {
   countBreakerFailure(caller, now)
-  if (caller.config.timeout === 'adaptive') doubleTimeout(caller.retry.rtt, timeoutUs)
+  if (caller.config.timeout === 'adaptive') backOffTimeout(caller.retry.rtt, timeoutUs)
 }
 
 /**

@@ -45,6 +45,6 @@ export const recordRoundTrip = (estimator: RttEstimator, sampleUs: number): void
  * Raises the timeout to twice `waitedUs`, the time after which a call has just timed out (RFC 6298, section 5.5). The
  * new timeout is clamped to the allowed range. A timeout that is longer already stays as it is.
  */
-export const doubleTimeout = (estimator: RttEstimator, waitedUs: number): void => {
+export const backOffTimeout = (estimator: RttEstimator, waitedUs: number): void => {
   estimator.rtoUs = Math.max(estimator.rtoUs, clampRto(2 * waitedUs))
 }

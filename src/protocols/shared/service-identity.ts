@@ -5,7 +5,7 @@ import type { Signed } from '../../kernel/signature.ts'
  * What a service signs to prove its identity when a client connects: its name and the client's fresh nonce, so that an
  * old proof cannot be replayed (CertificateVerify: RFC 8446, section 4.4.3). `session` identifies the connection.
  */
-export type IdentityProof = { readonly name: string; readonly nonce: number; readonly session: string }
+export type IdentityProofPayload = { readonly name: string; readonly nonce: number; readonly session: string }
 
 /**
  * Checks a server's signed name and nonce against the expected service (RFC 9525). Returns a message that says what is
@@ -15,7 +15,7 @@ export type IdentityProof = { readonly name: string; readonly nonce: number; rea
  * is null, any name and signer pass, as long as the signature and the nonce are valid.
  */
 export const identityError = (
-  proof: Signed<IdentityProof>,
+  proof: Signed<IdentityProofPayload>,
   expected: { readonly name: string; readonly nonce: number; readonly trustedSigners: readonly string[] | null },
   out: Pick<Outbox<never, never>, 'verify'>,
 ): string | null => {

@@ -11,4 +11,4 @@ export const afterMs = (ms: number): TimerRange => afterUs(msToUs(ms))
  * Which request, key or peer a timer named `kind:subject` is for: `alice#3` for `timeout:alice#3`. A name without a
  * colon is returned whole.
  */
-export const timerSuffix = (timer: string): string => timer.slice(timer.indexOf(':') + 1)
+export const timerSubject = (timer: string): string => timer.slice(timer.indexOf(':') + 1)

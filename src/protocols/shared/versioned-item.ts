@@ -8,7 +8,7 @@ import {
   formatCausalContext,
   formatDot,
   isSameDot,
-  mergeContexts,
+  mergeCausalContexts,
   withDot,
 } from './causal-context.ts'
 
@@ -74,7 +74,7 @@ export const mergeVersionedItems = (
   const added = survivors(b, a).filter(version => !fromA.some(({ dot }) => isSameDot(dot, version.dot)))
   return {
     versions: [...fromA, ...added].sort(compareVersionsByTimestamp),
-    context: mergeContexts(a.context, b.context),
+    context: mergeCausalContexts(a.context, b.context),
   }
 }
 

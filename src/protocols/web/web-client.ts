@@ -15,11 +15,11 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
-import type { ClientRequest, Completion } from '../../kernel/operation.ts'
+import type { ClientRequest, OperationCompletion } from '../../kernel/operation.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
-import { afterMs, timerSuffix } from '../shared/timer.ts'
+import { afterMs, timerSubject } from '../shared/timer.ts'
 import { describePacket, type HttpRequest, type HttpResponse, type Packet } from './packet.ts'
 import {
   createTcpConnection,
@@ -93,7 +93,7 @@ type Out = Outbox<Packet, WebClientTimer>
 
 const REQUEST_HEADER_BYTES = 400
 
-const completeRequest = ({ memory }: WebClientState, op: string, result: Completion, out: Out): void => {
+const completeRequest = ({ memory }: WebClientState, op: string, result: OperationCompletion, out: Out): void => {
   delete memory.pending[op]
   out.cancelTimer(`timeout:${op}`)
   out.complete(op as RequestId, result)
@@ -272,7 +272,7 @@ const handleTimeout = (state: WebClientState, op: string, out: Out): void => {
 
 const handleTimer = (state: WebClientState, timer: WebClientTimer, now: number, out: Out): void => {
   const { config, connections } = state.memory
-  const name = timerSuffix(timer)
+  const name = timerSubject(timer)
   const connection = connections[name]
   if (timer.startsWith('timeout:')) handleTimeout(state, name, out)
   else if (connection === undefined) return

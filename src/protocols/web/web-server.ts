@@ -18,7 +18,7 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
-import { timerSuffix } from '../shared/timer.ts'
+import { timerSubject } from '../shared/timer.ts'
 import { describePacket, type HttpRequest, type HttpResponse, PACKET_HEADER_BYTES, type Packet } from './packet.ts'
 import {
   createTcpConnection,
@@ -205,7 +205,7 @@ const receive = (state: WebServerState, packet: Packet, out: Out): void => {
 
 const handleTimer = (state: WebServerState, timer: WebServerTimer, out: Out): void => {
   const { memory } = state
-  const end = memory.connections[timerSuffix(timer)]
+  const end = memory.connections[timerSubject(timer)]
   if (end === undefined) return
   if (handleRetransmitTimeout(end, out) === 'abandon') {
     out.note('gave a connection up', { flow: end.flow })

@@ -69,7 +69,7 @@ export type AppMessage =
   | { readonly type: 'atlas-loaded'; readonly atlas: readonly AtlasSystem[] }
   | { readonly type: 'glossary-loaded'; readonly entries: readonly GlossaryEntry[] }
   /** The next question for the quiz screen has been loaded or generated. */
-  | { readonly type: 'question-loaded'; readonly source: QuestionRef; readonly item: LoadedQuestion }
+  | { readonly type: 'question-loaded'; readonly questionRef: QuestionRef; readonly question: LoadedQuestion }
   /** The review schedule has been computed. `startsReview` is true if the learner has asked for a review. */
   | {
       readonly type: 'review-scheduled'
@@ -88,7 +88,7 @@ export type AppMessage =
   | { readonly type: 'sweep-progress'; readonly runs: SeedSweepResults }
   /** Reports how far the sandbox has got in its search for a run with a given finding, such as a stale read. */
   | { readonly type: 'finding-search-progress'; readonly soFar: FindingSearchProgress }
-  | { readonly type: 'gallery-run-opened'; readonly entry: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
+  | { readonly type: 'gallery-run-opened'; readonly demo: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
   /**
    * An exercise is ready to be shown. `hasExplicitPath` is true if the learner named the solution file on the command
    * line. Otherwise the next exercise of a project starts from the previous one's file (`inheritsPreviousFile`).
@@ -115,4 +115,4 @@ export type AppMessage =
 export type AppMessageOf<Type extends AppMessage['type']> = Extract<AppMessage, { readonly type: Type }>
 
 /** What `update` returns: the next model, and the effects to perform. A single screen returns a `ScreenTransition`. */
-export type UpdateResult = readonly [AppModel, readonly AppEffect[]]
+export type AppUpdateResult = readonly [AppModel, readonly AppEffect[]]

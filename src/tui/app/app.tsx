@@ -9,7 +9,7 @@ import { MenuScreen } from '../home/menu-screen.tsx'
 import { IncidentScreen } from '../incident/incident-screen.tsx'
 import { LessonScreen } from '../lesson/lesson-screen.tsx'
 import { StyledText, ThemeContext } from '../prose/styled-text.tsx'
-import { QuizScreen } from '../quiz/quiz-screen.tsx'
+import { TopicQuizScreen } from '../quiz/topic-quiz-screen.tsx'
 import { TrackRecapScreen } from '../review/track-recap-screen.tsx'
 import { RouteOverviewScreen } from '../route/route-overview-screen.tsx'
 import { SandboxScreen } from '../sandbox/sandbox-screen.tsx'
@@ -62,7 +62,7 @@ const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
     case 'comparison':
       return <ComparisonScreen context={model} state={screen.state} />
     case 'quiz':
-      return <QuizScreen context={model} state={screen.state} />
+      return <TopicQuizScreen context={model} state={screen.state} />
   }
   const covered = underlyingScreenOf(model)
   if (screen.kind === 'help' && screen.openText !== null && covered.lesson !== null)

@@ -1,5 +1,5 @@
 import type { ScreenTransition } from '../screen/transition.ts'
-import type { UpdateResult } from './app-message.ts'
+import type { AppUpdateResult } from './app-message.ts'
 import { goBack } from './go-back.ts'
 import type { AppModel, AppScreen, StateByScreen } from './model.ts'
 import { pushScreen, replaceCurrentScreen } from './model.ts'
@@ -12,7 +12,7 @@ export const applyTransition = <Kind extends keyof StateByScreen>(
   model: AppModel,
   kind: Kind,
   transition: ScreenTransition<StateByScreen[Kind], AppScreen>,
-): UpdateResult => {
+): AppUpdateResult => {
   const { state, notice = model.notice, focus = model.focus, events = [], runCodeToShare, opens, leaves } = transition
   // Not every terminal has a clipboard, so a copied run code is also shown in the share dialogue.
   let next = replaceCurrentScreen({ ...model, notice, focus, sharedRunCode: runCodeToShare ?? model.sharedRunCode }, {

@@ -1,7 +1,7 @@
 import { editState } from '../edit-state.ts'
 import { isTextMode } from '../exercise/exercise-state.ts'
-import { endsMainPathOrLesson } from '../lesson/lesson-state.ts'
-import { pauseLabIfPlaying } from '../stage/stage-run.ts'
+import { isOnLastMainOrOptionalPage } from '../lesson/lesson-state.ts'
+import { pauseStageRunIfPlaying } from '../stage/stage-run.ts'
 import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
 
 /** Whether the screen's own key handler gets the escape key. If not, escape calls `goBack`. */
@@ -11,7 +11,7 @@ export const handlesEscape = (screen: AppScreen): boolean => {
       // With the starter code, an exercise opens on its instructions, so there is no earlier mode to return to.
       return isTextMode(screen.state) && !(screen.state.mode === 'task' && screen.state.attempt.isStarter)
     case 'incident':
-      return screen.state.step.kind !== 'evidence' && screen.state.step.kind !== 'debrief-cause'
+      return screen.state.phase.kind !== 'evidence' && screen.state.phase.kind !== 'debrief-cause'
     // These two decide for themselves whether to close something first, or to return `leaves: 'back'`.
     case 'sandbox':
     case 'quiz':
@@ -38,15 +38,15 @@ export const goBack = (model: AppModel): AppModel => {
       const { state } = screen
       const isRoute = state.lesson.route !== undefined
       // A route goes on after a lesson's last page, to its next lesson or its quiz.
-      const hasMoreToRead = isRoute || !endsMainPathOrLesson(state)
-      draft.lastLesson = hasMoreToRead ? { ...state, running: pauseLabIfPlaying(state.running) } : null
+      const hasMoreToRead = isRoute || !isOnLastMainOrOptionalPage(state)
+      draft.lastLesson = hasMoreToRead ? { ...state, run: pauseStageRunIfPlaying(state.run) } : null
       if (isRoute) draft.notice = 'You left the route. In it, backspace goes back a page.'
       else if (hasMoreToRead && state.page > 0) draft.notice = 'You left the lesson. In it, backspace goes back a page.'
     }
     if (screen.kind === 'incident') draft.suspendedIncidents[screen.state.simulation.incident.id] = screen.state
     if (screen.kind !== 'sandbox') return
     draft.sandboxes[screen.state.labId] = screen.state
-    if (screen.state.running.session.eventCount > 0)
+    if (screen.state.run.session.eventCount > 0)
       draft.notice = 'This run is kept until you quit. It resumes when you open the same sandbox again.'
   })
 }

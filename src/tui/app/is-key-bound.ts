@@ -3,12 +3,12 @@ import { currentPageOf } from '../lesson/lesson-state.ts'
 import { CERTAINTY_KEYS } from '../quiz/answer-input.ts'
 import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from '../quiz/quiz-keys.ts'
 import type { QuizState } from '../quiz/quiz-state.ts'
-import { selectionsByLetter } from '../sandbox/sandbox-state.ts'
+import { selectableItemsByLetter } from '../sandbox/sandbox-state.ts'
 import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { type AppModel, currentScreen, keyScopesOf } from './model.ts'
 
 const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
-  CERTAINTY_KEYS.some(({ key }) => key === id) || (id === '-' && quiz?.question.form === 'number')
+  CERTAINTY_KEYS.some(({ key }) => key === id) || (id === '-' && quiz?.input.form === 'number')
 
 /**
  * Whether the keymap or the current screen has a use for this letter or symbol. If not, `resolveIntendedKey` may treat
@@ -29,8 +29,8 @@ export const isKeyBound = (model: AppModel, id: string): boolean => {
       : currentPageOf(screen.state).offeredKeys.includes(id)
   }
   if (screen.kind !== 'sandbox') return false
-  const { running: run, mode } = screen.state
+  const { run, mode } = screen.state
   const { keys, knobs } = run.session.lab
-  if (mode.kind === 'letters') return selectionsByLetter(run).has(id)
+  if (mode.kind === 'letters') return selectableItemsByLetter(run).has(id)
   return keys.some(({ letter }) => letter === id) || knobs.some(({ key }) => key === id)
 }

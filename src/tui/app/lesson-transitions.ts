@@ -9,10 +9,10 @@ import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf, openPage, resumePageIndex } from '../lesson/lesson-state.ts'
 import { currentPositionEvent } from '../lesson/turn-page.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
-import { trackToRecapAfter } from '../review/track-recap.ts'
+import { findTrackToRecap } from '../review/track-recap.ts'
 import { lessonBeforeExercise, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { withSavedVotes } from '../workshop/vote.ts'
-import type { AppMessageOf, UpdateResult } from './app-message.ts'
+import type { AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { applyTransition } from './apply-transition.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, withWorkshopChanges } from './model.ts'
 import { openIncident } from './open.ts'
@@ -26,7 +26,7 @@ const withSavedInput = (state: LessonState, model: AppModel): LessonState =>
  * Applies the result of a lesson's key or tick handler. On top of `applyTransition`, it can open an incident, change
  * the workshop's state, or move past the lesson's first or last page.
  */
-export const applyLessonTransition = (model: AppModel, transition: LessonTransition): UpdateResult => {
+export const applyLessonTransition = (model: AppModel, transition: LessonTransition): AppUpdateResult => {
   if (transition.incident !== undefined) return [openIncident(model, transition.incident), []]
   const state = withSavedInput(transition.state, model)
   const [next, effects] = applyTransition(withWorkshopChanges(model, transition.workshop ?? {}), 'lesson', {
@@ -41,7 +41,7 @@ const navigateOutOfLesson = (
   model: AppModel,
   state: LessonState,
   { goesForwardFromLastPage, goesBackFromFirstPage }: LessonTransition,
-): UpdateResult => {
+): AppUpdateResult => {
   const route = findRoute(model.course, state.lesson.route)
   if (route !== undefined && (goesForwardFromLastPage || goesBackFromFirstPage))
     return leaveRouteStop(model, route, state, goesForwardFromLastPage ? 1 : -1)
@@ -53,7 +53,7 @@ const navigateOutOfLesson = (
  * Otherwise a menu offers the lesson's optional pages. That menu is skipped if there are none, or if the last page was
  * itself optional.
  */
-const afterLastPage = (model: AppModel, state: LessonState): UpdateResult => {
+const afterLastPage = (model: AppModel, state: LessonState): AppUpdateResult => {
   if (model.screens.at(-2)?.kind === 'puzzles') return [popScreen(model), []]
   const lesson = state.lesson.id
   if (currentPageOf(state).optional || goingDeeperPages(model, lesson).length === 0)
@@ -65,7 +65,7 @@ const afterLastPage = (model: AppModel, state: LessonState): UpdateResult => {
  * Applies the result of an exercise's key handler. If the learner has asked to move on and is following a workshop's
  * plan, this opens the plan's next lesson or exercise.
  */
-export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): UpdateResult => {
+export const applyExerciseTransition = (model: AppModel, transition: ExerciseTransition): AppUpdateResult => {
   const { id } = transition.state.judgingSetup.exercise
   const lesson = transition.advancesInPlan ? lessonBeforeExercise(model, id) : undefined
   return lesson === undefined
@@ -78,13 +78,13 @@ export const applyExerciseTransition = (model: AppModel, transition: ExerciseTra
  * lesson. If nothing follows, the current screen is closed. To continue after one of the lesson's exercises, pass its
  * id as `finishedExercise`.
  */
-export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExercise?: string): UpdateResult => {
+export const advanceAfterLesson = (model: AppModel, lesson: string, finishedExercise?: string): AppUpdateResult => {
   const exercise = nextPlannedExercise(model, lesson, finishedExercise)
   if (exercise !== undefined) return [model, [{ type: 'open-exercise', id: exercise.id }]]
   const [, ...others] = model.screens
   const next = lessonToOpenAfter(model, lesson)
   const finished: AppModel = { ...model, lastLesson: null, screens: [HOME_SCREEN, ...others] }
-  const track = trackToRecapAfter(model, lesson)
+  const track = findTrackToRecap(model, lesson)
   if (track !== undefined)
     return [finished, [{ type: 'load-track-recap', track, progress: model.progress, next: next ?? null }]]
   return next === undefined ? [popScreen(finished), []] : [finished, [{ type: 'open-lesson', id: next.id }]]
@@ -103,7 +103,7 @@ const resolvePageIndex = ({ pages }: Lesson, number: number): number => {
  * Opens a lesson that has been loaded, at the requested page or else where the learner left off. If `shouldShow` is
  * false, no screen opens. The lesson is then only stored in `lastLesson`, from which the home screen draws its preview.
  */
-export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): UpdateResult => {
+export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-loaded'>): AppUpdateResult => {
   const { lab, shouldShow, route } = message
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1

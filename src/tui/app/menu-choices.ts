@@ -9,7 +9,7 @@ import { lessonToContinue } from '../home/next-lesson.ts'
 import { puzzleMenuEntries } from '../home/puzzles.ts'
 import { pressLessonLabKey } from '../lesson/lesson-keys.ts'
 import { pressSandboxLabKey } from '../sandbox/sandbox-keys.ts'
-import type { UpdateResult } from './app-message.ts'
+import type { AppUpdateResult } from './app-message.ts'
 import { advanceAfterLesson, applyLessonTransition } from './lesson-transitions.ts'
 import { type AppModel, type AppScreenOf, currentScreen, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
 import { openAtlasSystem, openGoToScreen, openIncident, openQuiz } from './open.ts'
@@ -25,7 +25,7 @@ export const onMenuHighlighted = (model: AppModel, value: string): AppModel => {
  * Acts on the menu entry that the learner has chosen. `value` is usually an id. In a menu with several kinds of entry,
  * it is a kind followed by an id, as in `route <id>`.
  */
-export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
+export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult => {
   const screen = currentScreen(model)
   switch (screen.kind) {
     case 'home':
@@ -46,7 +46,7 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
       return onRouteEndChoice(model, screen.route, value)
     case 'gallery': {
       const demo = model.course.gallery.find(({ id }) => id === value)
-      return [model, demo === undefined ? [] : [{ type: 'open-gallery-run', entry: demo }]]
+      return [model, demo === undefined ? [] : [{ type: 'open-gallery-run', demo }]]
     }
     case 'systems':
       return [openAtlasSystem(model, value), []]
@@ -77,7 +77,7 @@ export const onMenuChosen = (model: AppModel, value: string): UpdateResult => {
   }
 }
 
-const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: string): UpdateResult => {
+const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: string): AppUpdateResult => {
   const [kind, name = ''] = value.split(' ')
   if (kind === 'track')
     return [
@@ -119,7 +119,7 @@ const onHomeChoice = (model: AppModel, screen: AppScreenOf<'home'>, value: strin
  * Handles a choice in the help menu (`?`). Some entries stand for one of the lab's letter keys. Choosing such an entry
  * presses that key in the lesson or sandbox from which the menu was opened.
  */
-const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): UpdateResult => {
+const onHelpChoice = (model: AppModel, screen: AppScreenOf<'help'>, value: string): AppUpdateResult => {
   if (value === 'about' || value === 'sources')
     return [replaceCurrentScreen(model, { ...screen, openText: value, scrolledRows: 0 }), []]
   if (value === 'glossary')

@@ -8,7 +8,7 @@ import type { MenuState, UnderlyingScreen } from '../home/menus.ts'
 import type { IncidentState } from '../incident/incident-state.ts'
 import type { KeyScope } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import type { TopicQuiz } from '../quiz/topic-quiz.ts'
+import type { TopicQuizState } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { RouteOverviewState } from '../route/route-overview.ts'
 import type { FindingSearchJob } from '../sandbox/finding-search.ts'
@@ -28,7 +28,7 @@ export interface StateByScreen {
   readonly 'existing-solution': ExistingSolutionState
   readonly 'atlas-system': AtlasSystemScreenState
   readonly comparison: ComparisonState
-  readonly quiz: TopicQuiz
+  readonly quiz: TopicQuizState
   readonly 'track-recap': TrackRecapState
   readonly 'route-overview': RouteOverviewState
   /** The lesson and page that the user has typed so far on the "go to" screen. */
@@ -159,7 +159,7 @@ export const underlyingScreenOf = ({ screens }: AppModel): UnderlyingScreen => {
 
 /** The run on the stage of a lesson or a sandbox. Undefined for any other screen. */
 export const currentStageRun = (screen: AppScreen): StageRun | undefined =>
-  screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.running : undefined
+  screen.kind === 'lesson' || screen.kind === 'sandbox' ? screen.state.run : undefined
 
 /**
  * Long-running work that continues for as long as a screen needs it:
@@ -196,7 +196,7 @@ export const isScreenPlaying = (model: AppModel): boolean => {
   const screen = currentScreen(model)
   if (isTooSmall(model.size) || model.sharedRunCode !== null || model.workshop.banner !== null) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
-  if (screen.kind === 'quiz') return screen.state.predictionPage?.running.playing ?? false
+  if (screen.kind === 'quiz') return screen.state.predictionPage?.run.playing ?? false
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)
   return currentStageRun(screen)?.playing ?? false
 }

@@ -1,6 +1,6 @@
-import { nextExerciseTabDestination } from '../exercise/exercise-stage.ts'
-import { nextLessonTabDestination } from '../lesson/lesson-footer.ts'
-import { nextSandboxTabDestination } from '../sandbox/sandbox-stage.ts'
+import { tabKeyDestinationInExercise } from '../exercise/exercise-stage.ts'
+import { tabKeyDestinationInLesson } from '../lesson/lesson-footer.ts'
+import { tabKeyDestinationInSandbox } from '../sandbox/sandbox-stage.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { type AppModel, type AppScreen, replaceCurrentScreen } from './model.ts'
 
@@ -10,21 +10,21 @@ import { type AppModel, type AppScreen, replaceCurrentScreen } from './model.ts'
  */
 export const onTabKey = (model: AppModel, screen: AppScreen): AppModel | null => {
   if (screen.kind === 'lesson') {
-    const to = nextLessonTabDestination(screen.state, model)
+    const to = tabKeyDestinationInLesson(screen.state, model)
     if (to !== null) {
       const state = { ...screen.state, stageMode: to.stageMode }
       return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
     }
   }
   if (screen.kind === 'sandbox') {
-    const to = nextSandboxTabDestination(screen.state, model)
+    const to = tabKeyDestinationInSandbox(screen.state, model)
     if (to !== null) {
       const state = { ...screen.state, stageMode: to.stageMode, selection: null }
       return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })
     }
   }
   if (screen.kind === 'exercise') {
-    const to = nextExerciseTabDestination(screen.state, model)
+    const to = tabKeyDestinationInExercise(screen.state, model)
     if (to !== null) {
       const state = { ...screen.state, mode: to.mode, panelGroupIndex: to.panelGroupIndex }
       return replaceCurrentScreen({ ...model, focus: to.focus }, { ...screen, state })

@@ -3,14 +3,14 @@ import { describeReviewStatus, pickReviewQuestions } from '../../course/review/d
 import { runPresetExperiments } from '../atlas/atlas-state.ts'
 import { initialIncidentState, isIncidentSolved } from '../incident/incident-state.ts'
 import {
-  loadQuestionEffects,
+  effectsToLoadQuestion,
+  initialTopicQuizState,
   startOrResumeFullQuiz,
   startOrResumeTopicQuiz,
-  startTopicQuiz,
-  type TopicQuiz,
+  type TopicQuizState,
 } from '../quiz/topic-quiz.ts'
 import { REVIEW_TOPIC } from '../review/review.ts'
-import type { UpdateResult } from './app-message.ts'
+import type { AppUpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
 import { pushScreen, withWorkshopChanges } from './model.ts'
 
@@ -38,29 +38,29 @@ export const openAtlasSystem = (model: AppModel, id: string): AppModel => {
 export const openGoToScreen = (model: AppModel): AppModel =>
   pushScreen(withWorkshopChanges(model, { banner: null, typedUnlockDigits: '' }), { kind: 'go-to', state: '' })
 
-const showQuiz = (model: AppModel, state: TopicQuiz): UpdateResult => {
+const showQuiz = (model: AppModel, state: TopicQuizState): AppUpdateResult => {
   const notice = state.questionIndex > 0 ? 'The quiz continues where you left it.' : model.notice
-  return [pushScreen({ ...model, notice }, { kind: 'quiz', state }), loadQuestionEffects(state)]
+  return [pushScreen({ ...model, notice }, { kind: 'quiz', state }), effectsToLoadQuestion(state)]
 }
 
 /**
  * Opens a quiz on the topic. If `questionRefs` is given, a new quiz of those questions starts. Otherwise the topic
  * supplies the questions, and an unfinished quiz is resumed.
  */
-export const openQuiz = (model: AppModel, topic: QuizTopic, questionRefs?: readonly QuestionRef[]): UpdateResult =>
+export const openQuiz = (model: AppModel, topic: QuizTopic, questionRefs?: readonly QuestionRef[]): AppUpdateResult =>
   showQuiz(
     model,
     questionRefs
-      ? startTopicQuiz(topic, model.progress, questionRefs)
+      ? initialTopicQuizState(topic, model.progress, questionRefs)
       : startOrResumeTopicQuiz(topic, model.course, model.progress),
   )
 
 /** Starts or resumes a quiz that goes through all of the topic's questions, not just a selection. */
-export const openFullQuiz = (model: AppModel, topic: QuizTopic): UpdateResult =>
+export const openFullQuiz = (model: AppModel, topic: QuizTopic): AppUpdateResult =>
   showQuiz(model, startOrResumeFullQuiz(topic, model.progress))
 
 /** Opens a quiz of the questions that are due for review. If there are none, it shows a notice instead. */
-export const openReview = (model: AppModel): UpdateResult => {
+export const openReview = (model: AppModel): AppUpdateResult => {
   const round = pickReviewQuestions(model.schedule, model.nowMs)
   if (round.length > 0) return openQuiz(model, REVIEW_TOPIC, round)
   return [{ ...model, notice: describeReviewStatus(model.schedule, model.nowMs) }, []]

@@ -1,26 +1,26 @@
 import { topicOfRoute } from '../../course/quiz/quiz-topic.ts'
-import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePage } from '../../course/route/route.ts'
+import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
 import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { menuEntriesAtRouteEnd } from '../route/route-entries.ts'
 import { hasRouteSummary, type RouteOverviewState, routeOverviewWindow } from '../route/route-overview.ts'
 import type { AppEffect } from '../screen/effect.ts'
-import type { UpdateResult } from './app-message.ts'
+import type { AppUpdateResult } from './app-message.ts'
 import { type AppModel, HOME_SCREEN, popScreen, pushScreen, replaceCurrentScreen } from './model.ts'
 import { openQuiz } from './open.ts'
 
 /** The effect that loads a page's lesson, and opens it at that page as part of the route. */
-export const openRoutePageEffect = (
+export const effectToOpenRoutePage = (
   { id }: Route,
-  { lesson, page }: RoutePage,
+  { lesson, page }: RoutePageRef,
 ): Extract<AppEffect, { type: 'open-lesson' }> => ({ type: 'open-lesson', id: lesson, route: { id, page } })
 
 /**
  * Opens the menu of where to go after a route. If the learner has not finished the route's quiz, the quiz is opened on
  * top of that menu.
  */
-const openRouteEnd = (model: AppModel, route: Route): UpdateResult => {
+const openRouteEnd = (model: AppModel, route: Route): AppUpdateResult => {
   const highlighted = menuEntriesAtRouteEnd(model, route.id)[0]?.value ?? ''
   const end = pushScreen(
     { ...model, lastLesson: null, screens: [HOME_SCREEN] },
@@ -31,7 +31,7 @@ const openRouteEnd = (model: AppModel, route: Route): UpdateResult => {
     : openQuiz(end, topicOfRoute(route, model.course))
 }
 
-const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['part']): UpdateResult => [
+const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['part']): AppUpdateResult => [
   pushScreen(model, { kind: 'route-overview', state: { route, part, scrolledRows: 0 } }),
   [],
 ]
@@ -42,7 +42,7 @@ const openOverview = (model: AppModel, route: Route, part: RouteOverviewState['p
  * - A started route opens where the learner left off.
  * - A fully read route opens at its quiz or its closing menu.
  */
-export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): UpdateResult => {
+export const openRoute = (model: AppModel, id: string, startPage?: RoutePageRef): AppUpdateResult => {
   const route = findRoute(model.course, id)
   if (route === undefined) return [model, []]
   if (startPage === undefined && model.lastLesson?.lesson.route === id)
@@ -50,7 +50,7 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): U
   if (startPage === undefined && statusOfRoute(route, model.progress) === 'new')
     return openOverview(model, route, 'introduction')
   const page = startPage ?? pageToResume(route, model.progress)
-  return page === null ? openRouteEnd(model, route) : [model, [openRoutePageEffect(route, page)]]
+  return page === null ? openRouteEnd(model, route) : [model, [effectToOpenRoutePage(route, page)]]
 }
 
 /**
@@ -58,10 +58,15 @@ export const openRoute = (model: AppModel, id: string, startPage?: RoutePage): U
  * excerpt of one lesson. The route's last page is followed by its summary (if any), its quiz, and the menu of where to
  * go next.
  */
-export const leaveRouteStop = (model: AppModel, route: Route, state: LessonState, direction: 1 | -1): UpdateResult => {
+export const leaveRouteStop = (
+  model: AppModel,
+  route: Route,
+  state: LessonState,
+  direction: 1 | -1,
+): AppUpdateResult => {
   const page =
     pagesOfRoute(route)[pageIndexInRoute(route, { lesson: state.lesson.id, page: currentPageOf(state).id }) + direction]
-  if (page !== undefined) return [model, [openRoutePageEffect(route, page)]]
+  if (page !== undefined) return [model, [effectToOpenRoutePage(route, page)]]
   if (direction === -1) return [model, []]
   return hasRouteSummary(route)
     ? openOverview({ ...model, lastLesson: null, screens: [HOME_SCREEN] }, route, 'summary')
@@ -73,7 +78,7 @@ export const onRouteOverviewKey = (
   model: AppModel,
   state: RouteOverviewState,
   { id, action }: PressedKey,
-): UpdateResult => {
+): AppUpdateResult => {
   const { route, part } = state
   if (action === 'next')
     return part === 'introduction'
@@ -88,7 +93,7 @@ export const onRouteOverviewKey = (
  * Acts on the entry that was chosen in the menu at the end of a route (see `menuEntriesAtRouteEnd`). `value` names the
  * kind of destination, followed by an id where one is needed. Examples are `quiz` and `lesson <id>`.
  */
-export const onRouteEndChoice = (model: AppModel, routeId: string, value: string): UpdateResult => {
+export const onRouteEndChoice = (model: AppModel, routeId: string, value: string): AppUpdateResult => {
   const route = findRoute(model.course, routeId)
   const [kind, name = ''] = value.split(' ')
   const home: AppModel = { ...model, screens: [HOME_SCREEN] }

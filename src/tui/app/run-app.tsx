@@ -3,14 +3,14 @@ import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { SeedSweep, SeedSweepResults } from '../../lab/sweep/lab-runs.ts'
-import type { Settings } from '../../progress/settings.ts'
+import type { UserSettings } from '../../progress/settings.ts'
 import { keyActionOf } from '../keymap.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../sandbox/finding-search.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { noticeAfterCopy } from '../share/copy-notice.ts'
 import { InkInput } from '../terminal/ink-input.ts'
 import { createInkRenderer } from '../terminal/ink-renderer.ts'
-import type { Key } from '../terminal/key.ts'
+import type { TerminalKey } from '../terminal/key.ts'
 import type { Terminal } from '../terminal/open-terminal.ts'
 import { App } from './app.tsx'
 import type { AppMessage } from './app-message.ts'
@@ -25,7 +25,7 @@ import { isMenuVisible, update } from './update.ts'
 export interface AppPorts {
   /** Saves the events durably and returns the new progress. `notice` is set if they could not be saved. */
   record(events: readonly NewProgressEvent[]): Promise<{ readonly progress: Progress; readonly notice: string | null }>
-  saveSettings(settings: Settings): Promise<void>
+  saveSettings(settings: UserSettings): Promise<void>
   /** Copies text to the clipboard. Resolves to true only if the copy is known to have worked. */
   copy(text: string): Promise<boolean>
   /**
@@ -50,7 +50,7 @@ export interface AppPorts {
 
 /** The handle through which outside code sends terminal input and messages to the running app. */
 export interface RunningApp {
-  key(key: Key): void
+  key(key: TerminalKey): void
   paste(text: string): void
   click(column: number, row: number): void
   resize(): void

@@ -1,11 +1,11 @@
-import type { UpdateResult } from './app-message.ts'
+import type { AppUpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
 
 /** The playback speeds on offer, as multiples of the default speed. */
 const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8]
 
 /** Switches to the next faster or slower playback speed, and saves it in the user's settings. */
-export const changeSpeed = (model: AppModel, action: 'faster' | 'slower'): UpdateResult => {
+export const changeSpeed = (model: AppModel, action: 'faster' | 'slower'): AppUpdateResult => {
   const { speed } = model.settings
   const next = action === 'faster' ? SPEEDS.find(option => option > speed) : SPEEDS.findLast(option => option < speed)
   if (next === undefined) return [{ ...model, notice: `Runs cannot play ${action}.` }, []]

@@ -25,7 +25,7 @@ const proseIdOf = (model: AppModel): string => {
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
   const positionInTask =
-    task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.itemIndex : ''
+    task.kind === 'goal' ? task.reached.length : task.kind === 'questions' ? task.quiz?.questionIndex : ''
   return `${model.screens.length} ${kind} ${page} ${positionInTask}`
 }
 

@@ -9,30 +9,30 @@ import { exerciseKeyHints } from '../lesson/exercise-offer.ts'
 import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
 import { onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
 import { currentPageOf, isSameJsonInKeyOrder } from '../lesson/lesson-state.ts'
-import { tickQuizRun } from '../quiz/prediction-run.ts'
+import { tickQuizPredictionRun } from '../quiz/prediction-run.ts'
 import { onTopicQuizKey } from '../quiz/quiz-keys.ts'
-import { reviewSchedulingEffects } from '../review/review.ts'
+import { effectsToScheduleReview } from '../review/review.ts'
 import { onTrackRecapKey } from '../review/track-recap.ts'
 import { onSandboxClick, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
 import { isTooSmall, layoutOf, stageStartColumn } from '../screen/layout.ts'
-import { paneTopRowAfterNotice } from '../screen/screen.tsx'
+import { paneTopRowAllowingForNotice } from '../screen/screen.tsx'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
-import type { Key } from '../terminal/key.ts'
-import { isGoToInput, onGoToKey } from '../workshop/go-to.ts'
+import type { TerminalKey } from '../terminal/key.ts'
+import { isDestinationPrefix, onGoToKey } from '../workshop/go-to.ts'
 import { onWorkshopKey, pasteUnlockCode } from '../workshop/workshop-keys.ts'
-import type { AppMessage, AppMessageOf, UpdateResult } from './app-message.ts'
+import type { AppMessage, AppMessageOf, AppUpdateResult } from './app-message.ts'
 import { applyTransition } from './apply-transition.ts'
 import {
   onCourseChanged,
-  onEventsRecorded,
-  onExerciseMessage,
+  onExerciseAppMessage,
+  onFindingSearchProgress,
+  onProgressSaved,
   onQuizQuestionLoaded,
-  onSearchProgress,
   onSweepProgress,
-} from './every-screen.ts'
+} from './background-messages.ts'
 import { goBack, handlesEscape } from './go-back.ts'
 import { isKeyBound } from './is-key-bound.ts'
 import { applyExerciseTransition, applyLessonTransition, onLessonLoaded } from './lesson-transitions.ts'
@@ -56,7 +56,7 @@ import { changeSpeed } from './speed.ts'
 import { updateFocus } from './update-focus.ts'
 
 /** The app's pure reducer: returns the next model and the effects to perform. */
-export const update = (model: AppModel, message: AppMessage): UpdateResult => {
+export const update = (model: AppModel, message: AppMessage): AppUpdateResult => {
   const [next, effects] = dispatchMessage(model, message)
   // A tall screen shows a page's glossary entries below its prose, so they have to be loaded.
   const needsGlossary =
@@ -69,7 +69,7 @@ export const update = (model: AppModel, message: AppMessage): UpdateResult => {
   ]
 }
 
-const dispatchMessage = (model: AppModel, message: AppMessage): UpdateResult => {
+const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult => {
   switch (message.type) {
     case 'key':
       return interpretRawKey({ ...model, notice: null }, message)
@@ -86,9 +86,9 @@ const dispatchMessage = (model: AppModel, message: AppMessage): UpdateResult => 
     case 'chosen':
       return onMenuChosen({ ...model, notice: null }, message.value)
     case 'recorded': {
-      const next = onEventsRecorded(model, message)
+      const next = onProgressSaved(model, message)
       const isAnswer = message.events.some(({ kind }) => kind === 'answered' || kind === 'observed')
-      return [next, isAnswer ? reviewSchedulingEffects(next) : []]
+      return [next, isAnswer ? effectsToScheduleReview(next) : []]
     }
     case 'review-scheduled': {
       const next = { ...model, schedule: message.schedule }
@@ -102,13 +102,13 @@ const dispatchMessage = (model: AppModel, message: AppMessage): UpdateResult => 
       const saved = model.sandboxes[message.lab.id]
       // Resume the saved sandbox only if the lab's file has not changed since the learner left it.
       const isSame =
-        saved !== undefined && isSameJsonInKeyOrder(saved.running.session.lab.definition, message.lab.definition)
+        saved !== undefined && isSameJsonInKeyOrder(saved.run.session.lab.definition, message.lab.definition)
       const state = isSame ? saved : openSandbox(message.lab, message.run, message.atUs)
       return [{ ...pushScreen(model, { kind: 'sandbox', state }), notice: message.notice ?? model.notice }, []]
     }
     case 'gallery-run-opened':
       return [
-        pushScreen(model, { kind: 'sandbox', state: openFromGallery(message.entry, message.lab, message.run) }),
+        pushScreen(model, { kind: 'sandbox', state: openFromGallery(message.demo, message.lab, message.run) }),
         [],
       ]
     case 'atlas-loaded':
@@ -118,7 +118,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): UpdateResult => 
     case 'question-loaded':
       return [onQuizQuestionLoaded(model, message), []]
     case 'finding-search-progress':
-      return [onSearchProgress(model, message), []]
+      return [onFindingSearchProgress(model, message), []]
     case 'sweep-progress':
       return [onSweepProgress(model, message), []]
     case 'course-changed':
@@ -127,13 +127,13 @@ const dispatchMessage = (model: AppModel, message: AppMessage): UpdateResult => 
     case 'exercise-opened':
     case 'judging-progress':
     case 'exercise-replayed':
-      return onExerciseMessage(model, message)
+      return onExerciseAppMessage(model, message)
     case 'notice':
       return [{ ...model, notice: message.sentence }, []]
   }
 }
 
-const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): UpdateResult => {
+const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): AppUpdateResult => {
   const screen = currentScreen(model)
   const isTyping = screen.kind === 'search' && (key.text !== undefined || key.id === 'backspace')
   if (isTyping) return [onSearchInput(model, screen, key), []]
@@ -146,7 +146,7 @@ const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): UpdateResul
   return isCovered ? offerKeyToQuitAndOverlays(model, screen, key) : [{ ...model, notice: intended.hint }, []]
 }
 
-const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: Key): UpdateResult => {
+const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: TerminalKey): AppUpdateResult => {
   const action = keyActionOf(key.id, keyScopesOf(screen))
   const closesBanner = key.id === 'q' && model.workshop.banner !== null && !isTooSmall(model.size)
   if (action === 'quit' && !closesBanner) return [model, [{ type: 'quit' }]]
@@ -167,7 +167,7 @@ const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: Key)
     : offerKeyToGlobalActions(model, screen, { ...key, action })
 }
 
-const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateResult => {
+const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: PressedKey): AppUpdateResult => {
   const { action } = key
   if (action === 'help')
     return [
@@ -189,7 +189,7 @@ const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: Presse
   return passKeyToScreen(model, screen, key)
 }
 
-const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): UpdateResult => {
+const passKeyToScreen = (model: AppModel, screen: AppScreen, key: PressedKey): AppUpdateResult => {
   switch (screen.kind) {
     case 'lesson':
       return applyLessonTransition(
@@ -236,11 +236,11 @@ const onSearchInput = (model: AppModel, screen: AppScreenOf<'search'>, { text }:
 }
 
 /** Pasted text goes only to text inputs, and is never interpreted as commands. */
-const onPaste = (model: AppModel, text: string): UpdateResult => {
+const onPaste = (model: AppModel, text: string): AppUpdateResult => {
   const screen = currentScreen(model)
   if (screen.kind === 'search')
     return [onSearchInput(model, screen, { type: 'key', id: '', text: sanitize(text).replaceAll('\n', ' ') }), []]
-  if (screen.kind === 'go-to' && isGoToInput(text.trim()))
+  if (screen.kind === 'go-to' && isDestinationPrefix(text.trim()))
     return applyTransition(model, screen.kind, { state: text.trim() })
   return screen.kind === 'lesson'
     ? applyLessonTransition(model, pasteUnlockCode(screen.state, text, model))
@@ -256,12 +256,12 @@ const onClick = (model: AppModel, { column, row }: AppMessageOf<'click'>): AppMo
     screen.state,
     layout,
     column - stageStartColumn(layout),
-    row - paneTopRowAfterNotice(model),
+    row - paneTopRowAllowingForNotice(model),
   )
   return replaceCurrentScreen(model, { kind: 'sandbox', state })
 }
 
-const onTick = (model: AppModel, realMs: number): UpdateResult => {
+const onTick = (model: AppModel, realMs: number): AppUpdateResult => {
   const elapsedMs = realMs * model.settings.speed
   const screen = currentScreen(model)
   if (screen.kind === 'lesson') return applyLessonTransition(model, tickLesson(screen.state, elapsedMs, model.progress))
@@ -269,7 +269,7 @@ const onTick = (model: AppModel, realMs: number): UpdateResult => {
     return applyTransition(model, screen.kind, { state: tickExercise(screen.state, elapsedMs) })
   if (screen.kind === 'incident') return applyTransition(model, screen.kind, tickIncident(screen.state, elapsedMs))
   if (screen.kind === 'quiz')
-    return applyTransition(model, screen.kind, { state: tickQuizRun(screen.state, elapsedMs) })
+    return applyTransition(model, screen.kind, { state: tickQuizPredictionRun(screen.state, elapsedMs) })
   if (screen.kind !== 'sandbox') return [model, []]
   return [replaceCurrentScreen(model, { ...screen, state: tickSandbox(screen.state, elapsedMs) }), []]
 }

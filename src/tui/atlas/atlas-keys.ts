@@ -2,7 +2,7 @@ import { keyActionOf, type PressedKey } from '../keymap.ts'
 import { openDemo, type SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import type { AtlasSystemScreenState, CompareWithMenu, ComparisonState } from './atlas-state.ts'
+import type { AtlasSystemScreenState, ComparisonMenuState, ComparisonState } from './atlas-state.ts'
 import { type PresetExperiments, runNextPresetExperiments, runPresetExperiments, systemPagesOf } from './atlas-state.ts'
 
 const STEP_BY_ACTION: { readonly [action: string]: number } = {
@@ -33,7 +33,7 @@ const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments)
     { commands: session.commands },
   )
 
-type OpenedScreen = CompareWithMenu | { readonly kind: 'sandbox'; readonly state: SandboxState }
+type OpenedScreen = ComparisonMenuState | { readonly kind: 'sandbox'; readonly state: SandboxState }
 
 /**
  * Handles a key on a real system's atlas screen. Space plays the system's behaviour under a partition, `c` starts a
@@ -68,5 +68,5 @@ export const onComparisonKey = (
   const [left, right] = leftAndRight
   if (key.id === '1') return { state: { row, leftAndRight: [runNextPresetExperiments(left), right] } }
   if (key.id === '2') return { state: { row, leftAndRight: [left, runNextPresetExperiments(right)] } }
-  return { state: { leftAndRight, row: moveIndex(row, left.partitioned.results.length, key) } }
+  return { state: { leftAndRight, row: moveIndex(row, left.partitioned.rows.length, key) } }
 }

@@ -46,7 +46,7 @@ export type ComparisonState = {
 }
 
 /** The state of the menu that chooses a system to compare with `first.system`. */
-export type CompareWithMenu = {
+export type ComparisonMenuState = {
   readonly kind: 'compare-with'
   readonly first: PresetExperiments
   readonly highlighted: string

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { type ExperimentRow, formatExperimentResponse } from '../../course/atlas/experiment.ts'
+import { type AtlasExperimentRow, formatExperimentResponse } from '../../course/atlas/experiment.ts'
 import { blankLine, fitToWidth, joinColumns, type Line, line, lineWidth } from '../line.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
@@ -7,18 +7,18 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ComparisonState, PresetExperiments } from './atlas-state.ts'
-import { drawExperimentMap, experimentRequestCell, experimentResultCell, REQUEST_CELL_COLUMNS } from './results.ts'
+import { drawExperimentMap, experimentRequestCell, experimentResponseCell, REQUEST_CELL_WIDTH } from './results.ts'
 
 const centreLine = (text: Line, width: number): Line => [
   { text: ' '.repeat(Math.max(0, Math.floor((width - lineWidth(text)) / 2))) },
   ...text,
 ]
 
-const resultAt = ({ partitioned }: PresetExperiments, row: number): ExperimentRow =>
-  partitioned.results[row] as ExperimentRow
+const resultAt = ({ partitioned }: PresetExperiments, row: number): AtlasExperimentRow =>
+  partitioned.rows[row] as AtlasExperimentRow
 
 const describeComparison = ({ leftAndRight }: ComparisonState): readonly Line[] =>
-  leftAndRight[0].partitioned.results.map(({ phase, request }, row) => {
+  leftAndRight[0].partitioned.rows.map(({ phase, request }, row) => {
     const responses = leftAndRight.map(
       side => `${side.preset.lab.title}: ${formatExperimentResponse(resultAt(side, row))}.`,
     )
@@ -41,10 +41,10 @@ const drawComparison = ({ leftAndRight, row }: ComparisonState, { size, theme }:
       theme,
       GAP_COLUMNS,
     )
-  const responseColumns = Math.floor((width - REQUEST_CELL_COLUMNS - 2) / 2)
+  const responseColumns = Math.floor((width - REQUEST_CELL_WIDTH - 2) / 2)
   const responseCell = (side: PresetExperiments, index: number): Line =>
-    fitToWidth(centreLine([experimentResultCell(resultAt(side, index))], responseColumns), responseColumns, theme)
-  const table = leftAndRight[0].partitioned.results.map(
+    fitToWidth(centreLine([experimentResponseCell(resultAt(side, index))], responseColumns), responseColumns, theme)
+  const table = leftAndRight[0].partitioned.rows.map(
     (result, index, all): Line => [
       ...responseCell(leftAndRight[0], index),
       { text: index === row && layout.isSideBySide ? `${theme.glyph.now} ` : '  ', style: 'accent' },

@@ -1,4 +1,8 @@
-import { type AtlasExperiment, type ExperimentRow, formatExperimentResponse } from '../../course/atlas/experiment.ts'
+import {
+  type AtlasExperiment,
+  type AtlasExperimentRow,
+  formatExperimentResponse,
+} from '../../course/atlas/experiment.ts'
 import type { Line, TextSpan } from '../line.ts'
 import { drawMap } from '../stage/map.ts'
 import { buildMapViewOfRun } from '../stage/map-of-run.ts'
@@ -6,36 +10,36 @@ import type { Theme } from '../theme.ts'
 
 const PHASE_WIDTH = 7
 /** The width of `experimentRequestCell`, including its phase. */
-export const REQUEST_CELL_COLUMNS = 25
+export const REQUEST_CELL_WIDTH = 25
 
 /**
  * The table cell that shows a client's request and the phase of the atlas experiment, such as `cut` or `healed`. A
  * phase that repeats the row above is left blank, unless the output is for a screen reader.
  */
 export const experimentRequestCell = (
-  { phase, request }: ExperimentRow,
-  previous: ExperimentRow | undefined,
+  { phase, request }: AtlasExperimentRow,
+  previous: AtlasExperimentRow | undefined,
   { screenReader }: Theme,
 ): Line => [
   { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_WIDTH), style: 'dim' },
-  { text: request.padEnd(REQUEST_CELL_COLUMNS - PHASE_WIDTH) },
+  { text: request.padEnd(REQUEST_CELL_WIDTH - PHASE_WIDTH) },
 ]
 
 /** The table cell that shows the system's response to the row's request. */
-export const experimentResultCell = (row: ExperimentRow): TextSpan => ({
+export const experimentResponseCell = (row: AtlasExperimentRow): TextSpan => ({
   text: formatExperimentResponse(row),
   style: row.style,
 })
 
 /** Draws an atlas experiment's map, without messages, at the time of the result at `resultIndex`. */
 export const drawExperimentMap = (
-  { session, results }: AtlasExperiment,
+  { session, rows }: AtlasExperiment,
   resultIndex: number,
   width: number,
   height: number,
   theme: Theme,
 ): Line[] => {
-  const sessionAtResult = session.seek({ us: results[resultIndex]?.atUs ?? session.nowUs })
+  const sessionAtResult = session.seek({ us: rows[resultIndex]?.atUs ?? session.nowUs })
   return drawMap(
     {
       ...buildMapViewOfRun({

@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react'
 import {
   ATLAS_HEADINGS,
+  ATLAS_MODEL_CAVEATS,
   type AtlasSystem,
-  explainPresetLabels,
-  OVERLAPPING_REQUESTS_NOTE,
-  REAL_SERVER_METHOD_NOTE,
+  explainPacelcClasses,
+  OVERLAPPING_REQUESTS_CAVEAT,
+  REAL_SERVER_METHOD_TEXT,
   realServerComparisonHeading,
-  SIMULATION_ASSUMPTIONS_NOTE,
 } from '../../course/atlas/system.ts'
-import { type Block, paragraphBlock } from '../../course/lesson/prose.ts'
+import { type ProseBlock, paragraphBlock } from '../../course/lesson/prose.ts'
 import { alignLeftAndRight, type Line, line } from '../line.ts'
 import { Prose } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
@@ -17,15 +17,15 @@ import { type Layout, layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
-import { drawStack } from '../stage/stack.ts'
+import { drawPanelStack } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 import type { AtlasSystemScreenState } from './atlas-state.ts'
 import { type AtlasSystemPage, type PresetExperiments, systemPagesOf } from './atlas-state.ts'
-import { drawExperimentMap, experimentRequestCell, experimentResultCell } from './results.ts'
+import { drawExperimentMap, experimentRequestCell, experimentResponseCell } from './results.ts'
 
-const proseOf = (system: AtlasSystem, page: AtlasSystemPage): readonly Block[] => {
-  const heading = (text: string): Block => paragraphBlock({ text, style: 'strong' })
+const proseOf = (system: AtlasSystem, page: AtlasSystemPage): readonly ProseBlock[] => {
+  const heading = (text: string): ProseBlock => paragraphBlock({ text, style: 'strong' })
   if (page === 'comparedWith') {
     const { version = '', says = '' } = system.comparedWith ?? {}
     return [heading(realServerComparisonHeading(system, version)), paragraphBlock({ text: says })]
@@ -70,16 +70,16 @@ const experimentPanels = (
 ): readonly Panel[] => {
   const width = layout.stageColumns - 1
   const experiment = isPartitioned ? experiments.partitioned : experiments.faultFree
-  const { results } = experiment
+  const { rows } = experiment
   const setUp = isPartitioned
     ? 'The price is $200. Alice and n1 are cut off.'
     : 'The price is $200. The reads follow the OK.'
-  const table = results.map((row, index) => [
-    ...experimentRequestCell(row, results[index - 1], theme),
+  const table = rows.map((row, index) => [
+    ...experimentRequestCell(row, rows[index - 1], theme),
     { text: ' ' },
-    experimentResultCell(row),
+    experimentResponseCell(row),
   ])
-  const mapRow = results.findLastIndex(({ phase }) => phase !== 'healed')
+  const mapRow = rows.findLastIndex(({ phase }) => phase !== 'healed')
   const map: Panel = {
     isOptional: true,
     heightRange: () => ({ min: MAP_ROWS, max: MAP_ROWS }),
@@ -110,10 +110,10 @@ const panelsOf = (
   if (page === 'settings')
     return [
       rowsPanel(presetRows(experiments, layout, theme, true)),
-      ...paragraphs(experiments.preset.says, explainPresetLabels([experiments.preset])),
+      ...paragraphs(experiments.preset.says, explainPacelcClasses([experiments.preset])),
     ]
-  if (page === 'comparedWith') return section('How it was compared', REAL_SERVER_METHOD_NOTE)
-  if (page === 'leftOut') return section('In every model', SIMULATION_ASSUMPTIONS_NOTE, OVERLAPPING_REQUESTS_NOTE)
+  if (page === 'comparedWith') return section('How it was compared', REAL_SERVER_METHOD_TEXT)
+  if (page === 'leftOut') return section('In every model', ATLAS_MODEL_CAVEATS, OVERLAPPING_REQUESTS_CAVEAT)
   if (page === 'failure')
     return [...section('Source', failure.source), ...section('Sources of the other pages', ...sources)]
   return experimentPanels(experiments, page !== 'withoutPartition', layout, theme)
@@ -135,7 +135,7 @@ export const AtlasSystemScreen = ({ context, state }: ScreenComponentProps<Atlas
       title={preset.lab.title}
       indicator={<StyledText style="dim">{`page ${state.page + 1} of ${pages.length}`}</StyledText>}
       prose={<Prose blocks={proseOf(system, page)} />}
-      stage={drawStack(
+      stage={drawPanelStack(
         panelsOf(state.experiments, page, layout, context.theme),
         layout.stageColumns,
         layout.rows,

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path'
 import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
-import { withKeyPressFault } from '../../exercise/run/scenario.ts'
+import { withLearnerInjectedFault } from '../../exercise/run/scenario.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
@@ -13,7 +13,13 @@ import {
   isTextMode,
   startReplay,
 } from './exercise-state.ts'
-import { isAtReplayEnd, jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
+import {
+  isAtReplayEnd,
+  jumpToReplayEnd,
+  playReplayFrom,
+  type ReplayCursor,
+  replayPlaybackDriver,
+} from './replay-cursor.ts'
 import { textModeLines } from './text-modes.ts'
 
 /** The exercise screen's `ScreenTransition`, which can also move on in a workshop's plan. */
@@ -51,7 +57,9 @@ const onTextModeKey = (state: ExerciseState, { action }: PressedKey, context: Sc
   if (action === 'up' || action === 'down') return scrollBy(action === 'up' ? -1 : 1)
   if (action === 'leave' || action === 'previous') return leave
   if (state.mode === 'step' && state.playback !== null && (action === 'left' || action === 'right'))
-    return { state: { ...state, scrolledRows: 0, playback: applyPlaybackAction(replayDriver, state.playback, action) } }
+    return {
+      state: { ...state, scrolledRows: 0, playback: applyPlaybackAction(replayPlaybackDriver, state.playback, action) },
+    }
   if (state.mode === 'step' && action === 'inspect-step') return leave
   if (action !== 'next' && action !== 'toggle-playback') return { state }
   if (state.scrolledRows < maxScroll) return scrollBy(rows - 2)
@@ -71,13 +79,13 @@ const onReplayKey = (
     focus: 'stage',
   })
   if (action === 'toggle-playback' && isAtReplayEnd(playback))
-    return watch(playReplayFrom(playback.replay, 0, playback.isFolded))
-  if (action === 'next') return watch(jumpToReplayEnd(playback.replay, playback.isFolded))
-  const moved = applyPlaybackAction(replayDriver, playback, action)
+    return watch(playReplayFrom(playback.replay, 0, playback.showsSummary))
+  if (action === 'next') return watch(jumpToReplayEnd(playback.replay, playback.showsSummary))
+  const moved = applyPlaybackAction(replayPlaybackDriver, playback, action)
   if (moved !== null) return watch(moved)
-  if (action === 'toggle-verbose') return watch({ ...playback, isFolded: !playback.isFolded })
+  if (action === 'toggle-verbose') return watch({ ...playback, showsSummary: !playback.showsSummary })
   if (action === 'inspect-step')
-    return switchMode({ ...state, playback: pausePlayback(replayDriver, playback) }, 'step')
+    return switchMode({ ...state, playback: pausePlayback(replayPlaybackDriver, playback) }, 'step')
   if (action === 'next-failing-run')
     return { state: startReplay(state, (state.replayIndex + 1) % attempt.verdict.replays.length) }
   if (action === 'undo')
@@ -85,9 +93,13 @@ const onReplayKey = (
   const key = judgingSetup.exercise.keys.find(candidate => candidate.key === id)
   if (key === undefined) return { state }
   // Rerun the scenario with this key's fault added at the current time, or at time 0 if the run is already over.
-  const scenario = withKeyPressFault(playback.replay.scenario, key, isAtReplayEnd(playback) ? 0 : playback.nowUs / 1000)
+  const scenario = withLearnerInjectedFault(
+    playback.replay.scenario,
+    key,
+    isAtReplayEnd(playback) ? 0 : playback.nowUs / 1000,
+  )
   return {
-    ...watch(pausePlayback(replayDriver, playback)),
+    ...watch(pausePlayback(replayPlaybackDriver, playback)),
     effects: [{ type: 'replay-exercise', judgingSetup, text: attempt.text, scenario }],
   }
 }

@@ -7,8 +7,8 @@ import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { lessonBeforeExercise, shortNextLabel } from '../workshop/plan-order.ts'
-import { drawExerciseStage, nextExerciseTabDestination } from './exercise-stage.ts'
+import { lessonBeforeExercise, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
+import { drawExerciseStage, tabKeyDestinationInExercise } from './exercise-stage.ts'
 import { type ExerciseState, hasPassedExercise, isTextMode } from './exercise-state.ts'
 import { textModeLines } from './text-modes.ts'
 import { VerdictProse } from './verdict-prose.tsx'
@@ -26,7 +26,7 @@ const LAST_KEYS = [...hint('esc', 'back'), ...hint('?', 'more')]
 const nextInPlanLabel = (context: ScreenContext, exercise: string): string | null => {
   const lesson = lessonBeforeExercise(context, exercise)
   const following = lesson === undefined ? null : nextActivityAfter(context, lesson, exercise)
-  return following === null ? null : shortNextLabel(context, following)
+  return following === null ? null : shortLabelOfNextActivity(context, following)
 }
 
 /**
@@ -76,7 +76,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   }
   const stage = drawExerciseStage(state, context)
   const hasRun = playback !== null
-  const tab = nextExerciseTabDestination(state, context)
+  const tab = tabKeyDestinationInExercise(state, context)
   return (
     <Screen
       {...common}
@@ -94,7 +94,7 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
       commonKeyHints={[
         ...hint('space', playback?.playing ? 'stop' : 'run', hasRun),
         ...hint('← →', 'step', hasRun),
-        ...hint('.', playback?.isFolded ? 'unfold' : 'fold', hasRun),
+        ...hint('.', playback?.showsSummary ? 'unfold' : 'fold', hasRun),
         ...hint('o', 'details', hasRun),
         ...hint('u', 'undo', undoStack.length > 0).map(withPriority),
         ...hint('tab', tab?.label ?? '', tab !== null).map(withPriority),

@@ -9,13 +9,13 @@ import type { MapView } from '../stage/map-view.ts'
 import type { Panel } from '../stage/panel.ts'
 import { cardTextWidth, layOutMap } from '../stage/place-cards.ts'
 import type { Playback } from '../stage/playback.ts'
-import { drawStack, stackHeightRange } from '../stage/stack.ts'
+import { drawPanelStack, panelStackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { codePanel } from './code-panel.ts'
 import { type ExerciseState, isTextMode } from './exercise-state.ts'
 import { inspectedListPanel } from './list-panel.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
-import { replayStoryPanel } from './replay-story.ts'
+import { storyPanelOfReplay } from './replay-story.ts'
 import { buildMapViewOfReplay, sequenceDiagramOfReplay } from './replay-views.ts'
 import { hasStateToShow, machineStatePanel } from './state-panel.ts'
 
@@ -104,7 +104,7 @@ interface ExerciseTabDestination extends Pick<ExerciseState, 'mode' | 'panelGrou
  * Where the next press of `tab` leads. It cycles through the groups of panels above the story, the sequence diagram
  * and, on a small screen, the prose. Null if no run is shown.
  */
-export const nextExerciseTabDestination = (
+export const tabKeyDestinationInExercise = (
   state: ExerciseState,
   { size, focus }: Pick<ScreenContext, 'size' | 'focus'>,
 ): ExerciseTabDestination | null => {
@@ -140,15 +140,19 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
     if (kind === 'list') return { ...inspectedListPanel(exercise, exercise.panel!, playback), allocationOrder: 1 }
     return { ...machineStatePanel(exercise, playback, Math.min(10, Math.floor(0.45 * rows))), allocationOrder: 1 }
   })
-  const rowsForStoryAndCode = rows - stackHeightRange(statePanels, width).min
+  const rowsForStoryAndCode = rows - panelStackHeightRange(statePanels, width).min
   const lineNumber = isMapOnly ? null : latestVisibleStep(playback, step => step.line !== null)?.line
   const codeRows = { default: isWide ? 7 : 3, max: rows - MIN_STORY_ROWS }
   const code = lineNumber ? [codePanel(state.attempt.text, lineNumber, codeRows, theme)] : []
   const gapRows = statePanels.length + 1
   // A long story may take every row but these, which stay free even at a step that has no line of code.
-  const reservedRows = Math.max(isWide ? MIN_WIDE_CODE_ROWS + gapRows : 1, stackHeightRange(code, width).min)
+  const reservedRows = Math.max(isWide ? MIN_WIDE_CODE_ROWS + gapRows : 1, panelStackHeightRange(code, width).min)
   const maxStoryRows = rowsForStoryAndCode - reservedRows
-  return [...statePanels, replayStoryPanel(state, playback, null, { min: MIN_STORY_ROWS, max: maxStoryRows }), ...code]
+  return [
+    ...statePanels,
+    storyPanelOfReplay(state, playback, null, { min: MIN_STORY_ROWS, max: maxStoryRows }),
+    ...code,
+  ]
 }
 
 const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly Panel[] => {
@@ -165,7 +169,7 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
   }
   if (state.mode !== 'timeline') return runPanels(state, playback, layout, theme)
   const rows = { min: MIN_STORY_ROWS, max: MIN_STORY_ROWS }
-  return [replayStoryPanel(state, playback, sequenceDiagramOfReplay(exercise, playback.replay), rows)]
+  return [storyPanelOfReplay(state, playback, sequenceDiagramOfReplay(exercise, playback.replay), rows)]
 }
 
 /**
@@ -175,5 +179,5 @@ const panelsOf = (state: ExerciseState, layout: Layout, theme: Theme): readonly 
 export const drawExerciseStage = (state: ExerciseState, { size, theme }: ScreenContext): Line[] => {
   const layout = layoutOf(size)
   const width = state.mode === 'timeline' && state.playback !== null ? size.columns - 2 : layout.stageColumns
-  return drawStack(panelsOf(state, layout, theme), width, layout.rows, theme)
+  return drawPanelStack(panelsOf(state, layout, theme), width, layout.rows, theme)
 }

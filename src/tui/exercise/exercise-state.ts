@@ -1,10 +1,10 @@
-import { CODE_ERROR_RULE, exerciseTipsFor } from '../../course/exercises/exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE, exerciseTipsFor } from '../../course/exercises/exercise.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { PENDING_VERDICT, type Replay } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import { type Playback, tickPlayback } from '../stage/playback.ts'
-import { jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayDriver } from './replay-cursor.ts'
+import { jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayPlaybackDriver } from './replay-cursor.ts'
 
 /** The state of the exercise screen: the latest version of the learner's file, its verdict, and what is on show. */
 export interface ExerciseState {
@@ -92,7 +92,7 @@ export const hasPassedExercise = ({ judgingSetup, attempt }: ExerciseState, { ex
 
 export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseState => ({
   ...state,
-  playback: state.playback && tickPlayback(replayDriver, state.playback, elapsedMs),
+  playback: state.playback && tickPlayback(replayPlaybackDriver, state.playback, elapsedMs),
 })
 
 /**
@@ -116,7 +116,7 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
  * the `run` mode, unless the file is still unedited. The `step` mode closes even then, because its step belongs to the
  * old replay.
  */
-export const withAttempt = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
+export const withJudgedVersion = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
   const judged = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
   const switchesToRun = isNew && (!isUnedited(judged) || state.mode === 'step')
@@ -136,7 +136,7 @@ export const playReplayWithAddedFault = (state: ExerciseState, sourceCode: strin
   if (sourceCode !== state.attempt.text || state.playback === null) return state
   const faultUs = (replay.scenario.faults.at(-1)?.atMs ?? 0) * 1000
   const stepBeforeFault = replay.steps.findLastIndex(({ atUs }) => atUs < faultUs)
-  const playback = playReplayFrom(replay, stepBeforeFault, state.playback.isFolded)
+  const playback = playReplayFrom(replay, stepBeforeFault, state.playback.showsSummary)
   return { ...state, playback, undoStack: [...state.undoStack, state.playback] }
 }
 
@@ -154,7 +154,7 @@ export const progressEventsOfAttempt = (
   const { exercise } = judgingSetup
   const recorded = progress.exercises.get(exercise.id)
   if (verdict.status === 'judging' || verdict.status === 'unusable' || isStarter || recorded?.passed) return []
-  const rule = verdict.status === 'passed' ? null : (verdict.replays[0]?.rule ?? CODE_ERROR_RULE)
+  const rule = verdict.status === 'passed' ? null : (verdict.replays[0]?.rule ?? CODE_ERROR_PSEUDO_RULE)
   const shouldRecord = rule === null ? hasEnoughRuns(judgingSetup) : rule !== recorded?.stoppedBy
   return shouldRecord ? [{ kind: 'exercise-judged', exercise: exercise.id, rule }] : []
 }

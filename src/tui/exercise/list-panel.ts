@@ -1,7 +1,7 @@
 import type { Exercise } from '../../course/exercises/exercise.ts'
-import { abbreviateSnapshot } from '../../exercise/replay/format-snapshot.ts'
-import { type InspectedVariables, isSnapshotContainer, snapshotEntriesOf } from '../../exercise/replay/snapshot.ts'
-import { type ClusterState, EMPTY_MACHINE_STATE } from '../../exercise/run/recording.ts'
+import { formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
+import { entriesOfSnapshot, type InspectedVariables, isSnapshotContainer } from '../../exercise/replay/snapshot.ts'
+import { EMPTY_RECORDED_MACHINE_STATE, type RecordedClusterState } from '../../exercise/run/recording.ts'
 import { CATEGORICAL_COLOURS } from '../../lab/panels/label.ts'
 import type { GridCell, GridRow, GridShape } from '../../lab/panels/shapes/grid.ts'
 import { memoizeLast } from '../memoize-last.ts'
@@ -19,7 +19,7 @@ const MAX_LIST_ITEMS = 30
 /** Finds the field with this name at any depth, because the learner's code decides how its data is nested. */
 const findField = (value: unknown, name: string): unknown => {
   if (!isSnapshotContainer(value)) return undefined
-  const pairs = snapshotEntriesOf(value)
+  const pairs = entriesOfSnapshot(value)
   return (
     pairs.find(([key]) => key === name)?.[1] ??
     pairs.map(([, child]) => findField(child, name)).find(found => found !== undefined)
@@ -33,7 +33,7 @@ const findField = (value: unknown, name: string): unknown => {
 const fillTemplate = (template: string, value: unknown): string =>
   template.replace(/\{([\w|]+)\}/g, (_, names: string) => {
     const found = names.split('|').flatMap(name => findField(value, name) ?? [])
-    return found.length === 0 ? '-' : abbreviateSnapshot(found[0], MAX_TEXT_LENGTH)
+    return found.length === 0 ? '-' : formatValueSnapshotToFit(found[0], MAX_TEXT_LENGTH)
   })
 
 /**
@@ -43,14 +43,21 @@ const fillTemplate = (template: string, value: unknown): string =>
 export const exerciseCardLines = ({ card }: Exercise, variables: InspectedVariables): readonly string[] =>
   Object.keys(variables).length === 0 ? [] : card.map(template => fillTemplate(template, variables))
 
-const itemsOf = (spec: PanelSpec, { machineStates }: ClusterState, id: string): readonly unknown[] => {
+const itemsOf = (spec: PanelSpec, { machineStates }: RecordedClusterState, id: string): readonly unknown[] => {
   const items = machineStates[id]?.variables[spec.list]
   return Array.isArray(items) ? items : []
 }
 
 /** The first cell of a machine's row: its id, a two-line summary of its variables, and any fault. */
-const rowHeaderOf = (exercise: Exercise, { machineStates, statuses, cuts }: ClusterState, id: string): GridCell => {
-  const [first = '', second = ''] = exerciseCardLines(exercise, (machineStates[id] ?? EMPTY_MACHINE_STATE).variables)
+const rowHeaderOf = (
+  exercise: Exercise,
+  { machineStates, statuses, cuts }: RecordedClusterState,
+  id: string,
+): GridCell => {
+  const [first = '', second = ''] = exerciseCardLines(
+    exercise,
+    (machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE).variables,
+  )
   const status = statuses[id] ?? 'up'
   const isCutOff = machinesRunningLearnerCode(exercise).every(
     other => other === id || cuts.some(({ from, to }) => from === id && to === other),
@@ -67,7 +74,7 @@ const rowHeaderOf = (exercise: Exercise, { machineStates, statuses, cuts }: Clus
 interface GridContext {
   readonly exercise: Exercise
   readonly spec: PanelSpec
-  readonly clusterState: ClusterState
+  readonly clusterState: RecordedClusterState
   /**
    * The distinct values of the items' `colourBy` field, in order of first appearance in the run. A value's index
    * selects its colour.
@@ -82,7 +89,7 @@ const rowOf = (
   id: string,
   numbers: readonly number[],
 ): GridRow => {
-  const { variables, hasLostVariables } = clusterState.machineStates[id] ?? EMPTY_MACHINE_STATE
+  const { variables, hasLostVariables } = clusterState.machineStates[id] ?? EMPTY_RECORDED_MACHINE_STATE
   const items = itemsOf(spec, clusterState, id)
   const solidUpTo = spec.solidUpTo === undefined ? Infinity : Number(variables[spec.solidUpTo])
   const cellOf = (number: number): GridCell | undefined => {
@@ -118,14 +125,16 @@ const gridOf = (context: GridContext): GridShape => {
   }
 }
 
-const colourByValuesOf = memoizeLast((spec: PanelSpec, clusterStates: readonly ClusterState[]): readonly unknown[] => {
-  const lists = new Set(
-    clusterStates.flatMap(clusterState =>
-      Object.keys(clusterState.machineStates).map(id => itemsOf(spec, clusterState, id)),
-    ),
-  )
-  return [...new Set([...new Set([...lists].flat())].map(item => findField(item, spec.colourBy ?? '')))]
-})
+const colourByValuesOf = memoizeLast(
+  (spec: PanelSpec, clusterStates: readonly RecordedClusterState[]): readonly unknown[] => {
+    const lists = new Set(
+      clusterStates.flatMap(clusterState =>
+        Object.keys(clusterState.machineStates).map(id => itemsOf(spec, clusterState, id)),
+      ),
+    )
+    return [...new Set([...new Set([...lists].flat())].map(item => findField(item, spec.colourBy ?? '')))]
+  },
+)
 
 /**
  * A panel that compares one list variable, such as a log, across the machines that run the learner's code. Each machine

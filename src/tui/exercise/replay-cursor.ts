@@ -1,5 +1,5 @@
 import type { Replay } from '../../exercise/judge/verdict.ts'
-import type { ClusterState, RecordedMessage, ReplayStep } from '../../exercise/run/recording.ts'
+import type { RecordedClusterState, RecordedMessage, ReplayStep } from '../../exercise/run/recording.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { type Playback, type PlaybackDriver, pausePlayback, startPlayback } from '../stage/playback.ts'
 
@@ -16,7 +16,7 @@ export interface ReplayCursor {
   readonly step: number
   readonly nowUs: number
   /** Whether the story is shortened to its summary: minor steps are hidden, and one sentence may sum up many steps. */
-  readonly isFolded: boolean
+  readonly showsSummary: boolean
   /**
    * Whether the last move was backwards. A screen reader reads only new lines, and a step back adds none, so the story
    * then has to announce the current step.
@@ -33,22 +33,22 @@ const IDLE_EDGE_US = 1e6
 /**
  * A step is visible unless the summary hides it. The story shows only visible steps, and the cursor stops only there.
  */
-export const visibleStepsOf = memoizeLast(({ steps }: Replay, showsSummary: boolean): readonly number[] =>
+export const visibleStepIndexesOf = memoizeLast(({ steps }: Replay, showsSummary: boolean): readonly number[] =>
   steps.flatMap(({ summaryText }, index) => (showsSummary && summaryText === null ? [] : index)),
 )
 
-/** The cursor's index into `visibleStepsOf`, or -1 before the first visible step. */
-export const positionAmongVisibleSteps = ({ replay, isFolded: showsSummary, step }: ReplayCursor): number =>
-  visibleStepsOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
+/** The cursor's index into `visibleStepIndexesOf`, or -1 before the first visible step. */
+export const positionAmongVisibleSteps = ({ replay, showsSummary, step }: ReplayCursor): number =>
+  visibleStepIndexesOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
 
 /** Finds the latest visible step, at or before the cursor, that passes `test`. */
 export const latestVisibleStep = (
   cursor: ReplayCursor,
   test: (step: ReplayStep) => boolean = () => true,
 ): ReplayStep | undefined => {
-  const { replay, isFolded: showsSummary } = cursor
+  const { replay, showsSummary } = cursor
   return replay.steps[
-    visibleStepsOf(replay, showsSummary).findLast(
+    visibleStepIndexesOf(replay, showsSummary).findLast(
       stepIndex => stepIndex <= cursor.step && test(replay.steps[stepIndex]!),
     ) ?? -1
   ]
@@ -60,11 +60,7 @@ export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >
  * The messages that are in flight at the cursor's time, except lost ones. The summary also leaves out background
  * traffic.
  */
-export const recordedMessagesInFlight = ({
-  replay,
-  nowUs,
-  isFolded: showsSummary,
-}: ReplayCursor): readonly RecordedMessage[] =>
+export const recordedMessagesInFlight = ({ replay, nowUs, showsSummary }: ReplayCursor): readonly RecordedMessage[] =>
   replay.messages.filter(
     ({ sentUs, arrivesUs, isHiddenInSummary }) =>
       sentUs <= nowUs && nowUs < (arrivesUs ?? 0) && !(showsSummary && isHiddenInSummary),
@@ -74,25 +70,29 @@ export const recordedMessagesInFlight = ({
  * The cluster's latest state up to `nowUs`, ignoring the replay's steps after index `step`. Both limits matter: the
  * state can change between two steps, and several steps can have the same time.
  */
-export const clusterStateAt = (replay: Replay, step: number, nowUs = replay.steps[step]?.atUs ?? 0): ClusterState =>
+export const clusterStateAt = (
+  replay: Replay,
+  step: number,
+  nowUs = replay.steps[step]?.atUs ?? 0,
+): RecordedClusterState =>
   replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= step + 1)!
 
 const cursorAt = (replay: Replay, showsSummary: boolean, position: number, hasSteppedBack = false): ReplayCursor => {
-  const stepIndexes = visibleStepsOf(replay, showsSummary)
+  const stepIndexes = visibleStepIndexesOf(replay, showsSummary)
   const step = stepIndexes[Math.max(0, Math.min(position, stepIndexes.length - 1))] ?? 0
-  return { replay, step, nowUs: replay.steps[step]?.atUs ?? 0, isFolded: showsSummary, hasSteppedBack }
+  return { replay, step, nowUs: replay.steps[step]?.atUs ?? 0, showsSummary, hasSteppedBack }
 }
 
 const toStep = (cursor: ReplayCursor, direction: 1 | -1): ReplayCursor =>
-  cursorAt(cursor.replay, cursor.isFolded, positionAmongVisibleSteps(cursor) + direction, direction < 0)
+  cursorAt(cursor.replay, cursor.showsSummary, positionAmongVisibleSteps(cursor) + direction, direction < 0)
 
 /** Lets the stage's playback controls move through an exercise's replay. */
-export const replayDriver: PlaybackDriver<ReplayCursor> = {
-  withoutPlaybackState: ({ replay, step, nowUs, isFolded: showsSummary, hasSteppedBack }) => ({
+export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
+  withoutPlaybackState: ({ replay, step, nowUs, showsSummary, hasSteppedBack }) => ({
     replay,
     step,
     nowUs,
-    isFolded: showsSummary,
+    showsSummary,
     hasSteppedBack,
   }),
   storyLineCount: cursor => positionAmongVisibleSteps(cursor) + 1,
@@ -101,7 +101,7 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
   latenciesUs: cursor =>
     recordedMessagesInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
   advance: (cursor, { us, speedup }) => {
-    const { replay, nowUs, isFolded: showsSummary } = cursor
+    const { replay, nowUs, showsSummary } = cursor
     const position = positionAmongVisibleSteps(cursor)
     const at = (offset: number): ReplayCursor => cursorAt(replay, showsSummary, position + offset)
     const isIdle = nowUs - at(0).nowUs >= IDLE_EDGE_US
@@ -122,9 +122,11 @@ export const replayDriver: PlaybackDriver<ReplayCursor> = {
 
 /** Starts playback at the last visible step at or before `step`. At the end of the replay, it stays paused. */
 export const playReplayFrom = (replay: Replay, step: number, showsSummary: boolean): Playback<ReplayCursor> => {
-  const position = visibleStepsOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
+  const position = visibleStepIndexesOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
   const cursor = cursorAt(replay, showsSummary, position)
-  return isAtReplayEnd(cursor) ? pausePlayback(replayDriver, cursor) : startPlayback(replayDriver, cursor)
+  return isAtReplayEnd(cursor)
+    ? pausePlayback(replayPlaybackDriver, cursor)
+    : startPlayback(replayPlaybackDriver, cursor)
 }
 
 /** A playback that is paused at the last visible step. */

@@ -1,6 +1,6 @@
 import type { Replay } from '../../exercise/judge/verdict.ts'
 import { type SummaryRow, summaryRowsOf } from '../../exercise/replay/summary-rows.ts'
-import { type ClusterState, formatReplayStep, type RecordedMessage } from '../../exercise/run/recording.ts'
+import { formatReplayStep, type RecordedClusterState, type RecordedMessage } from '../../exercise/run/recording.ts'
 import { messageId, nodeId } from '../../kernel/ids.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
@@ -46,7 +46,7 @@ const arrowOf = ({ label, sentUs, arrivesUs, ...ends }: RecordedMessage, stepInd
 }
 
 const faultsOf = memoizeLast(
-  ({ cuts, statuses }: ClusterState): Pick<StoryLine, 'cuts' | 'statuses'> => ({
+  ({ cuts, statuses }: RecordedClusterState): Pick<StoryLine, 'cuts' | 'statuses'> => ({
     cuts: new Set(cuts.map(({ from, to }) => `${from}>${to}`)),
     statuses,
   }),
@@ -77,7 +77,7 @@ const storyLinesOf = memoizeLast(
       const index = entry.stepIndex ?? narrated[position + 1]!.stepIndex!
       // A state change refers to the message that caused it. In the full story, that message has a step of its
       // own, so leave the arrow to that step rather than draw it twice.
-      const message = step?.kind === 'change' && !showsSummary ? null : step?.envelope
+      const message = step?.kind === 'change' && !showsSummary ? null : step?.arrow
       return {
         atUs: entry.atUs,
         index,
@@ -154,13 +154,13 @@ const titleOf = ({ undoStack, replayIndex }: ExerciseState, { replay }: ReplayCu
  * The panel with a replay's story. If `diagram` is given, that sequence diagram is drawn beside it, as in the
  * `timeline` mode. The panel's minimum height is the number of rows that the story needs, clamped to `rowLimits`.
  */
-export const replayStoryPanel = (
+export const storyPanelOfReplay = (
   state: ExerciseState,
   playback: Playback<ReplayCursor>,
   diagram: SequenceDiagramView | null,
   rowLimits: { readonly min: number; readonly max: number },
 ): Panel => {
-  const { replay, step, nowUs, isFolded: showsSummary, hasSteppedBack, playing } = playback
+  const { replay, step, nowUs, showsSummary, hasSteppedBack, playing } = playback
   const rule = state.judgingSetup.exercise.rules[replay.rule ?? '']
   const shortFailureText = rule === undefined ? 'The code fails' : `Rule broken: "${rule}"`
   const viewOf = (lines: readonly StoryLine[]): StoryView => ({

@@ -1,5 +1,5 @@
 import { toDisplayName } from '../../check/format.ts'
-import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.ts'
+import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import type { Replay } from '../../exercise/judge/verdict.ts'
 import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
@@ -15,7 +15,7 @@ const NOT_SELECTABLE = { selected: false, letter: null }
 /** The machines that take part in a run: every server, and each client that sends or receives a message. */
 const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: Replay) => {
   const active = new Set(
-    [...messages, ...steps.flatMap(({ envelope: message }) => message ?? [])].flatMap(({ from, to }) => [from, to]),
+    [...messages, ...steps.flatMap(({ arrow: message }) => message ?? [])].flatMap(({ from, to }) => [from, to]),
   )
   return Object.entries(exercise.machines)
     .filter(([id, { client }]) => !client || active.has(id))
@@ -32,7 +32,7 @@ const connects = ({ from, to }: MapCut, a: string, b: string): boolean =>
 
 /** The links to draw on the map: one for each pair of machines that exchange a message in the run. */
 const usedLinksOf = memoizeLast(
-  ({ machines, links, latencyMs }: Exercise, { messages }: Replay): MapView['workingLinks'] => {
+  ({ machines, links, latencyMs }: Exercise, { messages }: Replay): MapView['uncutLinks'] => {
     // Clients come first, because the map expects a client to be the `from` end of its link.
     const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
     return ids.flatMap((from, index) =>
@@ -59,7 +59,7 @@ export const sequenceDiagramOfReplay = memoizeLast((exercise: Exercise, replay: 
  */
 const messagesOf = (cursor: ReplayCursor, displayIdOf: (id: string) => string): readonly MapMessage[] => {
   const { nowUs } = cursor
-  const current = latestVisibleStep(cursor)?.envelope
+  const current = latestVisibleStep(cursor)?.arrow
   const inFlight = recordedMessagesInFlight(cursor)
   return [...(current?.arrivesUs === null ? [current] : []), ...inFlight].map(
     ({ from, to, label, sentUs, arrivesUs }, index) => ({
@@ -90,7 +90,7 @@ export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): 
       .filter(({ client }) => !client)
       .map(({ id, name, spot, runs }) => {
         const status = statuses[id] ?? 'up'
-        const defaultLine = status === 'down' ? 'down' : runs === LEARNER_PROGRAM ? 'yours' : ''
+        const defaultLine = status === 'down' ? 'down' : runs === LEARNER_CODE_KEYWORD ? 'yours' : ''
         const inspected = status === 'down' ? [] : exerciseCardLines(exercise, machineStates[id]?.variables ?? {})
         const lines = [cards[id], inspected].find(candidate => candidate?.length) ?? [defaultLine]
         return {
@@ -117,7 +117,7 @@ export const buildMapViewOfReplay = (exercise: Exercise, cursor: ReplayCursor): 
       })),
     messages: messagesOf(cursor, displayIdOf),
     cuts: cuts.filter(({ from, to }) => isCard(from) && isCard(to)),
-    workingLinks: usedLinksOf(exercise, replay)
+    uncutLinks: usedLinksOf(exercise, replay)
       .filter(link => !cuts.some(cut => connects(cut, link.from, link.to)))
       .map(link => ({ ...link, from: displayIdOf(link.from), to: displayIdOf(link.to) })),
     selectableLinks: [],

@@ -1,8 +1,8 @@
 import { toDisplayName } from '../../check/format.ts'
-import { type Exercise, LEARNER_PROGRAM } from '../../course/exercises/exercise.ts'
+import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import type { Replay } from '../../exercise/judge/verdict.ts'
-import { abbreviateSnapshot, formatSnapshot } from '../../exercise/replay/format-snapshot.ts'
-import type { ClusterState } from '../../exercise/run/recording.ts'
+import { formatValueSnapshot, formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
+import type { RecordedClusterState } from '../../exercise/run/recording.ts'
 import type { Shape } from '../../lab/panels/picture.ts'
 import type { GridCell, GridRow, GridShape } from '../../lab/panels/shapes/grid.ts'
 import { line } from '../line.ts'
@@ -15,11 +15,11 @@ import {
   latestVisibleStep,
   positionAmongVisibleSteps,
   type ReplayCursor,
-  visibleStepsOf,
+  visibleStepIndexesOf,
 } from './replay-cursor.ts'
 import { type MachineStateCell, type MachineStateRow, machineStateRows, stateCellLabels } from './state-rows.ts'
 
-type MachineStates = ClusterState['machineStates']
+type MachineStates = RecordedClusterState['machineStates']
 
 const MAX_HEADER_COLUMNS = 16
 /**
@@ -40,17 +40,17 @@ const MAX_SCREEN_READER_VALUE_LENGTH = 200
 
 /** The ids of the machines whose program the learner writes. The judge supplies the other machines' programs. */
 export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly string[] =>
-  Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_PROGRAM)
+  Object.keys(machines).filter(id => machines[id]?.runs === LEARNER_CODE_KEYWORD)
 
 /** A client's id formatted as a person's name, or a server's id as it is. */
 export const machineDisplayName = ({ machines }: Exercise, id: string): string =>
   machines[id]?.client ? toDisplayName(id) : id
 
 /** The machines' states at the cursor, and at the previous visible step. At the first step the two are the same. */
-export const currentAndPreviousStates = (cursor: ReplayCursor): readonly [MachineStates, MachineStates] => {
-  const { replay, step, nowUs, isFolded: showsSummary } = cursor
+export const currentAndPreviousMachineStates = (cursor: ReplayCursor): readonly [MachineStates, MachineStates] => {
+  const { replay, step, nowUs, showsSummary } = cursor
   const { machineStates } = clusterStateAt(replay, step, nowUs)
-  const previous = visibleStepsOf(replay, showsSummary)[positionAmongVisibleSteps(cursor) - 1]
+  const previous = visibleStepIndexesOf(replay, showsSummary)[positionAmongVisibleSteps(cursor) - 1]
   return [machineStates, previous === undefined ? machineStates : clusterStateAt(replay, previous).machineStates]
 }
 
@@ -76,7 +76,7 @@ const gridOf = (
 ): GridShape => {
   const cellWidth = cellWidthOf(rows, heads.length, width)
   const labelsOf = (cell: MachineStateCell) =>
-    stateCellLabels(cell, value => breakLongWords(abbreviateSnapshot(value, cellWidth * valueRows), cellWidth))
+    stateCellLabels(cell, value => breakLongWords(formatValueSnapshotToFit(value, cellWidth * valueRows), cellWidth))
   const singleMachineRow = (row: MachineStateRow): GridRow => {
     const [value, remark] = labelsOf(row.cells[0]!)
     const text = value.text && remark.text ? `${value.text} (${remark.text})` : value.text + remark.text
@@ -137,7 +137,7 @@ const rowsFor = (
 const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean =>
   width >= CELL_WIDTH.ample ||
   (width >= CELL_WIDTH.min &&
-    rows.every(({ cells }) => cells.every(cell => formatSnapshot(cell?.value, true).length <= 3 * width)))
+    rows.every(({ cells }) => cells.every(cell => formatValueSnapshot(cell?.value, true).length <= 3 * width)))
 
 /**
  * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room. The
@@ -215,19 +215,19 @@ export const machineStatePanel = (exercise: Exercise, cursor: ReplayCursor, maxR
         replay,
         activeMachine,
         [width, maxRows],
-        ...currentAndPreviousStates(cursor),
+        ...currentAndPreviousMachineStates(cursor),
       )
       return picture.draw(width, Math.min(height, picture.heightRange(width).min), theme)
     },
     // Each value has its own line, so that a screen reader reads out only the values that have changed.
     describe: () => [
       ...(replay.inspectProblem === null ? [] : [line(replay.inspectProblem)]),
-      ...machineStateRows(all, ...currentAndPreviousStates(cursor), false).flatMap(({ name, cells }) =>
+      ...machineStateRows(all, ...currentAndPreviousMachineStates(cursor), false).flatMap(({ name, cells }) =>
         cells.flatMap((cell, index) => {
           const labels =
             cell === undefined
               ? []
-              : stateCellLabels(cell, value => abbreviateSnapshot(value, MAX_SCREEN_READER_VALUE_LENGTH))
+              : stateCellLabels(cell, value => formatValueSnapshotToFit(value, MAX_SCREEN_READER_VALUE_LENGTH))
           const description = labels.flatMap(({ text }) => text || []).join(', ')
           return description === ''
             ? []

@@ -1,6 +1,10 @@
 import { replaceUnprintable } from '../../check/format.ts'
 import { CLASS_NAME_KEY, containerKindOf, isSnapshotContainer } from '../../exercise/replay/snapshot.ts'
-import { type DiskEntry, EMPTY_MACHINE_STATE, type MachineState } from '../../exercise/run/recording.ts'
+import {
+  type DiskEntry,
+  EMPTY_RECORDED_MACHINE_STATE,
+  type RecordedMachineState,
+} from '../../exercise/run/recording.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { Label } from '../../lab/panels/label.ts'
 
@@ -37,7 +41,7 @@ const isSmallFlatObject = (value: unknown): value is Readonly<Record<string, unk
   return fields.length > 0 && fields.length <= MAX_FIELDS && fields.every(isSimple)
 }
 
-const valuesOf = ({ variables }: MachineState, isNarrow: boolean): ReadonlyMap<string, unknown> =>
+const valuesOf = ({ variables }: RecordedMachineState, isNarrow: boolean): ReadonlyMap<string, unknown> =>
   new Map(
     Object.entries(variables).flatMap(([name, value]): [string, unknown][] =>
       isNarrow && isSmallFlatObject(value)
@@ -46,7 +50,7 @@ const valuesOf = ({ variables }: MachineState, isNarrow: boolean): ReadonlyMap<s
     ),
   )
 
-const variableCells = (state: MachineState, before: MachineState, isNarrow: boolean): Cells => {
+const variableCells = (state: RecordedMachineState, before: RecordedMachineState, isNarrow: boolean): Cells => {
   const old = valuesOf(before, isNarrow)
   return new Map(
     [...valuesOf(state, isNarrow)].map(([name, value]): [string, MachineStateCell] => [
@@ -67,7 +71,11 @@ const remarkOf = ({ unsynced, lost }: DiskEntry, isNarrow: boolean): MachineStat
     : { text: 'not synced; was', tint: 'magenta', value: unsynced.durable }
 }
 
-const diskCells = ({ disk, omittedKeyCount }: MachineState, before: MachineState, isNarrow: boolean): Cells => {
+const diskCells = (
+  { disk, omittedKeyCount }: RecordedMachineState,
+  before: RecordedMachineState,
+  isNarrow: boolean,
+): Cells => {
   const cells = disk.map((entry): [string, MachineStateCell] => [
     `disk ${entry.key}`,
     {
@@ -81,7 +89,7 @@ const diskCells = ({ disk, omittedKeyCount }: MachineState, before: MachineState
   return new Map(omittedKeyCount > 0 ? [...cells, ['disk', more]] : cells)
 }
 
-type MachineStates = Readonly<Record<string, MachineState>>
+type MachineStates = Readonly<Record<string, RecordedMachineState>>
 
 /**
  * Builds the table rows for some machines: first their variables, then their disk keys. Values that differ from
@@ -94,7 +102,9 @@ export const machineStateRows = (
   before: MachineStates,
   isNarrow: boolean,
 ): readonly MachineStateRow[] => {
-  const pairs = machines.map(id => [states[id] ?? EMPTY_MACHINE_STATE, before[id] ?? EMPTY_MACHINE_STATE] as const)
+  const pairs = machines.map(
+    id => [states[id] ?? EMPTY_RECORDED_MACHINE_STATE, before[id] ?? EMPTY_RECORDED_MACHINE_STATE] as const,
+  )
   const parts = [pairs.map(pair => variableCells(...pair, isNarrow)), pairs.map(pair => diskCells(...pair, isNarrow))]
   return parts.flatMap(columns =>
     [...new Set(columns.flatMap(cells => [...cells.keys()]))].map(name => ({

@@ -1,8 +1,8 @@
 import { inspect } from 'node:util'
 import { replaceUnprintable } from '../../check/format.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
-import { formatSnapshot } from '../../exercise/replay/format-snapshot.ts'
-import { formatReplayStep, type MessageBody } from '../../exercise/run/recording.ts'
+import { formatValueSnapshot } from '../../exercise/replay/format-snapshot.ts'
+import { formatReplayStep, type RecordedMessageBody } from '../../exercise/run/recording.ts'
 import { formatWithCommas } from '../../kernel/format-number.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { blankLine, type Line, line } from '../line.ts'
@@ -10,12 +10,12 @@ import { memoizeLast } from '../memoize-last.ts'
 import { spanOfLabel } from '../stage/shapes/label.ts'
 import { wrapAfterMarker, wrapText } from '../wrap-text.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
-import { currentAndPreviousStates, machineDisplayName, machinesRunningLearnerCode } from './state-panel.ts'
+import { currentAndPreviousMachineStates, machineDisplayName, machinesRunningLearnerCode } from './state-panel.ts'
 import { machineStateRows, stateCellLabels } from './state-rows.ts'
 
 const NO_INSPECT_LIMITS = { depth: null, maxArrayLength: null, maxStringLength: null }
 
-const bodyLines = ({ title, json, fullLength }: MessageBody, columns: number): Line[] => {
+const bodyLines = ({ title, json, fullLength }: RecordedMessageBody, columns: number): Line[] => {
   const isComplete = json.length === fullLength
   const text = isComplete ? inspect(JSON.parse(json), { ...NO_INSPECT_LIMITS, breakLength: columns - 2 }) : json
   const truncationNotice = `The recording only has room for these ${json.length} of its ${formatWithCommas(fullLength)} characters.`
@@ -31,14 +31,14 @@ const bodyLines = ({ title, json, fullLength }: MessageBody, columns: number): L
 
 const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const machines = machinesRunningLearnerCode(exercise)
-  const rows = machineStateRows(machines, ...currentAndPreviousStates(cursor), false)
+  const rows = machineStateRows(machines, ...currentAndPreviousMachineStates(cursor), false)
   const hint = 'To see your variables at each step, add machine.inspect(() => ({ a, b })).'
   if (rows.length === 0) return cursor.replay.usesInspect ? [] : wrapText(line(hint, 'dim'), columns, columns)
   return rows.flatMap(({ name, cells }) => [
     ...wrapText(line(name, 'title'), columns),
     ...cells.flatMap((cell, index) => {
       if (cell === undefined) return []
-      const [value, remark] = stateCellLabels(cell, formatSnapshot)
+      const [value, remark] = stateCellLabels(cell, formatValueSnapshot)
       const aside = value.text && remark.text ? ` (${remark.text})` : remark.text
       const text = [spanOfLabel(value), spanOfLabel({ ...remark, text: aside })]
       return wrapAfterMarker(`  ${machineDisplayName(exercise, machines[index]!)}  `, text, columns)
@@ -52,7 +52,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
  */
 export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCursor, columns: number): Line[] => {
   const step = latestVisibleStep(cursor) ?? cursor.replay.steps[0]!
-  const text = formatReplayStep({ ...step, text: (cursor.isFolded && step.summaryText) || step.text })
+  const text = formatReplayStep({ ...step, text: (cursor.showsSummary && step.summaryText) || step.text })
   const { inspectProblem } = cursor.replay
   const parts = [
     wrapAfterMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),

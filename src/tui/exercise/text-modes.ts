@@ -1,5 +1,9 @@
-import { protectCodeSpaces, restoreCodeSpaces, splitInlineCode } from '../../course/exercises/code-marks.ts'
 import { type Exercise, type ExerciseSummary, nextExerciseInProject } from '../../course/exercises/exercise.ts'
+import {
+  makeInlineCodeUnbreakable,
+  restoreInlineCodeSpaces,
+  splitInlineCode,
+} from '../../course/exercises/inline-code.ts'
 import { blankLine, type Line, line, plainText } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -23,13 +27,13 @@ const wrapWithIndent = (firstPrefix: string, restPrefix: string, text: Line, col
 const proseLines = (text: string, columns: number): Line[] =>
   text
     .split('\n')
-    .map(sourceLine => protectCodeSpaces(sanitizeLine(sourceLine)))
+    .map(sourceLine => makeInlineCodeUnbreakable(sanitizeLine(sourceLine)))
     .flatMap(sourceLine =>
       sourceLine.startsWith('- ')
         ? wrapWithIndent('- ', '  ', inlineCodeSpans(sourceLine.slice(2)), columns)
         : wrapWithIndent('', '', inlineCodeSpans(sourceLine), columns),
     )
-    .map(row => row.map(span => ({ ...span, text: restoreCodeSpaces(span.text) })))
+    .map(row => row.map(span => ({ ...span, text: restoreInlineCodeSpaces(span.text) })))
 
 const codeLines = (code: string, columns: number): Line[] =>
   code

@@ -6,11 +6,11 @@ import { drawPageRun } from '../lesson/lesson-stage.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
 import { paintLines } from '../line.ts'
 import { proseLines } from '../prose/prose-lines.ts'
-import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
+import { type ScrollWindow, scrollWindowOf } from '../prose/scroll.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
-import { Rows } from '../terminal/rows.tsx'
+import { PaintedRows } from '../terminal/rows.tsx'
 import { MAX_PROSE_COLUMNS } from '../wrap-text.ts'
 import type { MenuState } from './menus.ts'
 
@@ -22,14 +22,18 @@ const hasStage = (state: LessonState): boolean =>
 const columnsOf = (state: LessonState, { size }: ScreenContext): number =>
   hasStage(state) ? layoutOf(size).proseColumns : Math.min(MAX_PROSE_COLUMNS, size.columns - 2)
 
-const scrollWindowOf = (
+const openTextWindowOf = (
   { openText, scrolledRows }: HelpMenuState,
   state: LessonState,
   context: ScreenContext,
 ): ScrollWindow => {
   const blocks =
     openText === 'about' ? currentPageOf(state).more : state.lesson.sources.map(({ cite }) => paragraphBlock(cite))
-  return scrollWindow(proseLines(blocks, columnsOf(state, context), context.theme.screenReader), context, scrolledRows)
+  return scrollWindowOf(
+    proseLines(blocks, columnsOf(state, context), context.theme.screenReader),
+    context,
+    scrolledRows,
+  )
 }
 
 /**
@@ -41,7 +45,8 @@ export const furtherReadingScrollAfterKey = (
   state: LessonState | null,
   { id }: PressedKey,
   context: ScreenContext,
-): number => (state === null || helpMenu.openText === null ? 0 : scrollWindowOf(helpMenu, state, context).topAfter(id))
+): number =>
+  state === null || helpMenu.openText === null ? 0 : openTextWindowOf(helpMenu, state, context).topAfter(id)
 
 /**
  * Shows the text that was opened from the help menu: a page's further reading or its lesson's sources. The text scrolls
@@ -53,7 +58,7 @@ export const FurtherReadingScreen = ({
   helpMenu,
 }: ScreenComponentProps<LessonState> & { readonly helpMenu: HelpMenuState }): ReactNode => {
   const { size, theme } = context
-  const { lines, keys } = scrollWindowOf(helpMenu, state, context)
+  const { lines, keys } = openTextWindowOf(helpMenu, state, context)
   const columns = columnsOf(state, context)
   const page = currentPageOf(state)
   const pageWithMore = { ...page, blocks: [...page.blocks, ...page.more] }
@@ -62,7 +67,7 @@ export const FurtherReadingScreen = ({
       context={context}
       title={state.lesson.title}
       notice={null}
-      prose={<Rows rows={paintLines(lines, theme)} width={columns} height={lines.length} />}
+      prose={<PaintedRows rows={paintLines(lines, theme)} width={columns} height={lines.length} />}
       proseColumns={columns}
       stage={hasStage(state) ? drawPageRun({ ...state, stageMode: 'page' }, pageWithMore, layoutOf(size), theme) : []}
       keys={keys}

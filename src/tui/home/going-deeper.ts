@@ -1,6 +1,6 @@
 import { allLessons, type OptionalPage } from '../../course/catalogue/course.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
-import { TRACK_RECAP_TITLE, trackToRecapAfter } from '../review/track-recap.ts'
+import { findTrackToRecap, TRACK_RECAP_TITLE } from '../review/track-recap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
@@ -29,7 +29,7 @@ export const nextActivityAfter = (
 ): NextActivity | null => {
   if (nextPlannedExercise(context, lesson, finishedExercise))
     return { label: finishedExercise === undefined ? 'the exercise' : 'another exercise' }
-  if (trackToRecapAfter(context, lesson)) return { label: TRACK_RECAP_TITLE }
+  if (findTrackToRecap(context, lesson)) return { label: TRACK_RECAP_TITLE }
   const next = lessonToOpenAfter(context, lesson)
   return next === undefined ? null : { label: next.title, isLesson: true }
 }

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { mainPath } from '../../course/lesson/main-path.ts'
 import { findRoute } from '../../course/route/route.ts'
-import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
+import { displayedPageNumber, pagesCountedForNumbering } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { drawPageRun } from '../lesson/lesson-stage.ts'
@@ -35,7 +35,7 @@ const describePosition = (lastLesson: LessonState, { course }: ScreenContext): s
   if (position === 1) return `about ${formatCount(selfStudyMinutes(lastLesson.lesson), 'minute')}`
   return currentPageOf(lastLesson).optional
     ? 'going deeper'
-    : `page ${position} of ${mainPath(numberedPages(lastLesson.lesson)).length}`
+    : `page ${position} of ${mainPath(pagesCountedForNumbering(lastLesson.lesson)).length}`
 }
 
 /**

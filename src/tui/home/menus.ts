@@ -1,7 +1,7 @@
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import { quizTopics } from '../../course/quiz/quiz-topic.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import type { CompareWithMenu } from '../atlas/atlas-state.ts'
+import type { ComparisonMenuState } from '../atlas/atlas-state.ts'
 import { glossaryRows } from '../glossary/glossary-rows.ts'
 import { formatKey, type KeyScope, keymap } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
@@ -14,7 +14,7 @@ import { exerciseMenuEntries } from './exercises.ts'
 import { goingDeeperEntries } from './going-deeper.ts'
 import { homeEntries } from './home-entries.ts'
 import { puzzleMenuEntries } from './puzzles.ts'
-import { createSearchIndex, findSearchHits, type SearchHit, searchMenuValueOf } from './search.ts'
+import { createSearchIndex, findSearchHits, menuValueOfSearchItem, type SearchItem } from './search.ts'
 
 /**
  * The state of each menu screen. `highlighted` is the `value` of the entry under the cursor. A menu is named after what
@@ -26,7 +26,7 @@ export type MenuState =
       readonly kind: 'exercises' | 'labs' | 'puzzles' | 'gallery' | 'topics' | 'glossary' | 'systems'
       readonly highlighted: string
     }
-  | CompareWithMenu
+  | ComparisonMenuState
   /** The optional pages of a lesson, offered at its end. */
   | { readonly kind: 'optional-pages'; readonly lesson: string; readonly highlighted: string }
   /** The menu of what to do after finishing a route. */
@@ -60,7 +60,11 @@ export interface MenuView {
 }
 
 /** The search results. For an empty query, the terms and systems that the current page links to come first. */
-const searchResultsOf = (context: ScreenContext, query: string, { lesson }: UnderlyingScreen): readonly SearchHit[] => {
+const searchResultsOf = (
+  context: ScreenContext,
+  query: string,
+  { lesson }: UnderlyingScreen,
+): readonly SearchItem[] => {
   const blocks = lesson === null ? [] : currentPageOf(lesson).blocks
   const linkedIds = [...proseLinkTargetsOf(blocks), ...proseLinkTargetsOf(blocks, 'system')]
   return findSearchHits(
@@ -188,7 +192,7 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying
       return {
         title: 'Search',
         entries: searchResultsOf(context, screen.query, underlying).map(hit => ({
-          value: searchMenuValueOf(hit),
+          value: menuValueOfSearchItem(hit),
           label: hit.title,
           about: hit.description,
         })),

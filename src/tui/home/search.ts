@@ -7,23 +7,23 @@ import { formatKey, keymap } from '../keymap.ts'
  * Something that the search can find. An `entry` is in the glossary, a `system` is in the atlas, a `page` is a lesson's
  * optional page, and a `key` is a keyboard shortcut.
  */
-export type SearchHit = { readonly title: string; readonly description: string } & (
+export type SearchItem = { readonly title: string; readonly description: string } & (
   | { readonly kind: 'lesson' | 'entry' | 'system'; readonly id: string }
   | { readonly kind: 'page'; readonly lessonId: string; readonly position: number }
   | { readonly kind: 'key' }
 )
 
 /** The words that identify an item among those of its kind. */
-const identityOf = (item: SearchHit): string => {
+const identityOf = (item: SearchItem): string => {
   if (item.kind === 'page') return `${item.lessonId} ${item.position}`
   return item.kind === 'key' ? item.title : item.id
 }
 
 /** The value of an item's menu entry, such as `page cap/cp-or-ap 9`. `onMenuChosen` takes it apart again. */
-export const searchMenuValueOf = (item: SearchHit): string => `${item.kind} ${identityOf(item)}`
+export const menuValueOfSearchItem = (item: SearchItem): string => `${item.kind} ${identityOf(item)}`
 
 /** One item for each key in the keymap, listing what the key does on the different screens. */
-const keyBindingItems = (): readonly SearchHit[] => {
+const keyBindingItems = (): readonly SearchItem[] => {
   const meanings = new Map<string, Set<string>>()
   for (const { keys, description } of keymap) {
     const title = keys.map(formatKey).join(' ')
@@ -41,15 +41,15 @@ export const createSearchIndex = (
   course: CourseIndex,
   glossary: readonly GlossaryRow[],
   atlas: readonly AtlasSystem[],
-): readonly SearchHit[] => [
+): readonly SearchItem[] => [
   ...allLessons(course).map(
-    (lesson): SearchHit => ({ kind: 'lesson', id: lesson.id, title: lesson.title, description: lesson.about }),
+    (lesson): SearchItem => ({ kind: 'lesson', id: lesson.id, title: lesson.title, description: lesson.about }),
   ),
-  ...atlas.map(({ id, name, about }): SearchHit => ({ kind: 'system', id, title: name, description: about })),
-  ...glossary.map((entry): SearchHit => ({ kind: 'entry', id: entry.id, title: entry.term, description: entry.says })),
+  ...atlas.map(({ id, name, about }): SearchItem => ({ kind: 'system', id, title: name, description: about })),
+  ...glossary.map((entry): SearchItem => ({ kind: 'entry', id: entry.id, title: entry.term, description: entry.says })),
   ...allLessons(course).flatMap(lesson =>
     lesson.optionalPages.map(
-      ({ title, position }): SearchHit => ({
+      ({ title, position }): SearchItem => ({
         kind: 'page',
         lessonId: lesson.id,
         position,
@@ -61,7 +61,7 @@ export const createSearchIndex = (
   ...keyBindingItems(),
 ]
 
-const rankOf = (item: SearchHit, words: readonly string[]): number => {
+const rankOf = (item: SearchItem, words: readonly string[]): number => {
   const title = item.title.toLowerCase()
   const text = `${title} ${item.kind === 'key' ? '' : identityOf(item)} ${item.description.toLowerCase()}`
   if (!words.every(word => text.includes(word))) return Number.POSITIVE_INFINITY
@@ -74,10 +74,10 @@ const rankOf = (item: SearchHit, words: readonly string[]): number => {
  * match in the title come first. An empty query returns the items in `preferredIds`, followed by the lessons.
  */
 export const findSearchHits = (
-  searchIndex: readonly SearchHit[],
+  searchIndex: readonly SearchItem[],
   query: string,
   preferredIds: readonly string[] = [],
-): readonly SearchHit[] => {
+): readonly SearchItem[] => {
   const words = query
     .toLowerCase()
     .split(/\s+/)

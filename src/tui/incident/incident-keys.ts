@@ -8,7 +8,7 @@ import {
   availableMitigations,
   type IncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
-import { REMEDY_NAMES, type RemedyName, remedyNeedsDb } from '../../course/incidents/shop.ts'
+import { REMEDY_NAMES, type RemedyName, remedyTargetsOneDb } from '../../course/incidents/shop.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
@@ -40,7 +40,7 @@ const showEffectOfAction = (
     ...before,
     simulation,
     simulationForEvidence: areRecentRequestsHealthy(simulation) ? before.simulationForEvidence : simulation,
-    step: { kind: isFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
+    phase: { kind: isFullyRecovered(simulation) ? 'debrief-cause' : 'evidence' },
     shownEvidence: 'dashboard',
     guessedCauses: [...before.guessedCauses, ...guesses],
   }
@@ -57,7 +57,7 @@ const tryRemedy = (state: IncidentState, guess: IncidentCause, remedy: RemedyNam
   showEffectOfAction(state, applyOrUndoRemedy(state.simulation, remedy, db), [guess])
 
 const toPhase = (state: IncidentState, phase: IncidentPhase): IncidentTransition => ({
-  state: { ...state, step: phase },
+  state: { ...state, phase },
   focus: 'prose',
 })
 
@@ -76,7 +76,7 @@ const showEvidence = (state: IncidentState, evidence: EvidenceKind | 'dashboard'
 
 /** Chooses the option with this index from the list that the current phase shows. */
 const choose = (state: IncidentState, index: number): IncidentTransition => {
-  const { step: phase } = state
+  const { phase } = state
   const { candidateCauses, dbs } = state.simulation.incident
   const [guess, remedy, db] = [candidateCauses[index], REMEDY_NAMES[index], dbs[index]]
   const mitigation = availableMitigations(state.simulation)[index]
@@ -88,7 +88,7 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   if (phase.kind === 'cause' && guess !== undefined) return toPhase(state, { kind: 'remedy', guess })
   if (phase.kind === 'db' && db !== undefined) return tryRemedy(state, phase.guess, phase.remedy, db)
   if (phase.kind !== 'remedy' || remedy === undefined) return { state }
-  return remedyNeedsDb(remedy)
+  return remedyTargetsOneDb(remedy)
     ? toPhase(state, { ...phase, kind: 'db', remedy })
     : tryRemedy(state, phase.guess, remedy)
 }
@@ -115,7 +115,7 @@ const copyResult = (state: IncidentState, progress: Progress): IncidentTransitio
 }
 
 const onDebriefKey = (state: IncidentState, { action }: PressedKey): IncidentTransition => {
-  const { kind } = state.step
+  const { kind } = state.phase
   if (action === 'leave' || action === 'previous')
     return toPhase(state, { kind: kind === 'debrief-follow-up' ? 'debrief-guesses' : 'debrief-cause' })
   if (action !== 'next') return { state }
@@ -132,7 +132,7 @@ export const onIncidentKey = (
   key: PressedKey,
   { progress }: ScreenContext,
 ): IncidentTransition => {
-  const { simulation, step: phase } = state
+  const { simulation, phase } = state
   const { id, action } = key
   if (state.shownMs < simulation.nowMs) return action === 'next' ? tickIncident(state, simulation.nowMs) : { state }
   if (action === 'share') return copyResult(state, progress)

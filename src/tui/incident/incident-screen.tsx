@@ -8,9 +8,9 @@ import {
   actionForRemedy,
   areRecentRequestsHealthy,
   availableMitigations,
+  filterToMetricsWindow,
   INCIDENT_ROUND_MS,
   type IncidentSimulation,
-  inMetricsWindow,
 } from '../../course/incidents/incident-simulation.ts'
 import { REMEDIES, REMEDY_NAMES, substituteDb } from '../../course/incidents/shop.ts'
 import { line } from '../line.ts'
@@ -24,7 +24,7 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
-import { drawStack } from '../stage/stack.ts'
+import { drawPanelStack } from '../stage/stack.ts'
 import { drawDashboard, drawEvidence, drawShopArchitecture } from './incident-stage.ts'
 import {
   EVIDENCE_PHASE_OPTIONS,
@@ -46,7 +46,7 @@ const OPTION_LABELS = { dashboard: 'Dashboard', mitigation: 'Give first aid' }
 
 const debriefProse = (
   { course }: ScreenContext,
-  { simulation, guessedCauses, step: phase }: IncidentState,
+  { simulation, guessedCauses, phase }: IncidentState,
 ): IncidentProse => {
   const { cause, affectedDb, falseLeads } = simulation.incident
   const keys = [
@@ -93,7 +93,7 @@ const describeSituation = (simulation: IncidentSimulation): Pick<IncidentProse, 
         `Your remedy will put ${drainedDb} back into rotation.`,
       ],
     }
-  const charged = inMetricsWindow(requests, nowMs).filter(failedButCharged).length
+  const charged = filterToMetricsWindow(requests, nowMs).filter(failedButCharged).length
   const news = charged > 0 ? `The bank still charged ${charged} of the failed ones.` : 'There is new evidence.'
   const changeText =
     activeRemedies.length > 0 ? 'Retries stay off until you undo that.' : 'Your change stays. It may be half the cure.'
@@ -104,7 +104,7 @@ const describeSituation = (simulation: IncidentSimulation): Pick<IncidentProse, 
 }
 
 const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse => {
-  const { simulation, step: phase } = state
+  const { simulation, phase } = state
   const { candidateCauses, dbs } = simulation.incident
   if (state.shownMs < simulation.nowMs)
     return {
@@ -171,7 +171,7 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
   const { id } = state.simulation.incident
   const saved = savedIncidentResult(context.progress, id)
   const { stageColumns, rows } = layoutOf(context.size)
-  const isViewingEvidence = state.step.kind === 'evidence' && state.shownEvidence !== 'dashboard'
+  const isViewingEvidence = state.phase.kind === 'evidence' && state.shownEvidence !== 'dashboard'
   return (
     <Screen
       context={context}
@@ -196,7 +196,7 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
           />
         </Box>
       }
-      stage={drawStack(panelsOf(context, state), stageColumns, rows, context.theme)}
+      stage={drawPanelStack(panelsOf(context, state), stageColumns, rows, context.theme)}
       keys={options.length === 0 ? [] : [{ key: `1-${options.length}`, label: 'choose' }]}
       commonKeyHints={[...keys, { key: '?', label: 'more' }]}
     />

@@ -1,6 +1,6 @@
 import type { IncidentEvidence } from '../../course/incidents/evidence.ts'
 import { INCIDENT_ROUND_MS, type IncidentSimulation } from '../../course/incidents/incident-simulation.ts'
-import { CUSTOMER_SYMPTOMS, SLOW_THRESHOLD_MS } from '../../course/incidents/telemetry.ts'
+import { CUSTOMER_SYMPTOMS, SLOW_REQUEST_MS_BY_KIND } from '../../course/incidents/telemetry.ts'
 import { sum } from '../../kernel/sum.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
 import { blankLine, type Line, line, lineWidth, type TextSpan } from '../line.ts'
@@ -66,7 +66,10 @@ export const drawShopArchitecture = (dbs: readonly string[]): readonly Line[] =>
   [{ text: 'payments'.padEnd(10) }, { text: 'pay → bank', style: 'accent' }],
   line('web asks the dbs in turn. Each db answers from', 'dim'),
   line('its own copy and passes writes to the others.', 'dim'),
-  line(`Slow: a cart over ${SLOW_THRESHOLD_MS.cart} ms, a payment over ${SLOW_THRESHOLD_MS.payment / 1000} s.`, 'dim'),
+  line(
+    `Slow: a cart over ${SLOW_REQUEST_MS_BY_KIND.cart} ms, a payment over ${SLOW_REQUEST_MS_BY_KIND.payment / 1000} s.`,
+    'dim',
+  ),
 ]
 
 /**

@@ -41,7 +41,7 @@ export interface IncidentState {
    * once. `shownMs` then gradually catches up with the simulation, which animates the dashboard.
    */
   readonly shownMs: number
-  readonly step: IncidentPhase
+  readonly phase: IncidentPhase
   readonly shownEvidence: EvidenceKind | 'dashboard'
   /** How many times in a row the learner has chosen `shownEvidence` again. Traces show another request each time. */
   readonly evidenceRepeatCount: number
@@ -76,7 +76,7 @@ export const initialIncidentState = (id: string): IncidentState => {
     simulation,
     simulationForEvidence: simulation,
     shownMs: simulation.nowMs,
-    step: { kind: 'evidence' },
+    phase: { kind: 'evidence' },
     shownEvidence: 'dashboard',
     evidenceRepeatCount: 0,
     seenEvidence: [],

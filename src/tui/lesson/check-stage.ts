@@ -1,14 +1,14 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { shownNames } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { plainText } from '../line.ts'
 import { layoutOf } from '../screen/layout.ts'
 import { drawStage, layOutStage } from '../stage/stage.ts'
 import { type StageRun, withSession } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
-import { undoableSolutionSession } from './expected-run.ts'
+import { sessionWithGoalSolved } from './expected-run.ts'
 import { createPredictionRun, currentPageOf, type LessonState } from './lesson-state.ts'
-import { createPuzzleRun, simulateAllScenarios } from './puzzle-state.ts'
+import { createPuzzleRun, withScenarioResults } from './puzzle-state.ts'
 
 const layout = layoutOf({ columns: 80, rows: 24 })
 const theme = createTheme({ colour: false, unicode: true })
@@ -25,16 +25,16 @@ const advanceRunTo = (run: StageRun, untilUs: number): StageRun => withSession(r
  * - On a page that reveals a prediction's answer, none, because its run is already over when the page opens.
  * - On any other page, a single run.
  */
-const finalRuns = ({ task, lab, running: run }: LessonState): readonly StageRun[] => {
+const finalRuns = ({ task, lab, run }: LessonState): readonly StageRun[] => {
   const fresh = { ...run, story: [] }
-  if (task.kind === 'goal') return task.goals.map(goal => withSession(fresh, undoableSolutionSession(lab, goal)))
+  if (task.kind === 'goal') return task.goals.map(goal => withSession(fresh, sessionWithGoalSolved(lab, goal)))
   if (task.kind === 'predict')
     return [advanceRunTo(createPredictionRun(lab, task.prediction, false), task.prediction.run.untilUs)]
   if (task.kind === 'answer') return []
   if (task.kind !== 'puzzle') return [advanceRunTo(run, Math.min(lab.untilUs, run.session.nowUs + MAX_PLAYED_US))]
-  if (task.puzzle.kind === 'break') return [withSession(fresh, undoableSolutionSession(task.lab, task.puzzle))]
+  if (task.puzzle.kind === 'break') return [withSession(fresh, sessionWithGoalSolved(task.lab, task.puzzle))]
   const { settings } = task.puzzle.solution
-  const tried = simulateAllScenarios(task, settings)
+  const tried = withScenarioResults(task, settings)
   return tried.scenarioResults.map(({ run: finishedRun }, scenarioIndex) =>
     advanceRunTo(createPuzzleRun({ ...tried, scenarioIndex }, settings, false), finishedRun.nowUs),
   )
@@ -44,7 +44,7 @@ const fitError = (run: StageRun, { showList }: Page): string | undefined => {
   const { stageColumns: width, rows } = layout
   const slots = layOutStage(run, layout, { showList })
   const all = layOutStage(run, { ...layout, rows: Number.MAX_SAFE_INTEGER }, { showList })
-  const names = shownNames(showList, 'panel').map(name => `panel=${name}`)
+  const names = namesInShowList(showList, 'panel').map(name => `panel=${name}`)
   const needs = all.map(({ panel }) => ({
     label: panel.section === 'panel' ? names.shift() : panel.section,
     min: panel.heightRange(width).min,
@@ -77,7 +77,7 @@ const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boo
     ...Object.keys({ ...names.groups, ...definition.colours, ...definition.zones }),
   ])
   // A panel calls `colourOf` for every name that it draws, so use that callback to collect the names.
-  for (const panel of shownNames(showList, 'panel'))
+  for (const panel of namesInShowList(showList, 'panel'))
     session.picture(panel, { setupEndUs, colourOf: requested => void known.add(requested) })
   const normalise = (text: string): string => ` ${text.replace(/[^\p{L}\d]+/gu, ' ').trim()} `
   return (
@@ -95,10 +95,10 @@ const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boo
  */
 export const pageStageErrors = (state: LessonState): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)
-  const hasPanel = shownNames(page.showList, 'panel').length > 0
+  const hasPanel = namesInShowList(page.showList, 'panel').length > 0
   const stageLinks = proseLinkTargetsOf([...page.blocks, ...page.more], 'highlight')
   if (state.task.kind === 'questions' || (!hasPanel && stageLinks.length === 0)) return []
-  const runs = [state.running, ...finalRuns(state)]
+  const runs = [state.run, ...finalRuns(state)]
   const fitErrors = (hasPanel ? runs : []).flatMap((run, index) => {
     const error = fitError(run, page)
     return error === undefined

@@ -10,7 +10,7 @@ import { inheritsRun, openPage } from './lesson-state.ts'
  * Runs a goal's solution up to the moment when the goal is reached. The commands are issued one by one, so that the
  * learner can undo them.
  */
-export const undoableSolutionSession = (lab: Lab, goal: Goal): Session => {
+export const sessionWithGoalSolved = (lab: Lab, goal: Goal): Session => {
   const { settings, seed, commands, untilUs } = goal.solution
   return commands
     .reduce((session, command) => session.issueCommand(command), Session.create(lab, { settings, seed }))
@@ -25,7 +25,5 @@ export const runWithEarlierGoalsSolved = (lesson: Lesson, lab: Lab, page: number
   if (!inheritsRun(lesson, page)) return null
   const before = openPage(lesson, lab, page - 1, foldProgress([]), runWithEarlierGoalsSolved(lesson, lab, page - 1))
   const goal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
-  return goal === undefined
-    ? before.running
-    : withSession({ ...before.running, story: [] }, undoableSolutionSession(lab, goal))
+  return goal === undefined ? before.run : withSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, goal))
 }

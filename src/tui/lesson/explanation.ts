@@ -1,6 +1,6 @@
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { chosenOptionOf, currentPageOf, type LessonState } from './lesson-state.ts'
-import { repeatsPage } from './prediction-setup.ts'
+import { isRedundantWithPage } from './prediction-setup.ts'
 
 /**
  * The text that gives the right answer to a prediction. Null unless the learner answered wrongly or skipped the
@@ -18,10 +18,10 @@ export const describeRightAnswer = ({ task }: LessonState): string | null => {
  * The lesson author's feedback on the page's task: why the goal was reached, or why the learner's prediction was wrong.
  * Null if there is none, or if the page's text already explains the wrong prediction in much the same words.
  */
-export const explainOutcome = (state: LessonState): string | null => {
-  const { task, running: run } = state
+export const authorFeedbackOf = (state: LessonState): string | null => {
+  const { task, run } = state
   if (task.kind === 'goal')
     return task.goals.findLast(goal => isGoalReached(goal, run.session))?.successExplanation ?? null
   const why = task.kind === 'answer' && task.chosenIndex !== task.correctIndex ? chosenOptionOf(task)?.why : undefined
-  return why === undefined || repeatsPage(why, currentPageOf(state)) ? null : `About your answer: ${why}`
+  return why === undefined || isRedundantWithPage(why, currentPageOf(state)) ? null : `About your answer: ${why}`
 }

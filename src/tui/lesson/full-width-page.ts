@@ -4,7 +4,7 @@ import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import type { KeyAction, PressedKey } from '../keymap.ts'
 import type { Line } from '../line.ts'
 import { proseLines } from '../prose/prose-lines.ts'
-import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
+import { type ScrollWindow, scrollWindowOf } from '../prose/scroll.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
@@ -29,7 +29,7 @@ export const fullWidthPageWindow = (state: LessonState, context: ScreenContext):
     Math.min(context.size.columns - 2, FULL_WIDTH_COLUMNS),
     context.theme.screenReader,
   )
-  return scrollWindow(lines, context, state.scrolledRows)
+  return scrollWindowOf(lines, context, state.scrolledRows)
 }
 
 const LESSON_ACTIONS: readonly (KeyAction | undefined)[] = ['next', 'previous', 'tip']

@@ -7,17 +7,17 @@ import { HangingIndent } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
 import type { StageRun } from '../stage/stage-run.ts'
-import { isScenarioOver, type PuzzleTask } from './puzzle-state.ts'
+import { isScenarioOver, type PuzzleTaskState } from './puzzle-state.ts'
 
 /** A check mark if a condition holds, a cross if it fails, or a circle while it is undecided. */
-export const OutcomeMark = ({ holds }: { readonly holds: boolean | undefined }): ReactNode => {
+export const ConditionMark = ({ holds }: { readonly holds: boolean | undefined }): ReactNode => {
   const { glyph } = useTheme()
   if (holds === undefined) return <StyledText>{`${glyph.open} `}</StyledText>
   return <StyledText style={holds ? 'ok' : 'bad'}>{`${holds ? glyph.ok : glyph.bad} `}</StyledText>
 }
 
 interface Props {
-  readonly task: PuzzleTask
+  readonly task: PuzzleTaskState
   readonly run: StageRun
 }
 
@@ -40,7 +40,7 @@ const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPar
   // A scenario's run stops as soon as one condition fails, which leaves the other conditions unjudged. Such a condition
   // gets a half-filled circle if it was true (`done`) when the run stopped.
   const heldSoFar = !holdsInAllItsScenarios && !isJudged && isScenarioOver(task, run) && conditionState?.done
-  const mark = <OutcomeMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.done : undefined)} />
+  const mark = <ConditionMark holds={holdsInAllItsScenarios || (isJudged ? conditionState?.done : undefined)} />
   return (
     <HangingIndent marker={heldSoFar ? <StyledText style="ok">{`${glyph.half} `}</StyledText> : mark}>
       <StyledText>
@@ -59,9 +59,9 @@ const RequiredCondition = ({ task, run, part }: Props & { readonly part: GoalPar
  * The task box of a `hold` puzzle, in which the learner sets knobs to make a guarantee hold. It lists the goal's
  * conditions, and the test scenarios with their results. The text on the screen calls a scenario a "day".
  */
-export const MakeItHoldPuzzleBox = ({ task, run }: Props): ReactNode => (
+export const HoldPuzzleBox = ({ task, run }: Props): ReactNode => (
   <Box flexDirection="column">
-    <HangingIndent marker={<OutcomeMark holds={task.best === null ? undefined : true} />}>
+    <HangingIndent marker={<ConditionMark holds={task.best === null ? undefined : true} />}>
       <StyledText style="strong">{task.puzzle.description}</StyledText>
     </HangingIndent>
     <Box flexDirection="column" paddingLeft={2}>
@@ -76,7 +76,7 @@ export const MakeItHoldPuzzleBox = ({ task, run }: Props): ReactNode => (
         marker={
           <>
             <StyledText style="key">{`${index + 1} `}</StyledText>
-            <OutcomeMark holds={task.scenarioResults[index]?.isReached} />
+            <ConditionMark holds={task.scenarioResults[index]?.isReached} />
           </>
         }
       >

@@ -1,19 +1,19 @@
 import type { Page } from '../../course/lesson/page.ts'
-import { blockTexts } from '../../course/lesson/prose.ts'
+import { inlinesOfBlock } from '../../course/lesson/prose.ts'
 import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
-import { questionKeyHints, submitKeyHints } from '../quiz/question-screen.tsx'
+import { keyHintsForSubmitting, questionKeyHints } from '../quiz/question-screen.tsx'
 import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
 import { showsRun } from '../stage/requested-sections.ts'
 import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
-import { type NextActivity, shortNextLabel } from '../workshop/plan-order.ts'
-import { currentPageOf, endsMainPathOrLesson, isFirstPage, type LessonState } from './lesson-state.ts'
-import type { PuzzleTask } from './puzzle-state.ts'
+import { type NextActivity, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
+import { currentPageOf, isFirstPage, isOnLastMainOrOptionalPage, type LessonState } from './lesson-state.ts'
+import type { PuzzleTaskState } from './puzzle-state.ts'
 
 /**
  * The footer hints for the lab's keys and knobs that are bound to these letters. A knob's hint includes its current
@@ -35,7 +35,7 @@ export const labKeyHints = (
 
 /** The footer hints for this page's own keys, which answer a question, open an incident or act on the lab. */
 export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[] => {
-  const { task, running: run } = state
+  const { task, run } = state
   if (task.kind === 'questions') {
     if (task.quiz !== null) return questionKeyHints(task.quiz)
     return wronglyAnsweredQuestions(task.results).length === 0 ? [] : [{ key: '!', label: 'try the wrong ones again' }]
@@ -52,17 +52,17 @@ export const pageKeyHints = (state: LessonState, page: Page): readonly KeyHint[]
  * Where the next press of the `tab` key leads in a lesson. This is either another mode of the stage, such as the
  * sequence diagram, or the other pane. Null if the key leads nowhere.
  */
-export const nextLessonTabDestination = (state: LessonState, context: ScreenContext): TabDestination | null =>
+export const tabKeyDestinationInLesson = (state: LessonState, context: ScreenContext): TabDestination | null =>
   state.task.kind === 'questions' || takesWholeWidth(currentPageOf(state))
     ? null
-    : nextTabDestination(state.stageMode, currentPageOf(state).showList, state.running.session.lab, context)
+    : nextTabDestination(state.stageMode, currentPageOf(state).showList, state.run.session.lab, context)
 
 const HOME_LABEL = 'all lessons'
 const PREVIOUS_PAGE_KEY: KeyHint = { key: 'backspace', label: 'previous page', short: 'back', priority: 2 }
 const SEARCH_KEY: KeyHint = { key: '/', label: 'search', short: 'find', priority: 2 }
 
 const mentionsSpace = ({ blocks }: Page): boolean =>
-  blocks.flatMap(blockTexts).some(spans => spans.some(({ text, style }) => style === 'strong' && text === 'space'))
+  blocks.flatMap(inlinesOfBlock).some(spans => spans.some(({ text, style }) => style === 'strong' && text === 'space'))
 
 /**
  * The hints for the keys that leave a page, in two versions: with and without the hint for backspace. The second is for
@@ -80,7 +80,7 @@ const exitKeyHints = (
 }
 
 const puzzleKeyHints = (
-  { puzzle, scenarioResults, best, tipsShown }: PuzzleTask,
+  { puzzle, scenarioResults, best, tipsShown }: PuzzleTaskState,
   isPlaying: boolean,
 ): readonly KeyHint[] => {
   const { scenarios, tips } = puzzle
@@ -106,10 +106,10 @@ const enterLabelsOf = (
   afterLesson: NextActivity | null,
 ): { readonly label: string; readonly short: string } => {
   const isAsking = state.task.kind === 'questions' && state.task.quiz !== null
-  if (endsMainPathOrLesson(state) && !isAsking)
+  if (isOnLastMainOrOptionalPage(state) && !isAsking)
     return afterLesson === null
       ? { label: HOME_LABEL, short: HOME_LABEL }
-      : { label: `next: ${afterLesson.label}`, short: shortNextLabel(context, afterLesson) }
+      : { label: `next: ${afterLesson.label}`, short: shortLabelOfNextActivity(context, afterLesson) }
   const nextPage = state.lesson.pages[state.page + 1]
   return {
     label: nextPage?.task.kind === 'puzzle' && !nextPage.skipped ? 'your turn: a puzzle' : 'next',
@@ -126,7 +126,7 @@ export const lessonCommonKeyHints = (
   context: ScreenContext,
   afterLesson: NextActivity | null,
 ): readonly KeyHint[] => {
-  const { task, running: run, stageMode } = state
+  const { task, run, stageMode } = state
   const page = currentPageOf(state)
   const enter = enterLabelsOf(state, context, afterLesson)
   // A page with a goal always offers to play the run. Any other page that shows the run does so in three cases:
@@ -143,7 +143,7 @@ export const lessonCommonKeyHints = (
   // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key
   // (`t`).
   const hasRoomForLongLabel = task.kind !== 'goal' && !canRestart
-  const tab = tabHints(nextLessonTabDestination(state, context), stageMode, layoutOf(context.size).isSideBySide)
+  const tab = tabHints(tabKeyDestinationInLesson(state, context), stageMode, layoutOf(context.size).isSideBySide)
   const more: KeyHint = {
     key: '?',
     short: 'more',
@@ -152,8 +152,8 @@ export const lessonCommonKeyHints = (
   const { withPreviousPage, withoutPreviousPage } = exitKeyHints(state, context)
   if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null)
     return [
-      ...submitKeyHints(task.quiz),
-      ...(isAnswerInputEmpty(task.quiz.question) ? withPreviousPage : withoutPreviousPage),
+      ...keyHintsForSubmitting(task.quiz),
+      ...(isAnswerInputEmpty(task.quiz.input) ? withPreviousPage : withoutPreviousPage),
       more,
     ]
   if (task.kind === 'predict' && !task.hasRunStarted) return [...tab, ...withPreviousPage, more]

@@ -11,13 +11,20 @@ import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { onQuizKey } from '../quiz/quiz-keys.ts'
-import { advanceQuiz, includesAnswerBeingSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
+import { advanceQuiz, confirmsAnswerSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
-import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
-import { createStageRun, isAutoPaused, pauseLabIfPlaying, playLab, type StageRun, tickLab } from '../stage/stage-run.ts'
+import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab-keys.ts'
+import {
+  createStageRun,
+  isAutoPaused,
+  pauseStageRunIfPlaying,
+  playStageRun,
+  type StageRun,
+  tickStageRun,
+} from '../stage/stage-run.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
-import { createPredictionRun, currentPageOf, type LessonState, withTask } from './lesson-state.ts'
-import { onPuzzleControlKey, onPuzzleMoveKey, tickPuzzle } from './puzzle-keys.ts'
+import { createPredictionRun, currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
+import { onPuzzleKeyAction, onPuzzlePageKey, tickPuzzle } from './puzzle-keys.ts'
 import { goalTipText, unreachedGoalNotice } from './tips.ts'
 import { type PageTransition, turnPage } from './turn-page.ts'
 
@@ -34,10 +41,10 @@ export const firstOpenGoal = ({ task }: LessonState): Goal | undefined =>
 
 /** Updates the text of the current tip, so that it does not ask for something that has already been done. */
 const refreshTip = (state: LessonState): LessonState => {
-  const { task, running: run } = state
+  const { task, run } = state
   const goal = firstOpenGoal(state)
   if (task.kind !== 'goal' || task.tipsShown === 0 || goal === undefined) return state
-  return withTask(state, task, {
+  return withTaskChanges(state, task, {
     tipText: goalTipText(goal, task.tipsShown, run.session, currentPageOf(state).offeredKeys, state.openingSettings),
   })
 }
@@ -56,7 +63,7 @@ const areGoalsUnreachable = ({ task }: LessonState, run: RunView): boolean => {
  * learner can see why. Playback also pauses at the moment when all remaining goals become unreachable.
  */
 const onRunChanged = (state: LessonState, run: StageRun, notice?: string): LessonTransition => {
-  const next: LessonState = { ...state, running: run, hasWarnedAboutSkipping: false }
+  const next: LessonState = { ...state, run, hasWarnedAboutSkipping: false }
   const noticeField = notice === undefined ? {} : { notice }
   const { task } = state
   if (task.kind !== 'goal') return { state: next, ...noticeField }
@@ -69,14 +76,13 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
     newlyReached.length === 0 &&
     goal !== undefined &&
     areGoalsUnreachable(state, session) &&
-    !areGoalsUnreachable(state, state.running.session)
+    !areGoalsUnreachable(state, state.run.session)
   )
     return {
-      state: refreshTip({ ...next, running: pauseLabIfPlaying(run) }),
+      state: refreshTip({ ...next, run: pauseStageRunIfPlaying(run) }),
       notice: unreachedGoalNotice(goal, session, currentPageOf(state).offeredKeys),
     }
-  if (newlyReached.length === 0)
-    return { state: isSameRun(run, state.running) ? next : refreshTip(next), ...noticeField }
+  if (newlyReached.length === 0) return { state: isSameRun(run, state.run) ? next : refreshTip(next), ...noticeField }
   const reached = [...task.reached, ...newlyReached.map(({ id }) => id)]
   return {
     // A goal's `successExplanation` is shown in the same row as notices. Drop any notice, because it would hide the
@@ -84,7 +90,11 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
     notice: newlyReached.some(({ successExplanation }) => successExplanation !== null)
       ? null
       : (noticeField.notice ?? null),
-    state: withTask({ ...next, running: pauseLabIfPlaying(run) }, task, { reached, tipsShown: 0, tipText: null }),
+    state: withTaskChanges({ ...next, run: pauseStageRunIfPlaying(run) }, task, {
+      reached,
+      tipsShown: 0,
+      tipText: null,
+    }),
     events: newlyReached.map(({ id }) => ({
       kind: 'goal-reached',
       lesson: state.lesson.id,
@@ -100,16 +110,16 @@ const onRunChanged = (state: LessonState, run: StageRun, notice?: string): Lesso
  */
 export const tickLesson = (state: LessonState, elapsedMs: number, progress: Progress): LessonTransition => {
   if (state.task.kind === 'puzzle') return tickPuzzle({ ...state, task: state.task }, elapsedMs)
-  const wereUnreachable = areGoalsUnreachable(state, state.running.session)
-  const run = tickLab(state.running, elapsedMs, view => !wereUnreachable && areGoalsUnreachable(state, view))
+  const wereUnreachable = areGoalsUnreachable(state, state.run.session)
+  const run = tickStageRun(state.run, elapsedMs, view => !wereUnreachable && areGoalsUnreachable(state, view))
   const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
-  if (isOver) return turnPage({ ...state, running: run }, 1, progress)
+  if (isOver) return turnPage({ ...state, run }, 1, progress)
   // `onRunChanged` resets `hasWarnedAboutSkipping`, so restore it. Skipping a task takes two presses of enter. While
   // the run is playing, a tick always comes between those presses, and would otherwise make skipping impossible.
   const transition = editState(onRunChanged(state, run), draft => {
     draft.state.hasWarnedAboutSkipping = state.hasWarnedAboutSkipping
   })
-  const goal = run !== state.running && isAutoPaused(run) ? firstOpenGoal(transition.state) : undefined
+  const goal = run !== state.run && isAutoPaused(run) ? firstOpenGoal(transition.state) : undefined
   if (goal === undefined) return transition
   return {
     ...transition,
@@ -134,7 +144,7 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
   const { task } = state
   if (task.kind === 'questions' && task.quiz !== null) {
     const { results } = task.quiz
-    return { state: withTask(state, task, { quiz: advanceQuiz(task.quiz) ?? null, results }) }
+    return { state: withTaskChanges(state, task, { quiz: advanceQuiz(task.quiz) ?? null, results }) }
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
@@ -160,7 +170,7 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
 
 /**
  * Answers the page's prediction with the option that has this digit. A plain answer is final, and
- * `onLessonEventsRecorded` starts the run once it is saved. With `voteRound`, the answer is a vote, which replaces any
+ * `onLessonProgressSaved` starts the run once it is saved. With `voteRound`, the answer is a vote, which replaces any
  * earlier one.
  */
 export const answerPrediction = (state: LessonState, digit: number, voteRound?: number): LessonTransition => {
@@ -180,19 +190,19 @@ export const answerPrediction = (state: LessonState, digit: number, voteRound?: 
     ...(isVote && { vote: voteRound }),
   }
   const vote = isVote && { isVoting: true, lastVoteRound: voteRound }
-  return { state: withTask(state, task, { chosenIndex, ...vote }), events: [event] }
+  return { state: withTaskChanges(state, task, { chosenIndex, ...vote }), events: [event] }
 }
 
 const answerQuestion = (state: LessonState, key: string, progress: Progress): LessonTransition => {
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null) return { state }
   const { quiz, events } = onQuizKey(task.quiz, key, lesson.id, progress)
-  const isMissing = key === 'enter' && quiz.question.phase === 'answer'
+  const isMissing = key === 'enter' && quiz.input.phase === 'answer'
   return {
-    state: withTask(state, task, { quiz }),
+    state: withTaskChanges(state, task, { quiz }),
     events,
     ...(isMissing
-      ? { notice: isAnswerInputEmpty(quiz.question) ? 'Choose an answer first.' : 'Finish your answer first.' }
+      ? { notice: isAnswerInputEmpty(quiz.input) ? 'Choose an answer first.' : 'Finish your answer first.' }
       : {}),
   }
 }
@@ -205,10 +215,10 @@ const onQuestionsKey = (state: LessonState, { id, action }: PressedKey, progress
   const { task } = state
   if (task.kind !== 'questions') return { state }
   const isAsking = task.quiz !== null && task.quiz.feedback === null
-  const isBack = action === 'previous' && (!isAsking || (task.quiz !== null && isAnswerInputEmpty(task.quiz.question)))
+  const isBack = action === 'previous' && (!isAsking || (task.quiz !== null && isAnswerInputEmpty(task.quiz.input)))
   if (isBack) return turnPage(state, -1, progress)
   const isFinished = lessonProgress(progress, state.lesson.id).status === 'finished'
-  if (isAsking && isFinished && action === 'next' && task.quiz !== null && isAnswerInputEmpty(task.quiz.question))
+  if (isAsking && isFinished && action === 'next' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input))
     return state.hasWarnedAboutSkipping
       ? turnPage(state, 1, progress)
       : { state: { ...state, hasWarnedAboutSkipping: true }, notice: SKIP_WARNINGS.questions }
@@ -218,7 +228,7 @@ const onQuestionsKey = (state: LessonState, { id, action }: PressedKey, progress
     task.quiz === null && id === '!'
       ? startQuiz(wronglyAnsweredQuestions(task.results), { id: RETRY_QUIZ_ID })
       : undefined
-  return again === undefined ? { state } : { state: withTask(state, task, { quiz: again }) }
+  return again === undefined ? { state } : { state: withTaskChanges(state, task, { quiz: again }) }
 }
 
 /** Shows the next, stronger tip. After the last tip it plays the goal's solution. */
@@ -235,14 +245,14 @@ const showNextTip = (state: LessonState): LessonTransition => {
     level: Math.min(level, goal.tips.length + 1),
   }
   if (level <= goal.tips.length)
-    return { state: refreshTip(withTask(state, task, { tipsShown: level })), events: [tipUsed] }
+    return { state: refreshTip(withTaskChanges(state, task, { tipsShown: level })), events: [tipUsed] }
   const { settings, seed, commands } = goal.solution
-  const run = createStageRun(lab, { settings, seed, commands }, state.running.showsBackgroundTraffic)
-  return { state: { ...state, running: playLab(run) }, events: [tipUsed] }
+  const run = createStageRun(lab, { settings, seed, commands }, state.run.showsBackgroundTraffic)
+  return { state: { ...state, run: playStageRun(run) }, events: [tipUsed] }
 }
 
-const applyLabKeyResult = (state: LessonState, transition: LabTransition): LessonTransition =>
-  onRunChanged(state, transition.running, transition.notice)
+const applyLabKeyResult = (state: LessonState, transition: LabKeyResult): LessonTransition =>
+  onRunChanged(state, transition.run, transition.notice)
 
 /**
  * Handles a key in a lesson, according to the page's task. `tab` (the `next-view` action) is ignored here, because the
@@ -255,19 +265,19 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (action === 'next') return advanceLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
   if (task.kind === 'puzzle' && action !== undefined && action !== 'next-view' && action !== 'share')
-    return onPuzzleControlKey({ ...state, task, hasWarnedAboutSkipping: false }, action)
+    return onPuzzleKeyAction({ ...state, task, hasWarnedAboutSkipping: false }, action)
   if (action === 'tip') return showNextTip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
   if (action === 'next-view') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
-  if (action === 'share') return { state, runCodeToShare: state.running.session.runCode() }
-  if (action !== undefined) return applyLabKeyResult(state, onRunControlKey(state.running, action))
+  if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
+  if (action !== undefined) return applyLabKeyResult(state, applyRunControlAction(state.run, action))
   // Ignore upper and lower case if there is no exact match, because caps lock may be on.
   const letter =
     currentPageOf(state).offeredKeys.find(pageKey => pageKey === key.id) ??
     currentPageOf(state).offeredKeys.find(pageKey => isSameLetter(pageKey, key.id))
   if (task.kind === 'puzzle')
-    return onPuzzleMoveKey({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
+    return onPuzzlePageKey({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)
 }
 
@@ -275,7 +285,7 @@ const isSameLetter = (a: string, b: string): boolean => a.toLowerCase() === b.to
 
 /** Presses a key that the lab defines, even one that the page does not list (the help menu offers those). */
 export const pressLessonLabKey = (state: LessonState, letter: string): LessonTransition =>
-  applyLabKeyResult(state, onLabKey(state.running, letter))
+  applyLabKeyResult(state, onLabKey(state.run, letter))
 
 /**
  * Plays the run that the page's prediction is about. Call it once the learner's choice has been saved, or when a
@@ -285,7 +295,7 @@ export const startPredictionRun = (state: LessonState): LessonState => {
   const { task } = state
   if (task.kind !== 'predict') return state
   const run = createPredictionRun(state.lab, task.prediction, currentPageOf(state).showsBackgroundTraffic)
-  return withTask({ ...state, running: playLab(run) }, task, { hasRunStarted: true })
+  return withTaskChanges({ ...state, run: playStageRun(run) }, task, { hasRunStarted: true })
 }
 
 /**
@@ -293,17 +303,17 @@ export const startPredictionRun = (state: LessonState): LessonState => {
  * solved, showing the feedback on an answer, and starting a prediction's run. In a workshop, that run starts only once
  * the voting is over.
  */
-export const onLessonEventsRecorded = (state: LessonState, events: readonly NewProgressEvent[]): LessonState => {
+export const onLessonProgressSaved = (state: LessonState, events: readonly NewProgressEvent[]): LessonState => {
   const { task } = state
   if (task.kind === 'incidents') {
     const solved = events.flatMap(event => (event.kind === 'incident-solved' ? [event.incident] : []))
-    return withTask(state, task, { solved: [...task.solved, ...solved] })
+    return withTaskChanges(state, task, { solved: [...task.solved, ...solved] })
   }
   if (task.kind === 'predict' && task.chosenIndex !== null && !task.hasRunStarted) {
     const isThisPrediction = events.some(event => event.kind === 'predicted' && event.prediction === task.prediction.id)
     return isThisPrediction && !task.isVoting ? startPredictionRun(state) : state
   }
-  if (task.kind === 'questions' && task.quiz !== null && includesAnswerBeingSaved(events, task.quiz))
-    return withTask(state, task, { quiz: withGradedAnswer(task.quiz) })
+  if (task.kind === 'questions' && task.quiz !== null && confirmsAnswerSaved(events, task.quiz))
+    return withTaskChanges(state, task, { quiz: withGradedAnswer(task.quiz) })
   return state
 }

@@ -7,7 +7,7 @@ import { pagePosition } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
 import { findRoute } from '../../course/route/route.ts'
-import { displayedPageNumber, numberedPages } from '../../course/workshop/counted-pages.ts'
+import { displayedPageNumber, pagesCountedForNumbering } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { goingDeeperPages, nextActivityAfter } from '../home/going-deeper.ts'
@@ -16,9 +16,9 @@ import { memoizeLast } from '../memoize-last.ts'
 import { Prose, WrappedText } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText } from '../prose/styled-text.tsx'
-import { drawQuestionStage, QuestionProse, questionColumns } from '../quiz/question-screen.tsx'
+import { drawQuestionStage, QuestionProse, questionProseWidth } from '../quiz/question-screen.tsx'
 import { drawLessonQuizResult } from '../quiz/result.tsx'
-import { enterLabelAfterRoutePages } from '../route/route-entries.ts'
+import { enterKeyLabelAtRouteEnd } from '../route/route-entries.ts'
 import { hasRouteSummary } from '../route/route-overview.ts'
 import { RouteProgressIndicator } from '../route/route-progress-indicator.tsx'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
@@ -33,7 +33,7 @@ import { instructorNotice, optionExplanationHints } from '../workshop/projector.
 import { voteHints } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
 import { exerciseKeyHints } from './exercise-offer.ts'
-import { describeRightAnswer, explainOutcome } from './explanation.ts'
+import { authorFeedbackOf, describeRightAnswer } from './explanation.ts'
 import { fullWidthPageWindow } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
 import { drawPageRun } from './lesson-stage.ts'
@@ -58,7 +58,7 @@ const LessonProgressIndicator = ({ context, state }: ScreenComponentProps<Lesson
   const route = findRoute(context.course, lesson.route)
   if (route !== undefined) return <RouteProgressIndicator context={context} state={state} route={route} />
   const index = displayedPageNumber(lesson, currentPageOf(state)) - 1
-  const { position, count } = pagePosition(numberedPages(lesson), index)
+  const { position, count } = pagePosition(pagesCountedForNumbering(lesson), index)
   const sectionLabel = lesson.pages[pageIndex]?.optional ? 'going deeper  ' : ''
   const prefix = {
     alone: index === 0 ? `${formatCount(selfStudyMinutes(lesson), 'minute')}  ` : '',
@@ -106,7 +106,7 @@ const stageCacheEntry = memoizeLast((..._inputs: readonly unknown[]): { lines?: 
  * ticks do not change it.
  */
 const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, rows: number): readonly Line[] => {
-  const { session, story, playing, showsBackgroundTraffic, setupEndUs } = state.running
+  const { session, story, playing, showsBackgroundTraffic, setupEndUs } = state.run
   const entry = stageCacheEntry(
     session,
     story,
@@ -126,7 +126,7 @@ const cachedStage = (state: LessonState, page: Page, size: Size, theme: Theme, r
 
 const titleOf = (page: Page, task: LessonState['task']): string =>
   task.kind === 'questions' && task.quiz !== null
-    ? `Question ${task.quiz.itemIndex + 1} of ${task.quiz.items.length}`
+    ? `Question ${task.quiz.questionIndex + 1} of ${task.quiz.questions.length}`
     : page.title
 
 /**
@@ -141,8 +141,8 @@ export const PageProse = ({
 }): ReactNode => {
   const { task } = state
   const page = currentPageOf(state)
-  if (task.kind === 'puzzle' && task.isShowingExplanation && task.puzzle.why !== null)
-    return <PuzzleExplanationProse why={task.puzzle.why} isSideBySide={isSideBySide} />
+  if (task.kind === 'puzzle' && task.isShowingExplanation && task.puzzle.explanation !== null)
+    return <PuzzleExplanationProse why={task.puzzle.explanation} isSideBySide={isSideBySide} />
   return (
     <Box flexDirection="column" rowGap={1} flexShrink={0}>
       <WrappedText>
@@ -171,7 +171,7 @@ const activityAfterLastPage = (
   if (route !== undefined) {
     const next = route.stops[route.stops.findIndex(({ lesson }) => lesson === id) + 1]
     if (next !== undefined) return { label: next.title, isLesson: true }
-    return { label: hasRouteSummary(route) ? 'a summary' : enterLabelAfterRoutePages(route, context) }
+    return { label: hasRouteSummary(route) ? 'a summary' : enterKeyLabelAtRouteEnd(route, context) }
   }
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }
   return !optional && goingDeeperPages(context, id).length > 0
@@ -195,7 +195,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const { size, focus, notice, theme, course, workshop } = context
   const { role } = workshop
   const page = currentPageOf(state)
-  const { running: run, lesson, task } = state
+  const { run, lesson, task } = state
   const layout = layoutOf(size)
   const number = allLessons(course).findIndex(({ id }) => id === lesson.id) + 1
   // A tip is shown in the notice row, so that the prose and the goal stay visible with it.
@@ -203,7 +203,7 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const tip = tipText ? `Tip: ${tipText}` : null
   const indicator = <LessonProgressIndicator context={context} state={state} />
   const workshopHints = voteHints(task, role) ?? (role === 'instructor' ? optionExplanationHints(task) : null)
-  const [rightAnswer, explanation] = [describeRightAnswer(state), explainOutcome(state)]
+  const [rightAnswer, explanation] = [describeRightAnswer(state), authorFeedbackOf(state)]
   // On a tall screen the footer is too far from the prose to be noticed. So a prediction's right answer and the
   // explanation, which normally go in the footer, go directly below the prose.
   const below = layout.isTall ? [rightAnswer, explanation].filter(text => text !== null) : []
@@ -250,6 +250,6 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   )
   const stage = (rows: number): readonly Line[] => cachedStage(state, page, size, theme, rows)
   const fitsInto = (rows: number): boolean => layout.isSideBySide && pageFitsInto(state, layout, rows)
-  const columns = task.kind === 'questions' && task.quiz ? questionColumns(task.quiz, layout) : layout.proseColumns
+  const columns = task.kind === 'questions' && task.quiz ? questionProseWidth(task.quiz, layout) : layout.proseColumns
   return <Screen {...common} prose={prose} proseColumns={columns} stage={stage} contentFitsIn={fitsInto} />
 }

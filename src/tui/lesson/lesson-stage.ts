@@ -1,6 +1,6 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { shownNames } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { previewStoryLines } from '../../lab/story/narrate-run.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
@@ -8,7 +8,7 @@ import { storyForShowList } from '../stage/logs.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
 import { showListInStageMode } from '../stage/tab-cycle.ts'
 import type { Theme } from '../theme.ts'
-import { type LessonState, upcomingPredictionCommands } from './lesson-state.ts'
+import { type LessonState, predictionCommandsAfterSetup } from './lesson-state.ts'
 
 /**
  * Draws a page's run as its `showList` asks, or in the stage mode that the learner has selected with `tab`.
@@ -23,7 +23,7 @@ export const drawPageRun = (
   theme: Theme,
   title?: string,
 ): readonly Line[] => {
-  const { task, running: run, lab } = state
+  const { task, run, lab } = state
   if (page.showList.length === 0) return []
   const showList = showListInStageMode(state.stageMode, page.showList)
   const highlighted = proseLinkTargetsOf(page.blocks, 'highlight')
@@ -32,8 +32,9 @@ export const drawPageRun = (
     return drawStage(run, layout, theme, { story, showList, highlightedNames: highlighted })
   }
   // The prediction's run has not started yet. The story lists what the clients will do, without revealing the outcome.
-  const lines = previewStoryLines(lab, upcomingPredictionCommands(lab, task.prediction))
-  const canUseShowList = lines.length === 0 || showList.includes('lanes') || shownNames(showList, 'panel').length > 0
+  const lines = previewStoryLines(lab, predictionCommandsAfterSetup(lab, task.prediction))
+  const canUseShowList =
+    lines.length === 0 || showList.includes('lanes') || namesInShowList(showList, 'panel').length > 0
   const story = {
     ...storyViewOf(run, lines.length === 0 ? 'what happens next?' : 'what will happen'),
     lines,

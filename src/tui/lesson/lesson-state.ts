@@ -2,9 +2,9 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { questionsOn } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { labOf } from '../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../course/loading/lab-validator.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
-import { isOpen } from '../../kernel/operation.ts'
+import { isAwaitingReply } from '../../kernel/operation.ts'
 import { indexOfStoredId } from '../../kernel/stable-ids.ts'
 import type { Goal, KnobSettings, Lab, Prediction } from '../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
@@ -16,17 +16,17 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 import { editState } from '../edit-state.ts'
 import { savedIncidentResult } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
+import { toGradableQuestions } from '../quiz/gradable-question.ts'
 import { type AnswerResult, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
-import { resolveQuizQuestions } from '../quiz/resolved-questions.ts'
-import { createStageRun, pauseLabIfPlaying, type StageRun, setupEndUsOf, withSession } from '../stage/stage-run.ts'
+import { createStageRun, pauseStageRunIfPlaying, type StageRun, setupEndUsOf, withSession } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
-import { describeRelevantKnobs, initialFaults } from './prediction-setup.ts'
-import { createPuzzleRun, type PuzzleTask, startPuzzle } from './puzzle-state.ts'
+import { describeRelevantKnobs, faultsToPreview } from './prediction-setup.ts'
+import { createPuzzleRun, type PuzzleTaskState, startPuzzle } from './puzzle-state.ts'
 
 /** A page's task, and the learner's progress with it. */
 export type TaskState =
   | { readonly kind: 'read' }
-  | PuzzleTask
+  | PuzzleTaskState
   /** Incidents to solve. Each is given by its number, a digit that serves as its id and as the key that opens it. */
   | { readonly kind: 'incidents'; readonly incidents: readonly string[]; readonly solved: readonly string[] }
   /**
@@ -83,7 +83,7 @@ export interface LessonState {
   readonly page: number
   readonly task: TaskState
   /** The page's run, playing or paused, with its story. */
-  readonly running: StageRun
+  readonly run: StageRun
   /** The knob settings with which the page opened, so that tips can tell which knobs have since been set. */
   readonly openingSettings: KnobSettings
   readonly stageMode: StageMode
@@ -99,7 +99,7 @@ export interface LessonState {
  * Returns the state with some fields of the page's task changed. Callers pass `state.task` again as `task`, after
  * narrowing it to its kind, so that `change` is checked against that kind.
  */
-export const withTask = <T extends TaskState>(state: LessonState, task: T, change: Partial<T>): LessonState =>
+export const withTaskChanges = <T extends TaskState>(state: LessonState, task: T, change: Partial<T>): LessonState =>
   editState(state, draft => {
     draft.task = { ...task, ...change }
   })
@@ -108,7 +108,7 @@ export const withTask = <T extends TaskState>(state: LessonState, task: T, chang
  * Whether this is the last page of the main path or the last optional page. Pages that a workshop or a route leaves out
  * (`skipped`) do not count.
  */
-export const endsMainPathOrLesson = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
+export const isOnLastMainOrOptionalPage = ({ lesson, page }: Pick<LessonState, 'lesson' | 'page'>): boolean =>
   lesson.pages.slice(page + 1).every(({ skipped, optional }) => skipped || (optional && !lesson.pages[page]?.optional))
 
 /** Whether no page comes before this one, apart from those that a workshop or a route leaves out (`skipped`). */
@@ -150,7 +150,7 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
     case 'read':
       return task
     case 'puzzle':
-      return startPuzzle(labOf(lesson.puzzle ?? lesson.lab), lessonProgress(progress, lesson.id))
+      return startPuzzle(toRunnableLab(lesson.puzzle ?? lesson.lab), lessonProgress(progress, lesson.id))
     case 'incidents':
       return { ...task, solved: task.incidents.filter(id => savedIncidentResult(progress, id) !== undefined) }
     case 'goal': {
@@ -179,14 +179,14 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
     case 'questions':
       return {
         ...task,
-        quiz: startQuiz(resolveQuizQuestions(lesson, lab, questionsOn(page, lesson.quiz))) ?? null,
+        quiz: startQuiz(toGradableQuestions(lesson, lab, questionsOn(page, lesson.quiz))) ?? null,
         results: [],
       }
   }
 }
 
 /** The commands of a prediction's run that the learner watches. Those before `setupEndUsOf` take effect unseen. */
-export const upcomingPredictionCommands = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
+export const predictionCommandsAfterSetup = (lab: Lab, { run }: Prediction): readonly ScheduledCommand[] =>
   run.commands.filter(({ when }) => when.type !== 'at' || when.atUs >= setupEndUsOf(lab))
 
 /** Creates the run that a prediction is about, ready to be played from its beginning. */
@@ -222,14 +222,14 @@ const seekToCondition = (session: Session, condition: string | null): Session =>
  */
 const isWritingInitialData = ({ script, session }: StageRun): boolean =>
   script.length > 0 &&
-  session.history.some(isOpen) &&
+  session.history.some(isAwaitingReply) &&
   script.every(
     ({ do: command, when }) =>
       command.verb === 'request' && command.kind === 'write' && when.type === 'at' && when.atUs === 0,
   )
 
 const initialDataWrittenAtUs = ({ session }: StageRun): number =>
-  session.advanceTo(session.lab.untilUs, { isAt: (_, { history }) => !history.some(isOpen) }).nowUs
+  session.advanceTo(session.lab.untilUs, { isAt: (_, { history }) => !history.some(isAwaitingReply) }).nowUs
 
 /** The run that a page opens with. `before` is the run of the previous page. */
 const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: StageRun | null): StageRun => {
@@ -239,8 +239,8 @@ const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: StageRun | 
   // those logs.
   if (task.kind === 'predict' && !page.showList.includes('logs')) {
     const { run: declaredRun } = task.prediction
-    const later = upcomingPredictionCommands(lab, task.prediction)
-    const faults = initialFaults(lab, later)
+    const later = predictionCommandsAfterSetup(lab, task.prediction)
+    const faults = faultsToPreview(lab, later)
     const commands = declaredRun.commands.filter(
       command => !later.includes(command) || faults?.commands.includes(command),
     )
@@ -256,10 +256,10 @@ const openingRunOf = (page: Page, task: TaskState, lab: Lab, before: StageRun | 
     const canReuseRun = before?.session.ended && areShallowEqual(before.session.commands, declaredRun.commands)
     const run = canReuseRun ? before : createPredictionRun(lab, task.prediction, page.showsBackgroundTraffic)
     const finished = withSession(run, run.session.advanceTo(declaredRun.untilUs))
-    return pauseLabIfPlaying(withSession(finished, seekToCondition(finished.session, page.jumpToCondition)))
+    return pauseStageRunIfPlaying(withSession(finished, seekToCondition(finished.session, page.jumpToCondition)))
   }
   if (page.startScript === null && before !== null)
-    return { ...pauseLabIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
+    return { ...pauseStageRunIfPlaying(before), showsBackgroundTraffic: page.showsBackgroundTraffic }
   const setup = parseKnobsAndScript(page.startScript ?? '', lab.names)
   const run = createStageRun(lab, setup, page.showsBackgroundTraffic)
   if (page.jumpToCondition === null)
@@ -289,7 +289,7 @@ export const inheritsRun = (lesson: Lesson, page: number): boolean => {
  * its own run.
  */
 const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress): StageRun | null =>
-  inheritsRun(lesson, page) ? openPage(lesson, lab, page - 1, progress, null).running : null
+  inheritsRun(lesson, page) ? openPage(lesson, lab, page - 1, progress, null).run : null
 
 /**
  * Creates the state for the page with this index, which is clamped to the lesson.
@@ -318,7 +318,7 @@ export const openPage = (
     lab,
     page: index,
     task,
-    running: run,
+    run,
     openingSettings: run.session.settings,
     stageMode: 'page',
     hasWarnedAboutSkipping: false,
@@ -369,6 +369,6 @@ export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab,
   if (isSameLab && isSamePage && isSameJsonInKeyOrder(lesson.quiz, state.lesson.quiz))
     return { ...state, lesson, page: index }
   return isSameLab
-    ? openPage(lesson, state.lab, index, progress, state.running)
+    ? openPage(lesson, state.lab, index, progress, state.run)
     : openPage(lesson, lab, index, progress, null)
 }

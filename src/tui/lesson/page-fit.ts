@@ -43,7 +43,7 @@ const maxPageProseRows = (state: LessonState, columns: number): number => {
 export const pageFitsInto = (state: LessonState, layout: Layout, rows: number): boolean => {
   if (!layout.isTall && maxPageProseRows(state, layout.proseColumns) > rows) return false
   const options = { showList: showListInStageMode(state.stageMode, currentPageOf(state).showList) }
-  const slots = layOutStage(state.running, { ...layout, rows }, options)
+  const slots = layOutStage(state.run, { ...layout, rows }, options)
   const allSlotsFit = slots.every(({ top, height }) => top + height <= rows)
-  return allSlotsFit && slots.length === layOutStage(state.running, layout, options).length
+  return allSlotsFit && slots.length === layOutStage(state.run, layout, options).length
 }

@@ -16,7 +16,7 @@ import { fullWidthPageFitErrors } from './full-width-page.ts'
 import { PageProse } from './lesson-screen.tsx'
 import { type LessonState, openPage } from './lesson-state.ts'
 import { isSolvableByHand } from './play-solution.ts'
-import { createPuzzleRun, type PuzzleTask, simulateAllScenarios } from './puzzle-state.ts'
+import { createPuzzleRun, type PuzzleTaskState, withScenarioResults } from './puzzle-state.ts'
 
 /**
  * A problem with a page, such as text that does not fit. `problem` is a message that tells the lesson's author what to
@@ -44,7 +44,7 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
   let before: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
     const state = openPage(lesson, lab, index, progress, before)
-    before = state.running
+    before = state.run
     if (page.skipped) return []
     if (takesWholeWidth(page)) return fullWidthPageFitErrors(page).map(problem => ({ page, problem }))
     const rows = Math.max(...statesToMeasure(state).map(countProseRows))
@@ -66,7 +66,7 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
 
 const explanationFitErrors = (state: LessonState): readonly string[] => {
   const { task } = state
-  if (task.kind !== 'puzzle' || task.puzzle.why === null) return []
+  if (task.kind !== 'puzzle' || task.puzzle.explanation === null) return []
   const rows = countProseRows({ ...state, task: { ...task, isShowingExplanation: true } })
   if (rows <= layout.rows) return []
   return [
@@ -82,10 +82,7 @@ const paceErrors = (state: LessonState): readonly string[] =>
     : []
 
 /** The servers' cards on the map whose text does not fit. A page of questions shows no map, so it is not checked. */
-const overfullCards = (
-  { running: run, task }: LessonState,
-  { showList }: Page,
-): ReturnType<typeof cardsWithOverlongText> =>
+const overfullCards = ({ run, task }: LessonState, { showList }: Page): ReturnType<typeof cardsWithOverlongText> =>
   task.kind === 'questions' ? [] : cardsWithOverlongText(run, layout, showList)
 
 /**
@@ -105,13 +102,13 @@ const progressWithLongestAnswers = (lesson: Lesson, { predictions }: Lab): Progr
  * Makes up a state in which the page's puzzle is solved, to check that the page still fits then. Once solved, a "break
  * it" puzzle shows a best score (any number will do here), and a "make it hold" puzzle shows a scenario's measurements.
  */
-const afterSolving = (state: LessonState, task: PuzzleTask): LessonState => {
+const afterSolving = (state: LessonState, task: PuzzleTaskState): LessonState => {
   if (task.puzzle.kind === 'break') return { ...state, task: { ...task, best: 2 } }
   const { settings } = task.puzzle.solution
-  const testedTask = simulateAllScenarios(task, settings)
+  const testedTask = withScenarioResults(task, settings)
   const start = createPuzzleRun(testedTask, settings, false)
   const session = start.session.advanceTo(testedTask.scenarioResults[testedTask.scenarioIndex]?.run.nowUs ?? 0)
-  return { ...state, task: testedTask, running: { ...start, session } }
+  return { ...state, task: testedTask, run: { ...start, session } }
 }
 
 /**
@@ -122,7 +119,7 @@ const statesToMeasure = (state: LessonState): readonly LessonState[] => {
   const { task } = state
   if (task.kind === 'puzzle') return [state, afterSolving(state, task)]
   if (task.kind !== 'questions') return [state]
-  return (task.quiz?.items ?? []).map(question => ({
+  return (task.quiz?.questions ?? []).map(question => ({
     ...state,
     task: { ...task, quiz: startQuiz([question]) ?? null },
   }))

@@ -7,8 +7,8 @@ import { maxProseRows } from '../prose/prose.tsx'
 import { useTheme } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import { layoutOf, type Size } from '../screen/layout.ts'
-import { headingRule } from '../stage/story-rows.ts'
-import { Rows } from '../terminal/rows.tsx'
+import { drawPanelHeading } from '../stage/story-rows.ts'
+import { PaintedRows } from '../terminal/rows.tsx'
 import { wrapText } from '../wrap-text.ts'
 
 interface Props {
@@ -42,8 +42,8 @@ export const PageGlossaryTerms = memo(({ page, glossary, size, takenRows }: Prop
     id => glossary.find(entry => entry.id === id) ?? [],
   )) {
     const entry = wrapText([...line(sanitizeLine(term), 'accent'), ...line(`: ${sanitizeLine(says)}`, 'dim')], width)
-    const above = lines.length === 1 ? headingRule('glossary', '', width, theme) : blankLine
+    const above = lines.length === 1 ? drawPanelHeading('glossary', '', width, theme) : blankLine
     if (used + takenRows + lines.length + 1 + entry.length <= rows) lines.push(above, ...entry)
   }
-  return <Rows rows={paintLines(lines, theme)} width={width} height={lines.length} />
+  return <PaintedRows rows={paintLines(lines, theme)} width={width} height={lines.length} />
 })

@@ -1,8 +1,8 @@
-import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
-import { pauseLab, playLab } from '../stage/stage-run.ts'
+import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
+import { pauseStageRun, playStageRun } from '../stage/stage-run.ts'
 import type { LessonState } from './lesson-state.ts'
-import { onPuzzleMoveKey, type PuzzleLessonState, tickPuzzle } from './puzzle-keys.ts'
-import { createPuzzleRun, type PuzzleTask } from './puzzle-state.ts'
+import { onPuzzlePageKey, type PuzzleLessonState, tickPuzzle } from './puzzle-keys.ts'
+import { createPuzzleRun, type PuzzleTaskState } from './puzzle-state.ts'
 
 const TICK_MS = 100
 /**
@@ -16,28 +16,28 @@ const MAX_WATCH_MS = 60_000
  * Whether a person could play the solution of a "break it" puzzle at playback speed. Whenever the solution lets time
  * pass before a key press, the simulated person presses that key `REACTION_MS` late.
  */
-export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTask): boolean => {
+export const isSolvableByHand = (lessonState: LessonState, task: PuzzleTaskState): boolean => {
   const { settings, commands } = task.puzzle.solution
   let state: PuzzleLessonState = {
     ...lessonState,
     task,
-    running: createPuzzleRun(task, settings, lessonState.running.showsBackgroundTraffic),
+    run: createPuzzleRun(task, settings, lessonState.run.showsBackgroundTraffic),
   }
   const watch = (forMs: number, untilUs = Number.POSITIVE_INFINITY): void => {
-    for (let ms = 0; ms < forMs && state.running.playing && state.running.session.nowUs < untilUs; ms += TICK_MS)
+    for (let ms = 0; ms < forMs && state.run.playing && state.run.session.nowUs < untilUs; ms += TICK_MS)
       state = tickPuzzle(state, TICK_MS).state
   }
-  let lastUs = state.running.session.nowUs
-  for (const { key, atUs } of keyPressesIn(commands)) {
+  let lastUs = state.run.session.nowUs
+  for (const { key, atUs } of timedKeyPressesIn(commands)) {
     if (atUs > lastUs) {
-      state = { ...state, running: playLab(state.running) }
-      watch(MAX_WATCH_MS, state.running.session.nowUs + atUs - lastUs)
+      state = { ...state, run: playStageRun(state.run) }
+      watch(MAX_WATCH_MS, state.run.session.nowUs + atUs - lastUs)
       watch(REACTION_MS)
     }
-    state = onPuzzleMoveKey({ ...state, running: pauseLab(state.running) }, key).state
+    state = onPuzzlePageKey({ ...state, run: pauseStageRun(state.run) }, key).state
     lastUs = atUs
   }
-  state = { ...state, running: playLab(state.running) }
+  state = { ...state, run: playStageRun(state.run) }
   watch(MAX_WATCH_MS)
   return state.task.best !== null
 }

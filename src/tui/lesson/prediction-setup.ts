@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Page } from '../../course/lesson/page.ts'
-import { blockTexts } from '../../course/lesson/prose.ts'
+import { inlinesOfBlock } from '../../course/lesson/prose.ts'
 import { labKeyOf } from '../../lab/definition/key-press.ts'
 import type { Knob, KnobSettings, Lab, Prediction } from '../../lab/definition/lab.ts'
 import { buildSimSpec } from '../../lab/definition/lab-spec.ts'
@@ -15,7 +15,7 @@ const PREVIEWED_FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash
  * run at that time, to show the faults without giving away their effect. Only `PREVIEWED_FAULT_VERBS` count. Null if
  * there are none.
  */
-export const initialFaults = (
+export const faultsToPreview = (
   lab: Lab,
   commands: readonly ScheduledCommand[],
 ): { readonly commands: readonly ScheduledCommand[]; readonly atUs: number } | null => {
@@ -69,12 +69,14 @@ export const describeRelevantKnobs = (lab: Lab, prediction: Prediction, earlier:
 
 const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[\p{L}\d']+/gu) ?? []
 
-/** The fraction of a text's words that must occur on the page for `repeatsPage` to be true. It is a heuristic. */
+/**
+ * The fraction of a text's words that must occur on the page for `isRedundantWithPage` to be true. It is a heuristic.
+ */
 const MIN_REPEATED_FRACTION = 0.8
 
 /** Whether most of the text's words occur on the page, in any order, so that showing it would add little. */
-export const repeatsPage = (text: string, { blocks }: Page): boolean => {
-  const pageWords = new Set(blocks.flatMap(blockTexts).flatMap(spans => spans.flatMap(span => wordsIn(span.text))))
+export const isRedundantWithPage = (text: string, { blocks }: Page): boolean => {
+  const pageWords = new Set(blocks.flatMap(inlinesOfBlock).flatMap(spans => spans.flatMap(span => wordsIn(span.text))))
   const words = wordsIn(text)
   return words.filter(word => pageWords.has(word)).length >= MIN_REPEATED_FRACTION * words.length
 }

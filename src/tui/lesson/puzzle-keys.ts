@@ -6,29 +6,36 @@ import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import {
   countPuzzleMoves,
   explainKnownMistake,
-  keyPressesIn,
   type PuzzleMoves,
   puzzleTimeLimitUs,
+  timedKeyPressesIn,
   toStaggeredCommands,
 } from '../../lab/tasks/puzzle.ts'
 import { replayUntilCondition } from '../../lab/tasks/replay-until-condition.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import type { KeyAction } from '../keymap.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
-import { createStageRun, isAutoPaused, pauseLab, playLab, tickLab, withSession } from '../stage/stage-run.ts'
+import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab-keys.ts'
+import {
+  createStageRun,
+  isAutoPaused,
+  pauseStageRun,
+  playStageRun,
+  tickStageRun,
+  withSession,
+} from '../stage/stage-run.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
 import {
   createPuzzleRun,
   FRESH_PUZZLE_ATTEMPT,
   isScenarioOver,
-  type PuzzleTask,
-  simulateAllScenarios,
+  type PuzzleTaskState,
+  withScenarioResults,
 } from './puzzle-state.ts'
 import { explainMissingWait } from './tips.ts'
 
 /** The state of a lesson while it shows its puzzle. */
-export type PuzzleLessonState = LessonState & { readonly task: PuzzleTask }
+export type PuzzleLessonState = LessonState & { readonly task: PuzzleTaskState }
 type PuzzleTransition = ScreenTransition<PuzzleLessonState>
 
 const SOLUTION_WATCHED_NOTICE = 'That was the solution. Press ! to do it yourself.'
@@ -41,13 +48,13 @@ const learnerSettingsOf = (state: PuzzleLessonState): KnobSettings =>
   Object.fromEntries(
     state.task.lab.knobs
       .filter(({ key }) => currentPageOf(state).offeredKeys.includes(key ?? ''))
-      .map(({ name, initial }) => [name, state.running.session.initialSettings[name] ?? initial]),
+      .map(({ name, initial }) => [name, state.run.session.initialSettings[name] ?? initial]),
   )
 
 /** The learner's moves in this attempt: their knob settings and, if the aim is to break the system, their commands. */
 export const currentPuzzleMoves = (state: PuzzleLessonState): PuzzleMoves => ({
   settings: learnerSettingsOf(state),
-  commands: state.task.puzzle.kind === 'break' ? state.running.session.commands : [],
+  commands: state.task.puzzle.kind === 'break' ? state.run.session.commands : [],
 })
 
 /**
@@ -55,7 +62,7 @@ export const currentPuzzleMoves = (state: PuzzleLessonState): PuzzleMoves => ({
  * watching the author's solution does not count.
  */
 const recordSolution = (state: PuzzleLessonState): PuzzleTransition => {
-  const { task, lesson, running: run } = state
+  const { task, lesson, run } = state
   if (task.isShowingSolution) return { state, notice: SOLUTION_WATCHED_NOTICE }
   const moves = countPuzzleMoves(task.lab, currentPuzzleMoves(state))
   const bestKnown = countPuzzleMoves(task.lab, task.puzzle.solution)
@@ -85,24 +92,25 @@ const recordSolution = (state: PuzzleLessonState): PuzzleTransition => {
 
 /** Shows the explanation of a solved "break it" puzzle, and seeks to the moment that illustrates it. */
 const showExplanation = (state: PuzzleLessonState): PuzzleLessonState => {
-  const { task, running: run } = state
-  const { why } = task.puzzle
-  if (why === null || task.isShowingExplanation) return state
+  const { task, run } = state
+  const { explanation } = task.puzzle
+  if (explanation === null || task.isShowingExplanation) return state
   const { session } = run
   const moment =
-    why.decisiveMoment && replayUntilCondition(session, why.decisiveMoment, session.nowUs + task.lab.untilUs)
-  return { ...state, task: { ...task, isShowingExplanation: true }, running: withSession(run, moment ?? session) }
+    explanation.decisiveMoment &&
+    replayUntilCondition(session, explanation.decisiveMoment, session.nowUs + task.lab.untilUs)
+  return { ...state, task: { ...task, isShowingExplanation: true }, run: withSession(run, moment ?? session) }
 }
 
-const isAtDecisiveMoment = ({ stopCondition }: PuzzleTask, run: RunView): boolean =>
+const isAtDecisiveMoment = ({ stopCondition }: PuzzleTaskState, run: RunView): boolean =>
   stopCondition !== null && conditionHolds(stopCondition, run)
 
-const isAttemptOver = ({ puzzle }: PuzzleTask, run: RunView): boolean =>
+const isAttemptOver = ({ puzzle }: PuzzleTaskState, run: RunView): boolean =>
   run.ended || isGoalReached(puzzle, run) || whyGoalIsUnreachable(puzzle, run) !== null
 
 /** Checks an attempt to break the system, and stops the run once the puzzle's goal is reached or unreachable. */
 const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
-  const { task, running: run } = state
+  const { task, run } = state
   const { session } = run
   const mistake =
     explainMissingWait(task.puzzle, session) ?? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
@@ -111,7 +119,7 @@ const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
     const next = mistake === null ? 'Make a move, or press t for a tip.' : 'Go on, or press ! to start again.'
     return { state, notice: `${mistake ?? 'Nothing more happens by itself.'} ${next}` }
   }
-  const stoppedState: PuzzleLessonState = { ...state, running: pauseLab(run) }
+  const stoppedState: PuzzleLessonState = { ...state, run: pauseStageRun(run) }
   if (isGoalReached(task.puzzle, session)) {
     const transition = recordSolution(stoppedState)
     return { ...transition, state: showExplanation(transition.state) }
@@ -127,9 +135,9 @@ const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
  * illustrates the puzzle's explanation.
  */
 const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
-  const { task, running: run } = state
+  const { task, run } = state
   if (!isScenarioOver(task, run) && !isAtDecisiveMoment(task, run.session)) return { state }
-  const stoppedState: PuzzleLessonState = { ...state, task: { ...task, stopCondition: null }, running: pauseLab(run) }
+  const stoppedState: PuzzleLessonState = { ...state, task: { ...task, stopCondition: null }, run: pauseStageRun(run) }
   const failedIndex = task.scenarioResults.findIndex(({ isReached }) => !isReached)
   if (failedIndex < 0) return recordSolution(stoppedState)
   if (task.scenarioResults[task.scenarioIndex]?.isReached)
@@ -144,9 +152,9 @@ const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
   }
 }
 
-const checkPuzzleRun = (state: PuzzleLessonState, { running: run, notice }: LabTransition): PuzzleTransition => ({
+const checkPuzzleRun = (state: PuzzleLessonState, { run, notice }: LabKeyResult): PuzzleTransition => ({
   ...(notice !== undefined && { notice }),
-  ...(state.task.puzzle.kind === 'hold' ? checkScenarioPlayback : checkBreakAttempt)({ ...state, running: run }),
+  ...(state.task.puzzle.kind === 'hold' ? checkScenarioPlayback : checkBreakAttempt)({ ...state, run }),
 })
 
 /**
@@ -162,10 +170,10 @@ const testSettingsAndPlay = (
   requestedIndex?: number,
 ): PuzzleTransition => {
   const wasAlreadyTested = state.task.scenarioResults.length > 0
-  const taskWithResults = wasAlreadyTested ? state.task : simulateAllScenarios(state.task, settings)
+  const taskWithResults = wasAlreadyTested ? state.task : withScenarioResults(state.task, settings)
   const passesAll = taskWithResults.scenarioResults.every(({ isReached }) => isReached)
   const picksScenarioToWatch = wasAlreadyTested && requestedIndex !== undefined
-  const explanation = passesAll && !picksScenarioToWatch ? taskWithResults.puzzle.why : null
+  const explanation = passesAll && !picksScenarioToWatch ? taskWithResults.puzzle.explanation : null
   const task = {
     ...taskWithResults,
     scenarioIndex: explanation?.scenarioIndex ?? requestedIndex ?? taskWithResults.scenarioIndex,
@@ -175,7 +183,7 @@ const testSettingsAndPlay = (
   const next: PuzzleLessonState = {
     ...state,
     task,
-    running: playLab(createPuzzleRun(task, settings, state.running.showsBackgroundTraffic)),
+    run: playStageRun(createPuzzleRun(task, settings, state.run.showsBackgroundTraffic)),
   }
   return !task.isShowingSolution && passesAll ? recordSolution(next) : { state: next }
 }
@@ -186,10 +194,10 @@ const restartAttempt = (state: PuzzleLessonState): PuzzleLessonState => {
   return {
     ...state,
     task,
-    running: createPuzzleRun(
+    run: createPuzzleRun(
       task,
       state.task.isShowingSolution ? {} : learnerSettingsOf(state),
-      state.running.showsBackgroundTraffic,
+      state.run.showsBackgroundTraffic,
     ),
   }
 }
@@ -200,10 +208,10 @@ const showSolution = (state: PuzzleLessonState): PuzzleLessonState => {
   if (task.puzzle.kind === 'hold') return testSettingsAndPlay({ ...state, task }, settings).state
   const inputs = {
     settings,
-    commands: toStaggeredCommands(keyPressesIn(commands)),
+    commands: toStaggeredCommands(timedKeyPressesIn(commands)),
     untilUs: puzzleTimeLimitUs(task.lab),
   }
-  return { ...state, task, running: playLab(createStageRun(task.lab, inputs, state.running.showsBackgroundTraffic)) }
+  return { ...state, task, run: playStageRun(createStageRun(task.lab, inputs, state.run.showsBackgroundTraffic)) }
 }
 
 const showNextTip = (state: PuzzleLessonState): PuzzleTransition => {
@@ -216,8 +224,8 @@ const showNextTip = (state: PuzzleLessonState): PuzzleTransition => {
 }
 
 /** Handles one of the keymap's actions, such as run, undo or tip, on a puzzle's page. */
-export const onPuzzleControlKey = (state: PuzzleLessonState, action: KeyAction): PuzzleTransition => {
-  const { task, running: run } = state
+export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): PuzzleTransition => {
+  const { task, run } = state
   const { session } = run
   if (action === 'tip') return showNextTip(state)
   if (action === 'restart') return { state: restartAttempt(state) }
@@ -229,32 +237,32 @@ export const onPuzzleControlKey = (state: PuzzleLessonState, action: KeyAction):
   } else if (movesForward && isAttemptOver(task, session)) return checkBreakAttempt(state)
   if (action === 'undo' && session.canUndo) {
     // Undo also rewinds to just before the last key press, so that another move can replace it.
-    const us = (keyPressesIn(session.commands).at(-1)?.atUs ?? session.nowUs) - 1
+    const us = (timedKeyPressesIn(session.commands).at(-1)?.atUs ?? session.nowUs) - 1
     return {
       state: {
         ...state,
         task: { ...task, isShowingExplanation: false },
-        running: pauseLab(withSession(run, session.undo().seek({ us }))),
+        run: pauseStageRun(withSession(run, session.undo().seek({ us }))),
       },
     }
   }
-  return checkPuzzleRun(state, onRunControlKey(run, action))
+  return checkPuzzleRun(state, applyRunControlAction(run, action))
 }
 
 /**
  * Handles the keys that the puzzle's page adds to the keymap. One of its `offeredKeys` acts on the run or changes a
  * knob. Otherwise a digit plays the test scenario with that number, if there is one.
  */
-export const onPuzzleMoveKey = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
-  const { task, running: run } = state
+export const onPuzzlePageKey = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
+  const { task, run } = state
   const scenarioIndex = Number(keyId) - 1
   if (!currentPageOf(state).offeredKeys.includes(keyId))
     return scenarioIndex in task.puzzle.scenarios
       ? testSettingsAndPlay(state, learnerSettingsOf(state), scenarioIndex)
       : { state }
-  if (task.isShowingSolution || task.isShowingExplanation) return onPuzzleMoveKey(restartAttempt(state), keyId)
+  if (task.isShowingSolution || task.isShowingExplanation) return onPuzzlePageKey(restartAttempt(state), keyId)
   if (task.lab.knobs.some(({ key }) => key === keyId))
-    return { state: restartAttempt({ ...state, running: onLabKey(run, keyId).running }) }
+    return { state: restartAttempt({ ...state, run: onLabKey(run, keyId).run }) }
   return isAttemptOver(task, run.session) ? checkBreakAttempt(state) : checkPuzzleRun(state, onLabKey(run, keyId))
 }
 
@@ -264,23 +272,23 @@ export const onPuzzleMoveKey = (state: PuzzleLessonState, keyId: string): Puzzle
  */
 export const tickPuzzle = (state: PuzzleLessonState, elapsedMs: number): PuzzleTransition => {
   const { task } = state
-  if (!state.running.playing) return { state }
+  if (!state.run.playing) return { state }
   const finishedScenarioRun = task.scenarioResults[task.scenarioIndex]?.run
   const isOver = (view: RunView): boolean =>
     finishedScenarioRun === undefined
       ? isAttemptOver(task, view)
       : isAtDecisiveMoment(task, view) ||
         (!finishedScenarioRun.ended && view.eventCount >= finishedScenarioRun.eventCount)
-  const run = tickLab(state.running, elapsedMs, isOver)
+  const run = tickStageRun(state.run, elapsedMs, isOver)
   if (
     finishedScenarioRun === undefined ||
     !isAutoPaused(run) ||
     isScenarioOver(task, run) ||
     isAtDecisiveMoment(task, run.session)
   )
-    return checkPuzzleRun(state, { running: run })
+    return checkPuzzleRun(state, { run })
   // Playback found nothing more to show and stopped before the scenario's end, so jump ahead to the result.
   return checkPuzzleRun(state, {
-    running: withSession(run, run.session.advanceTo(finishedScenarioRun.nowUs, { isAt: (_, view) => isOver(view) })),
+    run: withSession(run, run.session.advanceTo(finishedScenarioRun.nowUs, { isAt: (_, view) => isOver(view) })),
   })
 }

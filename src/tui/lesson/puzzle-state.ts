@@ -12,7 +12,7 @@ import { createStageRun, type StageRun } from '../stage/stage-run.ts'
  * - In "make it hold" (`hold`), the learner looks for knob settings with which the system passes several test
  *   scenarios. A scenario is a scripted run with a goal.
  */
-export interface PuzzleTask {
+export interface PuzzleTaskState {
   readonly kind: 'puzzle'
   readonly lab: Lab
   readonly puzzle: Puzzle
@@ -36,7 +36,7 @@ export interface PuzzleTask {
   readonly scenarioIndex: number
 }
 
-/** The fields of a `PuzzleTask` that are reset whenever the learner starts a new attempt. */
+/** The fields of a `PuzzleTaskState` that are reset whenever the learner starts a new attempt. */
 export const FRESH_PUZZLE_ATTEMPT = {
   isShowingSolution: false,
   isShowingExplanation: false,
@@ -46,7 +46,7 @@ export const FRESH_PUZZLE_ATTEMPT = {
 } as const
 
 /** The task's state when the puzzle's page opens, with the learner's best score from earlier visits. */
-export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTask => {
+export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTaskState => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
   // The journal's format stores a request for the solution as a request for the tip after the last. If the author later
   // adds or removes a tip, old requests are read against the new count.
@@ -59,7 +59,7 @@ export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonP
  * is the current scenario's run. Otherwise it is a fresh run for the learner to break.
  */
 export const createPuzzleRun = (
-  { lab, puzzle, scenarioIndex }: PuzzleTask,
+  { lab, puzzle, scenarioIndex }: PuzzleTaskState,
   settings: KnobSettings,
   showBackgroundTraffic: boolean,
 ): StageRun => {
@@ -75,7 +75,7 @@ export const createPuzzleRun = (
  * Simulates all of the puzzle's test scenarios with these knob settings, and selects the first scenario that fails. If
  * all pass, it selects the scenario that the puzzle's explanation refers to, or else the last one.
  */
-export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): PuzzleTask => {
+export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
     attemptGoal(task.lab, scenario.goal, declaredRunOfScenario(scenario, settings)),
   )
@@ -83,15 +83,16 @@ export const simulateAllScenarios = (task: PuzzleTask, settings: KnobSettings): 
   return {
     ...task,
     scenarioResults,
-    scenarioIndex: failedIndex < 0 ? (task.puzzle.why?.scenarioIndex ?? scenarioResults.length - 1) : failedIndex,
+    scenarioIndex:
+      failedIndex < 0 ? (task.puzzle.explanation?.scenarioIndex ?? scenarioResults.length - 1) : failedIndex,
   }
 }
 
 /**
  * Whether playback has reached the point at which the puzzle's current test scenario passed or failed. False until
- * `simulateAllScenarios` has found that point.
+ * `withScenarioResults` has found that point.
  */
-export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTask, { session }: StageRun): boolean => {
+export const isScenarioOver = ({ scenarioResults, scenarioIndex }: PuzzleTaskState, { session }: StageRun): boolean => {
   const run = scenarioResults[scenarioIndex]?.run
   return run !== undefined && (run.ended ? session.ended : session.eventCount >= run.eventCount)
 }

@@ -8,8 +8,8 @@ import { Choices } from '../prose/choices.tsx'
 import { HangingIndent } from '../prose/prose.tsx'
 import { withNoBreakSpaces } from '../prose/prose-lines.ts'
 import { StyledText, useTheme } from '../prose/styled-text.tsx'
-import { QuizScore } from '../quiz/result.tsx'
-import { MakeItHoldPuzzleBox, OutcomeMark } from './hold-puzzle-box.tsx'
+import { QuizScoreBox } from '../quiz/result.tsx'
+import { ConditionMark, HoldPuzzleBox } from './hold-puzzle-box.tsx'
 import { chosenOptionOf, type LessonState, type TaskState } from './lesson-state.ts'
 import { currentPuzzleMoves } from './puzzle-keys.ts'
 
@@ -28,8 +28,8 @@ const GoalBox = ({
   readonly state: LessonState
 }): ReactNode => {
   const { glyph } = useTheme()
-  const partStates = goalPartStates(goal, state.running.session)
-  const isPartUnreachable = goal.parts.map(({ when }) => !isReached && canNeverHoldAgain(when, state.running.session))
+  const partStates = goalPartStates(goal, state.run.session)
+  const isPartUnreachable = goal.parts.map(({ when }) => !isReached && canNeverHoldAgain(when, state.run.session))
   const symbol = isReached ? glyph.ok : partStates.some(({ done }) => done) ? glyph.half : glyph.open
   return (
     <Box flexDirection="column">
@@ -39,7 +39,7 @@ const GoalBox = ({
       </HangingIndent>
       {partStates.map(({ description, done, progressText }, index) => (
         <Box key={description} paddingLeft={2} flexDirection="column">
-          <HangingIndent marker={<OutcomeMark holds={done || (isPartUnreachable[index] ? false : undefined)} />}>
+          <HangingIndent marker={<ConditionMark holds={done || (isPartUnreachable[index] ? false : undefined)} />}>
             <StyledText>{withNoBreakSpaces(description)}</StyledText>
           </HangingIndent>
           {progressText === null || done || isReached ? null : (
@@ -103,10 +103,10 @@ export const TaskBox = ({
 }): ReactNode => {
   const { task } = state
   if (task.kind === 'goal') return <Goals task={task} state={state} />
-  if (task.kind === 'questions' && task.results.length > 0) return <QuizScore results={task.results} />
+  if (task.kind === 'questions' && task.results.length > 0) return <QuizScoreBox results={task.results} />
   if (task.kind === 'puzzle')
     return task.puzzle.kind === 'hold' ? (
-      <MakeItHoldPuzzleBox task={task} run={state.running} />
+      <HoldPuzzleBox task={task} run={state.run} />
     ) : (
       <BreakPuzzleBox task={task} state={state} />
     )

@@ -5,7 +5,7 @@ import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { adviceForGoal, type GoalAdvice } from '../../lab/tasks/advice.ts'
-import { keyPressesIn } from '../../lab/tasks/puzzle.ts'
+import { timedKeyPressesIn } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 
 /**
@@ -38,16 +38,16 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
 /** How advice asks for the run to be played. The wording differs between a learner and an instructor. */
-export interface RunPhrases {
+export interface PlayPrompts {
   /** Such as "Let it run". */
-  readonly run: string
+  readonly play: string
   /** Such as "Let it run until". The line of the story to wait for is appended. */
-  readonly runUntil: string
+  readonly playUntil: string
 }
 
-const LEARNER_PLAY_PROMPTS: RunPhrases = { run: 'Let it run', runUntil: 'Let it run until' }
+const LEARNER_PLAY_PROMPTS: PlayPrompts = { play: 'Let it run', playUntil: 'Let it run until' }
 
-const formatAdvice = (advice: GoalAdvice, { run: play, runUntil: playUntil }: RunPhrases): string => {
+const formatAdvice = (advice: GoalAdvice, { play, playUntil }: PlayPrompts): string => {
   switch (advice.do) {
     case 'set-knob':
       return `Press ${advice.key}${REPEAT_PHRASES[advice.times] ?? ` ${advice.times} times`}.`
@@ -101,8 +101,8 @@ const SAME_MOMENT_US = 100
  */
 export const explainMissingWait = ({ solution }: Goal, { commands, settings }: Session): string | null => {
   if (Object.entries(solution.settings).some(([knob, value]) => settings[knob] !== value)) return null
-  const wanted = keyPressesIn(solution.commands)
-  const pressed = keyPressesIn(commands).slice(-wanted.length)
+  const wanted = timedKeyPressesIn(solution.commands)
+  const pressed = timedKeyPressesIn(commands).slice(-wanted.length)
   if (wanted.length < 2 || wanted.some(({ key }, index) => pressed[index]?.key !== key)) return null
   const waitsBefore = (keys: typeof wanted, index: number): boolean =>
     (keys[index]?.atUs ?? 0) - (keys[index - 1]?.atUs ?? Number.POSITIVE_INFINITY) > SAME_MOMENT_US
@@ -120,7 +120,8 @@ export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: r
   const reason = explainWrongAttempt(goal, session) ?? explainMissingWait(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
   // If the solution presses no key, merely playing the run is a try.
-  const hasTried = reason !== null || session.commands.length > 0 || keyPressesIn(goal.solution.commands).length === 0
+  const hasTried =
+    reason !== null || session.commands.length > 0 || timedKeyPressesIn(goal.solution.commands).length === 0
   const adviceRestartsRun =
     advice?.do === 'set-knob' && session.lab.knobs.some(knob => knob.key === advice.key && restartsRunWhenPressed(knob))
   if (hasTried && adviceRestartsRun) return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
@@ -164,7 +165,7 @@ export const describeGoalAdvice = (
   goal: Goal,
   session: Session,
   offeredKeys: readonly string[],
-  prompts: RunPhrases = LEARNER_PLAY_PROMPTS,
+  prompts: PlayPrompts = LEARNER_PLAY_PROMPTS,
 ): string | null => {
   const advice = adviceForGoal(goal, session, offeredKeys)
   return advice === null ? null : formatAdvice(advice, prompts)

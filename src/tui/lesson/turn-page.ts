@@ -3,7 +3,7 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { runWithEarlierGoalsSolved } from './expected-run.ts'
-import { currentPageOf, endsMainPathOrLesson, type LessonState, openPage } from './lesson-state.ts'
+import { currentPageOf, isOnLastMainOrOptionalPage, type LessonState, openPage } from './lesson-state.ts'
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
 export interface PageTransition extends ScreenTransition<LessonState> {
@@ -65,7 +65,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
   const jumpTarget = exitPageOfOptionalGroup(state, direction, progress)
   const finish: readonly NewProgressEvent[] = lesson.isExcerpt ? [] : [{ kind: 'lesson-finished', lesson: lesson.id }]
-  if (direction === 1 && jumpTarget === null && endsMainPathOrLesson(state))
+  if (direction === 1 && jumpTarget === null && isOnLastMainOrOptionalPage(state))
     return { state, events: [read, ...finish], goesForwardFromLastPage: true }
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction
@@ -73,7 +73,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   // The new page may continue the run of the page before it. If the learner did not come through that page, its run is
   // rebuilt with the goals solved. Otherwise, turning back discards the current run, which shows a later page's events.
   const followsBypassedPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
-  const currentRun = direction === 1 ? state.running : null
+  const currentRun = direction === 1 ? state.run : null
   const runToContinue = followsBypassedPage ? runWithEarlierGoalsSolved(lesson, lab, to) : currentRun
   const turned = openPage(lesson, lab, to, progress, runToContinue)
   const savedQuestions = state.task.kind === 'questions' ? state.task : state.savedQuestions

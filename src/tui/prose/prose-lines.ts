@@ -1,4 +1,4 @@
-import type { Block, Inline } from '../../course/lesson/prose.ts'
+import type { InlineText, ProseBlock } from '../../course/lesson/prose.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { Line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -7,7 +7,7 @@ import { stringWidth } from '../width.ts'
 import { wrapAfterMarker, wrapText } from '../wrap-text.ts'
 import { drawTable } from './table.ts'
 
-const STYLES: { readonly [style in NonNullable<Inline['style']>]: Style } = {
+const STYLES: { readonly [style in NonNullable<InlineText['style']>]: Style } = {
   strong: 'strong',
   emphasis: 'strong',
   code: 'accent',
@@ -20,7 +20,7 @@ export const withNoBreakSpaces = (text: string): string =>
   text.replace(/(?<=\d) (?=%|(?:s|ms|[kMG]B)\b)|(?<=\(day) /g, '\u00a0')
 
 /** Converts parsed prose into styled text that is safe to print. */
-export const inlinesToSpans = (inlines: readonly Inline[]): Line =>
+export const inlinesToSpans = (inlines: readonly InlineText[]): Line =>
   inlines.map(({ text, style, hue }) => ({
     text: withNoBreakSpaces(sanitizeLine(text)),
     ...(style && { style: hue === undefined ? STYLES[style] : (['highlight', hue] as const) }),
@@ -31,7 +31,7 @@ export const inlinesToSpans = (inlines: readonly Inline[]): Line =>
  * bars.
  */
 export const listMarkerOf = (
-  { margin = '', ordered, start = 1 }: Extract<Block, { kind: 'list' }>,
+  { margin = '', ordered, start = 1 }: Extract<ProseBlock, { kind: 'list' }>,
   index: number,
 ): string => margin + (ordered ? `${start + index}. ` : '• ')
 
@@ -58,7 +58,7 @@ const codeLines = (line: string, columns: number): Line[] => {
   ]
 }
 
-const blockLines = (block: Block, columns: number, screenReader: boolean): Line[] => {
+const blockLines = (block: ProseBlock, columns: number, screenReader: boolean): Line[] => {
   const { margin = '' } = block
   switch (block.kind) {
     case 'paragraph':
@@ -79,5 +79,5 @@ const blockLines = (block: Block, columns: number, screenReader: boolean): Line[
 }
 
 /** Lays out prose as lines that can be counted and scrolled, with a blank line between blocks. */
-export const proseLines = (blocks: readonly Block[], columns: number, screenReader = false): Line[] =>
+export const proseLines = (blocks: readonly ProseBlock[], columns: number, screenReader = false): Line[] =>
   blocks.flatMap(block => [[], ...blockLines(block, columns, screenReader)]).slice(1)

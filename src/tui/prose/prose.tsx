@@ -1,10 +1,10 @@
 import { Box, Text, Transform } from 'ink'
 import { createContext, memo, type ReactNode, useContext } from 'react'
-import type { Block, Inline } from '../../course/lesson/prose.ts'
+import type { InlineText, ProseBlock } from '../../course/lesson/prose.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import { paintLines, type TextSpan } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
-import { Rows } from '../terminal/rows.tsx'
+import { PaintedRows } from '../terminal/rows.tsx'
 import { tonesOf } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 import { inlinesToSpans, listMarkerOf, proseLines } from './prose-lines.ts'
@@ -29,7 +29,7 @@ const splitHighlight = (span: TextSpan): readonly TextSpan[] =>
     ? span.text.split(/( )/).map(text => (text === ' ' ? { text } : { ...span, text }))
     : [span]
 
-const Inlines = ({ text }: { readonly text: readonly Inline[] }): ReactNode => (
+const Inlines = ({ text }: { readonly text: readonly InlineText[] }): ReactNode => (
   <>
     {inlinesToSpans(text)
       .flatMap(splitHighlight)
@@ -61,14 +61,14 @@ export const HangingIndent = ({
 /** The width of the prose pane in columns (default: its width in a terminal of 80x24). */
 export const ProseColumnsContext = createContext(30)
 
-const Table = ({ block }: { readonly block: Block }): ReactNode => {
+const Table = ({ block }: { readonly block: ProseBlock }): ReactNode => {
   const theme = useTheme()
   const columns = useContext(ProseColumnsContext)
   const rows = paintLines(proseLines([block], columns, theme.screenReader), theme)
-  return <Rows rows={rows} width={columns} height={rows.length} />
+  return <PaintedRows rows={rows} width={columns} height={rows.length} />
 }
 
-const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
+const RenderedBlock = ({ block }: { readonly block: ProseBlock }): ReactNode => {
   switch (block.kind) {
     case 'paragraph':
       return block.margin === undefined ? (
@@ -108,8 +108,8 @@ const ProseBlock = ({ block }: { readonly block: Block }): ReactNode => {
  * An upper bound on the rows that `Prose` takes, provided that no line of code is too wide. Text is measured as if the
  * pane were one column narrower, because Ink may carry a space over to the start of a wrapped line.
  */
-export const maxProseRows = (blocks: readonly Block[], columns: number): number => {
-  const rowsOf = (inlines: readonly Inline[], indent: number): number =>
+export const maxProseRows = (blocks: readonly ProseBlock[], columns: number): number => {
+  const rowsOf = (inlines: readonly InlineText[], indent: number): number =>
     wrapText(inlinesToSpans(inlines), columns - indent - 1).length
   const rows = blocks.flatMap(block => {
     if (block.kind === 'code') return block.lines.length
@@ -122,11 +122,11 @@ export const maxProseRows = (blocks: readonly Block[], columns: number): number 
 
 /** The text of a page. Memoised, so that it does not render again while only the stage changes. */
 export const Prose = memo(
-  ({ blocks }: { readonly blocks: readonly Block[] }): ReactNode => (
+  ({ blocks }: { readonly blocks: readonly ProseBlock[] }): ReactNode => (
     <Box flexDirection="column" rowGap={1}>
       {blocks.map((block, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a page never changes its blocks
-        <ProseBlock key={index} block={block} />
+        <RenderedBlock key={index} block={block} />
       ))}
     </Box>
   ),

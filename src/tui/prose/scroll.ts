@@ -19,7 +19,7 @@ export interface ScrollWindow {
 const OVERLAP_ROWS = 2
 
 /** The part of `lines` that is visible when scrolled down by `scrolled` rows. A screen reader gets the whole text. */
-export const scrollWindow = (lines: readonly Line[], { size, theme }: ScreenContext, scrolled = 0): ScrollWindow => {
+export const scrollWindowOf = (lines: readonly Line[], { size, theme }: ScreenContext, scrolled = 0): ScrollWindow => {
   const rows = theme.screenReader ? lines.length : layoutOf(size).rows
   const lastTop = Math.max(0, lines.length - rows)
   const top = Math.min(scrolled, lastTop)

@@ -1,5 +1,5 @@
-import type { Answer, Certainty } from '../../course/quiz/grade.ts'
-import { CERTAINTY_FAIRLY_SURE, CERTAINTY_GUESS, CERTAINTY_SURE } from '../../course/quiz/grade.ts'
+import type { Certainty, QuizAnswer } from '../../course/quiz/grade.ts'
+import { CERTAINTY_FAIRLY_SURE, CERTAINTY_GUESSED, CERTAINTY_SURE } from '../../course/quiz/grade.ts'
 
 /** How a question is answered: choose one option, mark several, put steps in order, or type a number. */
 export type QuestionForm = 'single' | 'multiple' | 'order' | 'number'
@@ -21,8 +21,8 @@ export interface AnswerInput {
 
 /** The result of a key press in a question. `answered` is null unless that key submitted the answer. */
 export interface AnswerInputUpdate {
-  readonly question: AnswerInput
-  readonly answered: { readonly answer: Answer; readonly certainty: Certainty } | null
+  readonly input: AnswerInput
+  readonly answered: { readonly answer: QuizAnswer; readonly certainty: Certainty } | null
 }
 
 export const createAnswerInput = (form: QuestionForm, displayOrder: readonly number[]): AnswerInput => ({
@@ -38,25 +38,25 @@ export const createAnswerInput = (form: QuestionForm, displayOrder: readonly num
 export const isAnswerInputEmpty = ({ phase, picked, typed }: AnswerInput): boolean =>
   phase === 'answer' && picked.length === 0 && typed === ''
 
-const answerOf = ({ form, displayOrder, picked, typed }: AnswerInput): Answer | null => {
+const answerOf = ({ form, displayOrder, picked, typed }: AnswerInput): QuizAnswer | null => {
   if (form === 'order') return picked.length === displayOrder.length ? { kind: 'order', order: picked } : null
   if (form === 'number')
     return /\d/.test(typed) && Number.isFinite(Number(typed)) ? { kind: 'number', value: Number(typed) } : null
   return picked.length === 0 ? null : { kind: 'choices', choices: picked.toSorted((a, b) => a - b) }
 }
 
-const withoutAnswer = (input: AnswerInput): AnswerInputUpdate => ({ question: input, answered: null })
+const withoutAnswer = (input: AnswerInput): AnswerInputUpdate => ({ input, answered: null })
 
 const submit = (input: AnswerInput): AnswerInputUpdate => {
   const answer = answerOf(input)
   if (answer === null) return withoutAnswer(input)
-  return { question: { ...input, phase: 'submitted' }, answered: { answer, certainty: input.certainty } }
+  return { input: { ...input, phase: 'submitted' }, answered: { answer, certainty: input.certainty } }
 }
 
 /** The keys that mark how certain an answer is. A second press removes the mark. */
 export const CERTAINTY_KEYS = [
   { key: 's', label: 'sure', certainty: CERTAINTY_SURE },
-  { key: 'g', label: 'a guess', certainty: CERTAINTY_GUESS },
+  { key: 'g', label: 'a guess', certainty: CERTAINTY_GUESSED },
 ] as const
 
 const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {

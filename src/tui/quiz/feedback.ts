@@ -3,7 +3,7 @@ import { type Line, line, lineWidth, type TextSpan } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
-import { wrapHanging } from '../wrap-text.ts'
+import { wrapAfterPrefix } from '../wrap-text.ts'
 import { joinWithBlankRows, type LineBlock } from './line-blocks.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
 
@@ -11,11 +11,7 @@ import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
  * The mark before an option of an answered question: a tick if it is right, and a cross if it was wrongly chosen. In a
  * multiple-answer question, a right option that was left out gets a circle.
  */
-export const optionMarkOf = (
-  { right, chosen }: OptionFeedback,
-  { question: input }: QuizState,
-  { glyph }: Theme,
-): TextSpan =>
+export const optionMarkOf = ({ right, chosen }: OptionFeedback, { input }: QuizState, { glyph }: Theme): TextSpan =>
   right && !chosen && input.form === 'multiple'
     ? { text: `${glyph.open} `, style: 'unknown' }
     : right
@@ -49,7 +45,7 @@ const displayedSteps = (steps: readonly OptionFeedback[], picked: readonly numbe
   })
 }
 
-const displayedOptions = ({ question: input, feedback }: QuizState): readonly DisplayedOption[] => {
+const displayedOptions = ({ input, feedback }: QuizState): readonly DisplayedOption[] => {
   const options = feedback?.grade.options ?? []
   if (input.form === 'order') return displayedSteps(options, input.picked)
   const ordered = input.form === 'number' ? options : input.displayOrder.flatMap(index => options[index] ?? [])
@@ -58,7 +54,7 @@ const displayedOptions = ({ question: input, feedback }: QuizState): readonly Di
 
 const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[] =>
   displayedOptions(quiz).map((option, position) => {
-    const number = quiz.question.form === 'number' ? [] : line(`${position + 1} `, 'dim')
+    const number = quiz.input.form === 'number' ? [] : line(`${position + 1} `, 'dim')
     return { ...option, prefix: [...number, optionMarkOf(option, quiz, theme)] }
   })
 
@@ -66,7 +62,7 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
  * An option's explanation. If the learner got the option wrong, it starts with a phrase such as "Not quite.", because a
  * ✗ directly before the explanation would seem to mark the explanation as false.
  */
-const explanationOf = ({ right, chosen, why }: GradedOption, { question: input }: QuizState): Line => {
+const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizState): Line => {
   const lead = !right ? 'Not quite. ' : input.form === 'multiple' && !chosen ? 'You left this out. ' : ''
   return [{ text: lead, style: 'strong' }, { text: sanitizeLine(why) }]
 }
@@ -77,7 +73,7 @@ const explanationOf = ({ right, chosen, why }: GradedOption, { question: input }
  */
 const drawReviewNotice = (quiz: QuizState, columns: number): LineBlock =>
   quiz.feedback?.certainty === CERTAINTY_SURE && !quiz.feedback.grade.right && !currentQuizQuestion(quiz).isGenerated
-    ? wrapHanging([], line('You were sure, so this comes back early in your review.', 'unknown'), columns)
+    ? wrapAfterPrefix([], line('You were sure, so this comes back early in your review.', 'unknown'), columns)
     : []
 
 /**
@@ -87,7 +83,7 @@ const explanationBlocks = (quiz: QuizState, columns: number, theme: Theme): read
   gradedOptionsOf(quiz, theme)
     .filter(({ showsExplanation }) => showsExplanation)
     .sort((a, b) => Number(a.right) - Number(b.right))
-    .map(option => wrapHanging(option.prefix, explanationOf(option, quiz), columns))
+    .map(option => wrapAfterPrefix(option.prefix, explanationOf(option, quiz), columns))
 
 /**
  * Draws the explanations of an answered question's options, without repeating the question or the options' texts. A
@@ -109,13 +105,15 @@ export const drawAnsweredQuestion = (
   { columns, rows }: Size,
   theme: Theme,
 ): LineBlock => {
-  const stem = wrapHanging([], line(sanitizeLine(currentQuizQuestion(quiz).stem)), columns)
+  const stem = wrapAfterPrefix([], line(sanitizeLine(currentQuizQuestion(quiz).stem)), columns)
   const blockOf = (option: GradedOption): LineBlock => {
     const style = option.chosen ? 'strong' : option.right ? 'plain' : 'dim'
     const indent = line(' '.repeat(lineWidth(option.prefix)))
     return [
-      ...wrapHanging(option.prefix, line(sanitizeLine(option.say), style), columns),
-      ...(parts === 'both' && option.showsExplanation ? wrapHanging(indent, explanationOf(option, quiz), columns) : []),
+      ...wrapAfterPrefix(option.prefix, line(sanitizeLine(option.say), style), columns),
+      ...(parts === 'both' && option.showsExplanation
+        ? wrapAfterPrefix(indent, explanationOf(option, quiz), columns)
+        : []),
     ]
   }
   const graded = gradedOptionsOf(quiz, theme)

@@ -1,13 +1,13 @@
 import { editState } from '../edit-state.ts'
-import { createPredictionRun, currentPageOf, withTask } from '../lesson/lesson-state.ts'
-import { playLab, tickLab, withSession } from '../stage/stage-run.ts'
-import type { TopicQuiz } from './topic-quiz.ts'
+import { createPredictionRun, currentPageOf, withTaskChanges } from '../lesson/lesson-state.ts'
+import { playStageRun, tickStageRun, withSession } from '../stage/stage-run.ts'
+import type { TopicQuizState } from './topic-quiz.ts'
 
 /** Plays the prediction's run from its start, beside the question. Does nothing if the question is not a prediction. */
-export const playQuizRun = (state: TopicQuiz): TopicQuiz => {
+export const playQuizPredictionRun = (state: TopicQuizState): TopicQuizState => {
   const { predictionPage } = state
   if (predictionPage?.task.kind !== 'predict') return state
-  const run = playLab(
+  const run = playStageRun(
     createPredictionRun(
       predictionPage.lab,
       predictionPage.task.prediction,
@@ -16,7 +16,7 @@ export const playQuizRun = (state: TopicQuiz): TopicQuiz => {
   )
   return {
     ...state,
-    predictionPage: withTask({ ...predictionPage, running: run }, predictionPage.task, { hasRunStarted: true }),
+    predictionPage: withTaskChanges({ ...predictionPage, run }, predictionPage.task, { hasRunStarted: true }),
   }
 }
 
@@ -24,14 +24,14 @@ export const playQuizRun = (state: TopicQuiz): TopicQuiz => {
  * Advances the prediction's run. Playback may stop by itself before the run's end. The run then jumps to the end,
  * because the prediction is about the final state.
  */
-export const tickQuizRun = (state: TopicQuiz, elapsedMs: number): TopicQuiz => {
+export const tickQuizPredictionRun = (state: TopicQuizState, elapsedMs: number): TopicQuizState => {
   const { predictionPage } = state
-  if (predictionPage?.task.kind !== 'predict' || !predictionPage.running.playing) return state
-  const next = tickLab(predictionPage.running, elapsedMs)
+  if (predictionPage?.task.kind !== 'predict' || !predictionPage.run.playing) return state
+  const next = tickStageRun(predictionPage.run, elapsedMs)
   const run = next.playing
     ? next
     : withSession(next, next.session.advanceTo(predictionPage.task.prediction.run.untilUs))
   return editState(state, draft => {
-    if (draft.predictionPage) draft.predictionPage.running = run
+    if (draft.predictionPage) draft.predictionPage.run = run
   })
 }

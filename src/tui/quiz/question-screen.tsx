@@ -10,14 +10,14 @@ import type { KeyHint } from '../screen/keys.tsx'
 import { type Layout, stageStartColumn } from '../screen/layout.ts'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
-import { drawStack } from '../stage/stack.ts'
-import { Rows } from '../terminal/rows.tsx'
+import { drawPanelStack } from '../stage/stack.ts'
+import { PaintedRows } from '../terminal/rows.tsx'
 import type { Theme } from '../theme.ts'
 import { CERTAINTY_KEYS } from './answer-input.ts'
 import { drawAnsweredQuestion, drawOptionExplanations, optionMarkOf } from './feedback.ts'
 import { figurePanel } from './figure.ts'
+import type { GradableQuestion } from './gradable-question.ts'
 import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
-import type { ResolvedQuestion } from './resolved-questions.ts'
 
 const INSTRUCTIONS = {
   single: 'answer',
@@ -29,7 +29,7 @@ const INSTRUCTIONS = {
 
 /** The hints for the keys that answer the question and mark how sure the learner is. Empty once it is answered. */
 export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
-  const { question: input, feedback } = quiz
+  const { input, feedback } = quiz
   if (feedback !== null) return []
   const question = currentQuizQuestion(quiz)
   const digits = `1-${input.displayOrder.length}`
@@ -45,7 +45,7 @@ export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
  * The hint for enter, if the question's answer has to be submitted with that key: several marked options, or a typed
  * number.
  */
-export const submitKeyHints = ({ question: { form } }: QuizState): readonly KeyHint[] =>
+export const keyHintsForSubmitting = ({ input: { form } }: QuizState): readonly KeyHint[] =>
   form === 'multiple' || form === 'number' ? [{ key: 'enter', label: 'done' }] : []
 
 /** The number being typed, in a question that asks for an estimate instead of offering options. */
@@ -54,15 +54,15 @@ const TypedNumber = ({
   question,
 }: {
   readonly quiz: QuizState
-  readonly question: Extract<ResolvedQuestion, { kind: 'estimate' }>
+  readonly question: Extract<GradableQuestion, { kind: 'estimate' }>
 }): ReactNode => (
-  <StyledText style="accent">{`${quiz.question.typed}${quiz.question.phase === 'answer' ? '_' : ''} ${question.unit}`}</StyledText>
+  <StyledText style="accent">{`${quiz.input.typed}${quiz.input.phase === 'answer' ? '_' : ''} ${question.unit}`}</StyledText>
 )
 
-const codeOf = (question: ResolvedQuestion): readonly string[] =>
+const codeOf = (question: GradableQuestion): readonly string[] =>
   'code' in question && question.code ? question.code.trimEnd().split('\n') : []
 
-const needsStage = (question: ResolvedQuestion): boolean => question.figure !== undefined || codeOf(question).length > 0
+const needsStage = (question: GradableQuestion): boolean => question.figure !== undefined || codeOf(question).length > 0
 
 /** The greatest width of a question's prose, because longer lines are hard to read. */
 const MAX_COLUMNS = 100
@@ -71,14 +71,14 @@ const MAX_COLUMNS = 100
  * The width of a question's prose. Where the panes are side by side, a question without code or a figure also takes the
  * stage's columns, up to `MAX_COLUMNS`.
  */
-export const questionColumns = (quiz: QuizState, layout: Layout): number =>
+export const questionProseWidth = (quiz: QuizState, layout: Layout): number =>
   layout.isSideBySide && !needsStage(currentQuizQuestion(quiz))
     ? Math.min(MAX_COLUMNS, stageStartColumn(layout) + layout.stageColumns - 2)
     : layout.proseColumns
 
 const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
   const question = currentQuizQuestion(quiz)
-  const { question: input } = quiz
+  const { input } = quiz
   const texts = optionTexts(question).map(sanitizeLine)
   const textsOf = (options: readonly number[]): readonly string[] => options.map(index => texts[index] ?? '')
   if (question.kind === 'line') return null
@@ -141,22 +141,22 @@ export const QuestionProse = ({
         ? 'options'
         : 'both'
   const lines = drawAnsweredQuestion(quiz, parts, { columns, rows }, theme)
-  return <Rows rows={paintLines(lines, theme)} width={columns} height={lines.length} />
+  return <PaintedRows rows={paintLines(lines, theme)} width={columns} height={lines.length} />
 }
 
 /** Draws the code of a "choose a line" question, with a number on each line that can be chosen. */
 const drawCodeChoices = (
   quiz: QuizState,
-  question: Extract<ResolvedQuestion, { kind: 'line' }>,
+  question: Extract<GradableQuestion, { kind: 'line' }>,
   theme: Theme,
 ): readonly Line[] => {
   const choosable = new Map(question.options.map((option, index) => [option.line, index]))
   const code = question.code.replace(/\n$/, '').split('\n')
   return code.map((text, index): Line => {
     const option = choosable.get(index + 1)
-    const isPicked = option !== undefined && quiz.question.picked.includes(option)
+    const isPicked = option !== undefined && quiz.input.picked.includes(option)
     const graded = option === undefined ? undefined : quiz.feedback?.grade.options[option]
-    const digit = option === undefined ? '  ' : `${quiz.question.displayOrder.indexOf(option) + 1} `
+    const digit = option === undefined ? '  ' : `${quiz.input.displayOrder.indexOf(option) + 1} `
     return [
       { text: digit, style: 'key' },
       graded === undefined ? { text: '  ' } : optionMarkOf(graded, quiz, theme),
@@ -183,4 +183,4 @@ const questionPanels = (quiz: QuizState, layout: Layout, theme: Theme): readonly
  * question's explanations follow, except in a "choose a line" question.
  */
 export const drawQuestionStage = (quiz: QuizState, layout: Layout, theme: Theme): readonly Line[] =>
-  drawStack(questionPanels(quiz, layout, theme), layout.stageColumns, layout.rows, theme)
+  drawPanelStack(questionPanels(quiz, layout, theme), layout.stageColumns, layout.rows, theme)

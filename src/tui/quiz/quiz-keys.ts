@@ -5,25 +5,25 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import { onAnswerInputKey } from './answer-input.ts'
-import { playQuizRun } from './prediction-run.ts'
+import { playQuizPredictionRun } from './prediction-run.ts'
 import {
+  confirmsAnswerSaved,
   countQuestionAttempts,
   currentQuizQuestion,
-  includesAnswerBeingSaved,
   type QuizState,
   withGradedAnswer,
 } from './quiz-state.ts'
 import {
   advanceTopicQuiz,
   canStartQuizRound,
+  effectsToLoadQuestion,
   firstTryResults,
-  lessonIdForAnswer,
-  loadQuestionEffects,
+  lessonIdToSaveAnswerUnder,
   mistakesOf,
   retryMistakes,
   startOrResumeQuizRound,
   stopTopicQuiz,
-  type TopicQuiz,
+  type TopicQuizState,
 } from './topic-quiz.ts'
 import { paginateWeakLessons } from './topic-result.ts'
 
@@ -38,8 +38,8 @@ export const onQuizKey = (
   progress: Progress,
 ): { readonly quiz: QuizState; readonly events: readonly NewProgressEvent[] } => {
   if (quiz.answerBeingSaved !== null) return { quiz, events: [] }
-  const { question: input, answered } = onAnswerInputKey(quiz.question, key)
-  const next: QuizState = { ...quiz, question: input, answerBeingSaved: answered }
+  const { input, answered } = onAnswerInputKey(quiz.input, key)
+  const next: QuizState = { ...quiz, input, answerBeingSaved: answered }
   if (answered === null) return { quiz: next, events: [] }
   const question = currentQuizQuestion(quiz)
   const { right } = gradeAnswer(question, answered.answer)
@@ -57,16 +57,16 @@ export const QUIZ_ROUND_KEY = 'r'
 /** The key on the result screen that asks the wrongly answered questions again. */
 export const QUIZ_RETRY_KEY = '!'
 
-const withQuestionLoading = (state: TopicQuiz): ScreenTransition<TopicQuiz> => ({
+const withQuestionLoading = (state: TopicQuizState): ScreenTransition<TopicQuizState> => ({
   state,
-  effects: loadQuestionEffects(state),
+  effects: effectsToLoadQuestion(state),
 })
 
 const onResultKey = (
-  state: TopicQuiz,
+  state: TopicQuizState,
   { id, action }: PressedKey,
   context: ScreenContext,
-): ScreenTransition<TopicQuiz> => {
+): ScreenTransition<TopicQuizState> => {
   if (action === 'next' || action === 'leave') return { state, leaves: 'back' }
   if (id === QUIZ_RETRY_KEY && mistakesOf(state).length > 0)
     return withQuestionLoading(retryMistakes(state, context.progress))
@@ -82,10 +82,10 @@ const onResultKey = (
  * spaced-repetition review (`REVIEW_TOPIC`).
  */
 export const onTopicQuizKey = (
-  state: TopicQuiz,
+  state: TopicQuizState,
   key: PressedKey,
   context: ScreenContext,
-): ScreenTransition<TopicQuiz> => {
+): ScreenTransition<TopicQuizState> => {
   const { id, action } = key
   const { course, progress } = context
   if (id === QUIZ_ROUND_KEY && canStartQuizRound(state))
@@ -98,10 +98,10 @@ export const onTopicQuizKey = (
   }
   if (state.currentQuestion === null) return { state }
   if (state.currentQuestion.feedback === null) {
-    const { quiz, events } = onQuizKey(state.currentQuestion, id, lessonIdForAnswer(state.currentRef), progress)
+    const { quiz, events } = onQuizKey(state.currentQuestion, id, lessonIdToSaveAnswerUnder(state.currentRef), progress)
     return { state: { ...state, currentQuestion: quiz }, events }
   }
-  if (id === 'space') return { state: playQuizRun(state) }
+  if (id === 'space') return { state: playQuizPredictionRun(state) }
   if (action !== 'next') return { state }
   if (state.predictionPage !== undefined) return { state: { ...state, predictionPage: undefined } }
   return withQuestionLoading(advanceTopicQuiz(state, progress))
@@ -111,7 +111,7 @@ export const onTopicQuizKey = (
  * Reacts to progress events that have just been saved. If they include the submitted answer, shows its feedback and, if
  * the question is a prediction, plays its run.
  */
-export const onQuizProgressRecorded = (state: TopicQuiz, events: readonly NewProgressEvent[]): TopicQuiz =>
-  state.currentQuestion !== null && includesAnswerBeingSaved(events, state.currentQuestion)
-    ? playQuizRun({ ...state, currentQuestion: withGradedAnswer(state.currentQuestion) })
+export const onQuizProgressSaved = (state: TopicQuizState, events: readonly NewProgressEvent[]): TopicQuizState =>
+  state.currentQuestion !== null && confirmsAnswerSaved(events, state.currentQuestion)
+    ? playQuizPredictionRun({ ...state, currentQuestion: withGradedAnswer(state.currentQuestion) })
     : state

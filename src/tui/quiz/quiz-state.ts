@@ -1,16 +1,16 @@
 import type { Progress } from '../../course/learner/progress.ts'
 import { lessonProgress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
-import { type Answer, type AnswerGrade, type Certainty, gradeAnswer, optionTexts } from '../../course/quiz/grade.ts'
+import { type AnswerGrade, type Certainty, gradeAnswer, optionTexts, type QuizAnswer } from '../../course/quiz/grade.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { predictionQuestionId } from '../../course/review/question-history.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { type AnswerInput, createAnswerInput } from './answer-input.ts'
-import type { ResolvedQuestion } from './resolved-questions.ts'
+import type { GradableQuestion } from './gradable-question.ts'
 
 /** The part of a `QuizState` that carries over from one question to the next. */
 interface QuizSoFar {
-  readonly items: readonly ResolvedQuestion[]
+  readonly questions: readonly GradableQuestion[]
   /**
    * How many times each question was asked before, by its index in `questions`. The count seeds the shuffle of the
    * options, so that a repeated question looks different.
@@ -35,21 +35,21 @@ interface QuizSoFar {
  * into one. A `TopicQuizState` makes a new one for each question.
  */
 export interface QuizState extends QuizSoFar {
-  readonly itemIndex: number
-  readonly question: AnswerInput
+  readonly questionIndex: number
+  readonly input: AnswerInput
   /** The submitted answer while it is being saved to the learner's progress. The feedback waits until it is saved. */
-  readonly answerBeingSaved: { readonly answer: Answer; readonly certainty: Certainty } | null
+  readonly answerBeingSaved: { readonly answer: QuizAnswer; readonly certainty: Certainty } | null
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
 }
 
-/** How the learner did on one question. Unlike a `ScoredAnswer`, it holds the question rather than a reference. */
+/** How the learner did on one question. Unlike a `ScorableAnswer`, it holds the question rather than a reference. */
 export interface AnswerResult {
-  readonly item: ResolvedQuestion
+  readonly question: GradableQuestion
   readonly right: boolean
   readonly certainty: Certainty
 }
 
-const formOf = (question: ResolvedQuestion): AnswerInput['form'] => {
+const formOf = (question: GradableQuestion): AnswerInput['form'] => {
   if (question.kind === 'order') return 'order'
   if (question.kind === 'estimate') return 'number'
   return question.kind === 'multiple' ? 'multiple' : 'single'
@@ -62,7 +62,7 @@ const formOf = (question: ResolvedQuestion): AnswerInput['form'] => {
  * possible, each order differs from the previous one in that sequence, and the steps of an ordering question do not
  * start out nearly sorted.
  */
-export const optionOrderOf = (question: ResolvedQuestion, timesAsked = 0): readonly number[] => {
+export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): readonly number[] => {
   const count = optionTexts(question).length
   if (question.kind === 'line')
     return question.options.toSorted((a, b) => a.line - b.line).map(option => question.options.indexOf(option))
@@ -84,31 +84,31 @@ export const optionOrderOf = (question: ResolvedQuestion, timesAsked = 0): reado
 
 /** Asks the question at `questionIndex`. Undefined if there is none. */
 export const goToQuestion = (quiz: QuizSoFar, questionIndex: number): QuizState | undefined => {
-  const question = quiz.items[questionIndex]
+  const question = quiz.questions[questionIndex]
   if (question === undefined) return undefined
   const input = createAnswerInput(formOf(question), optionOrderOf(question, quiz.timesAsked[questionIndex]))
-  return { ...quiz, itemIndex: questionIndex, question: input, answerBeingSaved: null, feedback: null }
+  return { ...quiz, questionIndex, input, answerBeingSaved: null, feedback: null }
 }
 
 /** Starts a quiz at its first question. Undefined if it has none. */
 export const startQuiz = (
-  questions: readonly ResolvedQuestion[],
+  questions: readonly GradableQuestion[],
   options: Partial<Pick<QuizState, 'id' | 'timesAsked'>> = {},
 ): QuizState | undefined =>
-  goToQuestion({ items: questions, timesAsked: questions.map(() => 0), isResumed: false, results: [], ...options }, 0)
+  goToQuestion({ questions, timesAsked: questions.map(() => 0), isResumed: false, results: [], ...options }, 0)
 
 /** How many times the learner has answered this question of the lesson with the id `lesson`. */
-export const countQuestionAttempts = (progress: Progress, lesson: string, { id }: ResolvedQuestion): number =>
-  lessonProgress(progress, lesson).answers.get(id)?.attemptCount ?? 0
+export const countQuestionAttempts = (progress: Progress, lesson: string, { id }: GradableQuestion): number =>
+  lessonProgress(progress, lesson).answers.get(id)?.attempts ?? 0
 
-export const currentQuizQuestion = (quiz: QuizState): ResolvedQuestion => {
-  const question = quiz.items[quiz.itemIndex]
-  if (!question) throw new Error(`a quiz of ${quiz.items.length} questions stands at ${quiz.itemIndex}`)
+export const currentQuizQuestion = (quiz: QuizState): GradableQuestion => {
+  const question = quiz.questions[quiz.questionIndex]
+  if (!question) throw new Error(`a quiz of ${quiz.questions.length} questions stands at ${quiz.questionIndex}`)
   return question
 }
 
 /** Whether these events, which have just been saved, include the answer for which the quiz is waiting. */
-export const includesAnswerBeingSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean =>
+export const confirmsAnswerSaved = (events: readonly NewProgressEvent[], quiz: QuizState): boolean =>
   quiz.answerBeingSaved !== null &&
   events.some(event => event.kind === 'answered' && event.item === currentQuizQuestion(quiz).id)
 
@@ -121,9 +121,9 @@ export const withGradedAnswer = (quiz: QuizState): QuizState => {
     ...quiz,
     answerBeingSaved: null,
     feedback: { grade, certainty },
-    results: [...quiz.results, { item: currentQuizQuestion(quiz), right: grade.right, certainty }],
+    results: [...quiz.results, { question: currentQuizQuestion(quiz), right: grade.right, certainty }],
   }
 }
 
 /** Moves to the next question. Undefined after the last one. */
-export const advanceQuiz = (quiz: QuizState): QuizState | undefined => goToQuestion(quiz, quiz.itemIndex + 1)
+export const advanceQuiz = (quiz: QuizState): QuizState | undefined => goToQuestion(quiz, quiz.questionIndex + 1)

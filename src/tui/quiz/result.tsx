@@ -7,20 +7,20 @@ import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Layout, Size } from '../screen/layout.ts'
 import type { Theme } from '../theme.ts'
-import { wrapHanging } from '../wrap-text.ts'
+import { wrapAfterPrefix } from '../wrap-text.ts'
+import type { GradableQuestion } from './gradable-question.ts'
 import { headingWithBlocksThatFit, joinWithBlankRows } from './line-blocks.ts'
 import type { AnswerResult } from './quiz-state.ts'
-import type { ResolvedQuestion } from './resolved-questions.ts'
 
-export const wronglyAnsweredQuestions = (results: readonly AnswerResult[]): readonly ResolvedQuestion[] =>
-  results.flatMap(({ item: question, right }) => (right ? [] : [question]))
+export const wronglyAnsweredQuestions = (results: readonly AnswerResult[]): readonly GradableQuestion[] =>
+  results.flatMap(({ question, right }) => (right ? [] : [question]))
 
 /** How many answers were right, as in "3 of 4". */
 export const formatScore = (results: readonly Pick<AnswerResult, 'right'>[]): string =>
   `${results.filter(({ right }) => right).length} of ${results.length}`
 
 /** Shows how many answers were right, in all and among those marked as sure. */
-export const QuizScore = ({ results }: { readonly results: readonly AnswerResult[] }): ReactNode => {
+export const QuizScoreBox = ({ results }: { readonly results: readonly AnswerResult[] }): ReactNode => {
   const sure = results.filter(({ certainty }) => certainty === CERTAINTY_SURE)
   return (
     <Box flexDirection="column" rowGap={1}>
@@ -34,7 +34,7 @@ export const QuizScore = ({ results }: { readonly results: readonly AnswerResult
   )
 }
 
-const rightAnswerOf = (question: ResolvedQuestion): string => {
+const rightAnswerOf = (question: GradableQuestion): string => {
   if (question.kind === 'estimate') return `${question.answer} ${question.unit}`
   if (question.kind === 'order') return question.steps.map(({ say }, index) => `${index + 1}. ${say}`).join(' ')
   if (question.kind === 'line') return question.options.find(({ right }) => right)?.why ?? ''
@@ -45,15 +45,15 @@ const rightAnswerOf = (question: ResolvedQuestion): string => {
  * Lists the questions with their answers, under a heading. If there are too few rows, the answers
  * are left out first, and then questions from the end of the list.
  */
-export const drawCorrectAnswers = (
-  questions: readonly ResolvedQuestion[],
+export const drawCorrectlyAnsweredQuestions = (
+  questions: readonly GradableQuestion[],
   { columns, rows }: Size,
   theme: Theme,
 ): readonly Line[] => {
-  const stemOf = ({ stem }: ResolvedQuestion) =>
-    wrapHanging(line(`${theme.glyph.ok} `, 'ok'), line(sanitizeLine(stem)), columns)
-  const answerOf = (question: ResolvedQuestion) =>
-    wrapHanging(line('  '), line(sanitizeLine(rightAnswerOf(question)), 'strong'), columns)
+  const stemOf = ({ stem }: GradableQuestion) =>
+    wrapAfterPrefix(line(`${theme.glyph.ok} `, 'ok'), line(sanitizeLine(stem)), columns)
+  const answerOf = (question: GradableQuestion) =>
+    wrapAfterPrefix(line('  '), line(sanitizeLine(rightAnswerOf(question)), 'strong'), columns)
   const heading = [line('What you got right', 'dim')]
   const answered = [heading, ...questions.map(question => [...stemOf(question), ...answerOf(question)])]
   const brief = [heading, ...questions.map(stemOf)]
@@ -74,11 +74,11 @@ export const drawLessonQuizResult = (
   theme: Theme,
 ): readonly Line[] => {
   const wrong = wronglyAnsweredQuestions(results).map(({ stem }) =>
-    wrapHanging(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(stem)), columns),
+    wrapAfterPrefix(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(stem)), columns),
   )
   if (wrong.length === 0)
-    return drawCorrectAnswers(
-      results.map(({ item: question }) => question),
+    return drawCorrectlyAnsweredQuestions(
+      results.map(({ question }) => question),
       { columns, rows },
       theme,
     )

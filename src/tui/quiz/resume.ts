@@ -2,7 +2,7 @@ import { lessonProgress } from '../../course/learner/progress.ts'
 import { answersOfLatestSitting } from '../../course/quiz/answer-history.ts'
 import { RETRY_QUIZ_ID } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import { withTask } from '../lesson/lesson-state.ts'
+import { withTaskChanges } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { AnswerResult } from './quiz-state.ts'
 import { countQuestionAttempts, goToQuestion } from './quiz-state.ts'
@@ -18,7 +18,7 @@ import { countQuestionAttempts, goToQuestion } from './quiz-state.ts'
 export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { role } }: ScreenContext): LessonState => {
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null || task.quiz.isResumed) return state
-  const { items: questions, id } = task.quiz
+  const { questions, id } = task.quiz
   const timesAsked = questions.map(question =>
     role === 'alone' ? countQuestionAttempts(progress, lesson.id, question) : 0,
   )
@@ -31,8 +31,8 @@ export const resumeLessonQuiz = (state: LessonState, { progress, workshop: { rol
   for (const question of questions) {
     const answer = earlierAnswers.find(candidate => candidate.item === question.id)
     if (answer === undefined) break
-    results.push({ item: question, right: answer.right, certainty: answer.certainty })
+    results.push({ question, right: answer.right, certainty: answer.certainty })
   }
   const quiz = goToQuestion({ ...task.quiz, isResumed: true, timesAsked, results }, results.length) ?? null
-  return withTask(state, task, { quiz, results })
+  return withTaskChanges(state, task, { quiz, results })
 }

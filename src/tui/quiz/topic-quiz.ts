@@ -9,22 +9,22 @@ import {
   remainingTopicQuestions,
 } from '../../course/quiz/quiz-topic.ts'
 import { currentRound, roundNumberOf } from '../../course/quiz/round.ts'
-import { RETRY_QUIZ_ID, type ScoredAnswer, toScoredAnswer } from '../../course/quiz/scores.ts'
+import { RETRY_QUIZ_ID, type ScorableAnswer, toScorableAnswer } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
 import { isAnswerInputEmpty } from './answer-input.ts'
+import type { GradableQuestion } from './gradable-question.ts'
 import { countQuestionAttempts, currentQuizQuestion, type QuizState, startQuiz } from './quiz-state.ts'
-import type { ResolvedQuestion } from './resolved-questions.ts'
 
 /**
  * What the `load-question` effect yields: a question with what is needed to show it. For a prediction, `predictionPage`
  * is the lesson opened at the page that asks it, or at a made-up page if none does, so that the run can be played
  * beside the question.
  */
-export type LoadedQuestion = ResolvedQuestion & { readonly predictionPage?: LessonState }
+export type LoadedQuestion = GradableQuestion & { readonly predictionPage?: LessonState }
 
 /** The state of a stand-alone quiz on a topic, such as a track or a lesson. It loads one question at a time. */
-export interface TopicQuiz {
+export interface TopicQuizState {
   readonly topic: QuizTopic
   /** Becomes the `QuizState.id` of each question, and so is saved with each answer. */
   readonly id: string
@@ -55,8 +55,8 @@ export interface TopicQuiz {
  * The result of one question. If it was rebuilt from saved progress to resume a quiz, it has no `question` or
  * `misconceptions`.
  */
-interface TopicAnswerResult extends ScoredAnswer {
-  readonly item?: ResolvedQuestion
+interface TopicAnswerResult extends ScorableAnswer {
+  readonly question?: GradableQuestion
   /** The misconceptions that a wrong answer suggests, by their names in `misconceptions.yaml`. */
   readonly misconceptions?: readonly string[]
 }
@@ -64,7 +64,7 @@ interface TopicAnswerResult extends ScoredAnswer {
 const misconceptionsOf = (quiz: QuizState): readonly string[] => {
   const question = currentQuizQuestion(quiz)
   if (!('options' in question)) return question.misconceptions
-  return quiz.question.picked.flatMap(index => question.options[index]?.misconception ?? [])
+  return quiz.input.picked.flatMap(index => question.options[index]?.misconception ?? [])
 }
 
 const questionRefAt = (
@@ -77,13 +77,13 @@ const questionRefAt = (
 
 /**
  * The initial state of a quiz of the questions that `questionRefs` identifies or, if there are none, of an endless quiz
- * of the topic's generated questions. The first question still has to be loaded, with `loadQuestionEffects`.
+ * of the topic's generated questions. The first question still has to be loaded, with `effectsToLoadQuestion`.
  */
-export const startTopicQuiz = (
+export const initialTopicQuizState = (
   topic: QuizTopic,
   progress: Progress,
   questionRefs: readonly QuestionRef[],
-): TopicQuiz => ({
+): TopicQuizState => ({
   topic,
   id: topic.id,
   questionRefs,
@@ -99,27 +99,27 @@ const resumeWithAnswers = (
   progress: Progress,
   done: readonly AnswerEvent[],
   remaining: readonly QuestionRef[],
-): TopicQuiz => {
-  const results = done.map(toScoredAnswer)
-  const questionRefs = [...results.map(({ source: ref }) => ref), ...remaining]
-  return { ...startTopicQuiz(topic, progress, remaining), questionRefs, questionIndex: done.length, results }
+): TopicQuizState => {
+  const results = done.map(toScorableAnswer)
+  const questionRefs = [...results.map(({ questionRef: ref }) => ref), ...remaining]
+  return { ...initialTopicQuizState(topic, progress, remaining), questionRefs, questionIndex: done.length, results }
 }
 
 /** Starts or resumes a quiz of all the topic's questions, as opposed to a short round of some of them. */
-export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuiz => {
+export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): TopicQuizState => {
   const latestAnswers = answersOfLatestSitting(topic.handWrittenSets, topic.id, progress)
   const remaining = remainingTopicQuestions(
     topic,
     progress,
-    latestAnswers.map(answer => toScoredAnswer(answer).source),
+    latestAnswers.map(answer => toScorableAnswer(answer).questionRef),
   )
   return remaining.length === 0
-    ? startTopicQuiz(topic, progress, remainingTopicQuestions(topic, progress))
+    ? initialTopicQuizState(topic, progress, remainingTopicQuestions(topic, progress))
     : resumeWithAnswers(topic, progress, latestAnswers, remaining)
 }
 
 /** Starts or resumes a round: a short quiz of `QUESTIONS_PER_ROUND` of a large topic's questions. */
-export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
+export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuizState => {
   const { id, givenAnswers, remainingQuestions } = currentRound(course, topic, progress)
   return { ...resumeWithAnswers(topic, progress, givenAnswers, remainingQuestions), id }
 }
@@ -129,7 +129,7 @@ export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, pr
  * gets a short round. The exception is a learner who last stopped partway through the full quiz of a large topic: they
  * resume that quiz.
  */
-export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuiz => {
+export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuizState => {
   const fullQuiz = startOrResumeFullQuiz(topic, progress)
   // The full quiz has the topic's id.
   const latest = answersTo(topic.handWrittenSets, progress).findLast(
@@ -142,30 +142,30 @@ export const startOrResumeTopicQuiz = (topic: QuizTopic, course: CourseIndex, pr
 /**
  * Whether the learner can start a round now, that is, a short quiz of a few questions. Only a large topic has rounds.
  */
-export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion }: TopicQuiz): boolean =>
+export const canStartQuizRound = ({ topic, id, currentRef, currentQuestion }: TopicQuizState): boolean =>
   topic.hasRounds === true &&
   // A round is offered on the result screen, where there is no current question (`currentRef`). It is also offered
   // during the full quiz, which has the topic's id, until the learner begins to answer the current question.
-  (currentRef === null || (id === topic.id && currentQuestion !== null && isAnswerInputEmpty(currentQuestion.question)))
+  (currentRef === null || (id === topic.id && currentQuestion !== null && isAnswerInputEmpty(currentQuestion.input)))
 
 /** The effect that loads the quiz's current question. Empty once the quiz is over. */
-export const loadQuestionEffects = ({ currentRef }: TopicQuiz): readonly AppEffect[] =>
-  currentRef === null ? [] : [{ type: 'load-question', source: currentRef }]
+export const effectsToLoadQuestion = ({ currentRef }: TopicQuizState): readonly AppEffect[] =>
+  currentRef === null ? [] : [{ type: 'load-question', questionRef: currentRef }]
 
-const isLoadingQuestion = (state: TopicQuiz, ref: QuestionRef): boolean =>
+const isLoadingQuestion = (state: TopicQuizState, ref: QuestionRef): boolean =>
   state.currentQuestion === null &&
   state.currentRef !== null &&
   JSON.stringify(state.currentRef) === JSON.stringify(ref)
 
 /** Shows a question that has been loaded, unless the quiz is no longer waiting for it. */
 export const withLoadedQuestion = (
-  state: TopicQuiz,
+  state: TopicQuizState,
   ref: QuestionRef,
   question: LoadedQuestion,
   progress: Progress,
-): TopicQuiz => {
+): TopicQuizState => {
   if (!isLoadingQuestion(state, ref)) return state
-  const timesAsked = [countQuestionAttempts(progress, lessonIdForAnswer(ref), question)]
+  const timesAsked = [countQuestionAttempts(progress, lessonIdToSaveAnswerUnder(ref), question)]
   return {
     ...state,
     currentQuestion:
@@ -175,13 +175,13 @@ export const withLoadedQuestion = (
 }
 
 /** Moves from an answered question to the next one, or to the result screen. */
-export const advanceTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz => {
+export const advanceTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => {
   const { topic, questionRefs, currentRef, currentQuestion } = state
   if (currentRef === null || currentQuestion === null) return state
   const questionIndex = state.questionIndex + 1
   const results = currentQuestion.results.map(result => ({
     ...result,
-    source: currentRef,
+    questionRef: currentRef,
     misconceptions: result.right ? [] : misconceptionsOf(currentQuestion),
   }))
   return {
@@ -194,7 +194,7 @@ export const advanceTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQui
 }
 
 /** Stops the quiz early. All answers so far count, including one whose feedback is still on the screen. */
-export const stopTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz => ({
+export const stopTopicQuiz = (state: TopicQuizState, progress: Progress): TopicQuizState => ({
   ...(state.currentQuestion?.feedback ? advanceTopicQuiz(state, progress) : state),
   currentRef: null,
   predictionPage: undefined,
@@ -202,22 +202,22 @@ export const stopTopicQuiz = (state: TopicQuiz, progress: Progress): TopicQuiz =
 })
 
 /** The id of the question's lesson or, for a generated question, which has no lesson, a made-up id. */
-export const lessonIdForAnswer = (ref: QuestionRef): string =>
-  ref.kind === 'hand-written' ? ref.lesson : pseudoLessonIdFor(ref.generatedKind)
+export const lessonIdToSaveAnswerUnder = (ref: QuestionRef): string =>
+  ref.kind === 'hand-written' ? ref.ownerId : pseudoLessonIdFor(ref.generatedKind)
 
 /** The results from before any retry of the mistakes. The score is based on them. */
-export const firstTryResults = ({ resultsBeforeRetry, results }: TopicQuiz): readonly TopicAnswerResult[] =>
+export const firstTryResults = ({ resultsBeforeRetry, results }: TopicQuizState): readonly TopicAnswerResult[] =>
   resultsBeforeRetry ?? results
 
 /** The questions that were answered wrongly and have not been corrected in a retry. */
-export const mistakesOf = ({ resultsBeforeRetry, questionRefs, results }: TopicQuiz): readonly QuestionRef[] =>
+export const mistakesOf = ({ resultsBeforeRetry, questionRefs, results }: TopicQuizState): readonly QuestionRef[] =>
   resultsBeforeRetry === undefined
-    ? results.flatMap(({ source: ref, right }) => (right ? [] : ref))
+    ? results.flatMap(({ questionRef: ref, right }) => (right ? [] : ref))
     : questionRefs.filter((_, index) => results[index]?.right !== true)
 
 /** Starts a retry of the mistakes, which returns to the result screen when it ends. */
-export const retryMistakes = (state: TopicQuiz, progress: Progress): TopicQuiz => ({
-  ...startTopicQuiz(state.topic, progress, mistakesOf(state)),
+export const retryMistakes = (state: TopicQuizState, progress: Progress): TopicQuizState => ({
+  ...initialTopicQuizState(state.topic, progress, mistakesOf(state)),
   id: RETRY_QUIZ_ID,
   resultsBeforeRetry: firstTryResults(state),
 })
@@ -226,7 +226,7 @@ export const retryMistakes = (state: TopicQuiz, progress: Progress): TopicQuiz =
  * The misconceptions that the wrong answers suggest, the most frequent first. A retry of the mistakes is not counted.
  * Each is given as its name in `misconceptions.yaml`.
  */
-export const rankedMisconceptions = (state: TopicQuiz): readonly string[] => {
+export const rankedMisconceptions = (state: TopicQuizState): readonly string[] => {
   const all = firstTryResults(state).flatMap(({ misconceptions = [] }) => misconceptions)
   const countOf = (name: string): number => all.filter(candidate => candidate === name).length
   return [...new Set(all)].sort((a, b) => countOf(b) - countOf(a))

@@ -3,7 +3,7 @@ import {
   type LessonScore,
   lessonScores,
   MIN_RIGHT_ANSWERS_TO_SKIP_LESSON,
-  type ScoredAnswer,
+  type ScorableAnswer,
   unstartedLessonsWithPerfectScore,
   weakLessons,
 } from '../../course/quiz/scores.ts'
@@ -15,18 +15,18 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf, type Size } from '../screen/layout.ts'
 import { stringWidth } from '../width.ts'
-import { wrapHanging } from '../wrap-text.ts'
+import { wrapAfterPrefix } from '../wrap-text.ts'
 import { CERTAINTY_KEYS } from './answer-input.ts'
 import { headingWithBlocksThatFit, joinWithBlankRows, type LineBlock, takeBlocksThatFit } from './line-blocks.ts'
-import { drawCorrectAnswers, formatScore } from './result.tsx'
-import { firstTryResults, rankedMisconceptions, type TopicQuiz } from './topic-quiz.ts'
+import { drawCorrectlyAnsweredQuestions, formatScore } from './result.tsx'
+import { firstTryResults, rankedMisconceptions, type TopicQuizState } from './topic-quiz.ts'
 
 /**
  * Splits the lessons with a mistake, the weakest first, into pages for the result screen. A page has nine lessons, one
  * for each digit key, or three on a small screen. `current` is the index of the page that is shown.
  */
 export const paginateWeakLessons = (
-  state: TopicQuiz,
+  state: TopicQuizState,
   { course, size }: ScreenContext,
 ): { readonly pages: readonly (readonly LessonScore[])[]; readonly current: number } => {
   const weak = weakLessons(lessonScores(course, firstTryResults(state)))
@@ -39,7 +39,7 @@ export const paginateWeakLessons = (
  * A text such as "marked as sure: 3 of 4" for each level of certainty. Empty if every answer was left at the default
  * level, `CERTAINTY_FAIRLY_SURE`.
  */
-const formatScoresByCertainty = (answers: readonly ScoredAnswer[]): readonly string[] =>
+const formatScoresByCertainty = (answers: readonly ScorableAnswer[]): readonly string[] =>
   answers.every(({ certainty }) => certainty === CERTAINTY_FAIRLY_SURE)
     ? []
     : [...CERTAINTY_KEYS, { certainty: CERTAINTY_FAIRLY_SURE, label: null }].flatMap(({ certainty, label }) => {
@@ -52,16 +52,16 @@ const formatScoresByCertainty = (answers: readonly ScoredAnswer[]): readonly str
  * Whether this is a route's quiz, and that route is now finished. Completing the quiz is not enough, because `netsplit
  * quiz` can open it before the route's pages have been read.
  */
-const endsRoute = ({ topic }: TopicQuiz, { course, progress }: ScreenContext): boolean => {
+const endsRoute = ({ topic }: TopicQuizState, { course, progress }: ScreenContext): boolean => {
   const route = findRoute(course, topic.id)
   return route !== undefined && pageToResume(route, progress) === null && statusOfRoute(route, progress) === 'finished'
 }
 
-const drawScore = (state: TopicQuiz, columns: number): LineBlock => {
+const drawScore = (state: TopicQuizState, columns: number): LineBlock => {
   const answers = firstTryResults(state)
   const retried =
     state.resultsBeforeRetry && state.results.length > 0 ? [`asked again: ${formatScore(state.results)}`] : []
-  return wrapHanging(
+  return wrapAfterPrefix(
     line(`${formatScore(answers)} right   `, 'title'),
     line([...retried, ...formatScoresByCertainty(answers)].join(', '), 'dim'),
     columns,
@@ -89,16 +89,16 @@ const createScoreTable = (scores: readonly LessonScore[], { size, theme }: Scree
       const title = sanitizeLine(score.title)
       const digit = line(key.padEnd(2), 'key')
       if (theme.screenReader || stringWidth(title) + 2 > titleColumns)
-        return wrapHanging(digit, line(`${title}: ${scoreText(score)} right. ${remark}`), columns)
+        return wrapAfterPrefix(digit, line(`${title}: ${scoreText(score)} right. ${remark}`), columns)
       const cells = line(pad(title, titleColumns) + pad(scoreText(score), scoreColumns))
-      return wrapHanging([...digit, ...cells], line(remark), columns)
+      return wrapAfterPrefix([...digit, ...cells], line(remark), columns)
     },
   }
 }
 
 type Table = ReturnType<typeof createScoreTable>
 
-const drawWeakLessons = (state: TopicQuiz, context: ScreenContext, table: Table): LineBlock => {
+const drawWeakLessons = (state: TopicQuizState, context: ScreenContext, table: Table): LineBlock => {
   const { pages, current } = paginateWeakLessons(state, context)
   const rows = (pages[current] ?? []).map((score, index) =>
     score.page ? table.row(`${index + 1}`, score, sanitizeLine(score.page.title)) : table.row('', score, ''),
@@ -122,7 +122,7 @@ const drawFlawlessLessons = (
   const flawless = scores.filter(({ asked, right }) => right === asked)
   const caveat =
     unstartedLessonScores.length > 0 && !flawless.some(isSafeToSkip)
-      ? wrapHanging(
+      ? wrapAfterPrefix(
           [],
           line('One or two right answers may be luck. Answer more before you skip a lesson.', 'dim'),
           columns,
@@ -139,30 +139,34 @@ const drawFlawlessLessons = (
 }
 
 /** The misconceptions behind the wrong answers, each with its correction, as many as fit. */
-const drawMisconceptions = (state: TopicQuiz, { course, theme }: ScreenContext, { columns, rows }: Size): LineBlock => {
+const drawMisconceptions = (
+  state: TopicQuizState,
+  { course, theme }: ScreenContext,
+  { columns, rows }: Size,
+): LineBlock => {
   const entries = rankedMisconceptions(state)
     .flatMap(name => lookup(course.misconceptions, name) ?? [])
     .map(({ belief, fact }) => [
-      ...wrapHanging(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(belief), 'dim'), columns),
-      ...wrapHanging(line('  '), line(sanitizeLine(fact)), columns),
+      ...wrapAfterPrefix(line(`${theme.glyph.bad} `, 'bad'), line(sanitizeLine(belief), 'dim'), columns),
+      ...wrapAfterPrefix(line('  '), line(sanitizeLine(fact)), columns),
     ])
   return headingWithBlocksThatFit(line('Beliefs that often lead to such mistakes', 'strong'), entries, rows)
 }
 
 /** Draws the result screen: the score, what to read and what to skip, and then whatever else fits. */
-export const drawTopicQuizResult = (state: TopicQuiz, context: ScreenContext): readonly Line[] => {
+export const drawTopicQuizResult = (state: TopicQuizState, context: ScreenContext): readonly Line[] => {
   const { course, progress, size, theme } = context
   const columns = size.columns - 2
   const answers = firstTryResults(state)
   const scores = lessonScores(course, answers)
   const unstartedLessonScores = unstartedLessonsWithPerfectScore(course, progress, scores)
   const table = createScoreTable(scores, context)
-  const correctlyAnswered = answers.flatMap(({ item: question, right }) => (right ? (question ?? []) : []))
+  const correctlyAnswered = answers.flatMap(({ question, right }) => (right ? (question ?? []) : []))
   const sections: readonly ((room: Size) => LineBlock)[] = [
     () => drawWeakLessons(state, context, table),
     room => drawFlawlessLessons(scores, unstartedLessonScores, table, room),
     room => drawMisconceptions(state, context, room),
-    room => drawCorrectAnswers(correctlyAnswered, room, theme),
+    room => drawCorrectlyAnsweredQuestions(correctlyAnswered, room, theme),
   ]
   const rows = layoutOf(size).rows
   const finished = endsRoute(state, context) ? [line('You have finished this route. Well done!', 'ok')] : []

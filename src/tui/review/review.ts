@@ -22,7 +22,7 @@ const hasAnythingToReview = ({ course, progress }: ScreenContext): boolean =>
  * The effect that recomputes when each question is next due for review. Empty if there is nothing to review, because
  * the learner has never answered wrongly or marked an answer as a guess.
  */
-export const reviewSchedulingEffects = (context: ScreenContext): readonly AppEffect[] =>
+export const effectsToScheduleReview = (context: ScreenContext): readonly AppEffect[] =>
   hasAnythingToReview(context) ? [{ type: 'schedule-review', progress: context.progress, startsReview: false }] : []
 
 /**

@@ -30,7 +30,7 @@ const hasAnswers = ({ progress }: ScreenContext, { lessons }: Track): boolean =>
  * The track whose recap should follow this lesson, if any. A lesson ends its track if it is the last one, or the only
  * one not yet finished. A track in which the learner has answered no question has no recap.
  */
-export const trackToRecapAfter = (context: ScreenContext, lesson: string): Track | undefined =>
+export const findTrackToRecap = (context: ScreenContext, lesson: string): Track | undefined =>
   context.course.tracks.find(track => {
     const ids = track.lessons.map(({ id }) => id)
     const isDone = (id: string): boolean => id === lesson || lessonProgress(context.progress, id).status === 'finished'

@@ -1,4 +1,4 @@
-import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePage } from '../../course/route/route.ts'
+import { findRoute, pageIndexInRoute, pagesOfRoute, type Route, type RoutePageRef } from '../../course/route/route.ts'
 import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { progressGlyphsOf } from '../home/progress-marks.ts'
@@ -8,7 +8,7 @@ import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { describeRouteLength } from './route-overview.ts'
 
 /** Formats a page's position in its route, as in "page 7 of 52". */
-export const formatRoutePosition = (route: Route, page: RoutePage): string =>
+export const formatRoutePosition = (route: Route, page: RoutePageRef): string =>
   `page ${pageIndexInRoute(route, page) + 1} of ${pagesOfRoute(route).length}`
 
 /** The description of a route in a menu: what it is about, its length, and how far the learner has got. */
@@ -32,7 +32,7 @@ export const describeRoute = (route: Route, { progress }: ScreenContext): string
  * The label for the enter key after a route's last page. Enter leads to the route's quiz or, once the quiz is done, to
  * the menu of where to go next.
  */
-export const enterLabelAfterRoutePages = (route: Route, { progress }: ScreenContext): string =>
+export const enterKeyLabelAtRouteEnd = (route: Route, { progress }: ScreenContext): string =>
   statusOfRoute(route, progress) === 'finished' ? 'where to go' : 'a short quiz'
 
 const formatShortDuration = (minutes: number): string => (minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`)

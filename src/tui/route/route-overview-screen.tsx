@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
 import { Screen } from '../screen/screen.tsx'
-import { enterLabelAfterRoutePages } from './route-entries.ts'
+import { enterKeyLabelAtRouteEnd } from './route-entries.ts'
 import { type RouteOverviewState, routeOverviewWindow } from './route-overview.ts'
 
 /**
@@ -16,7 +16,7 @@ export const RouteOverviewScreen = ({ context, state }: ScreenComponentProps<Rou
     part === 'introduction'
       ? [{ key: 'enter', label: 'begin' }]
       : [
-          { key: 'enter', label: `next: ${enterLabelAfterRoutePages(route, context)}` },
+          { key: 'enter', label: `next: ${enterKeyLabelAtRouteEnd(route, context)}` },
           { key: 'backspace', label: 'previous page', short: 'back' },
         ]
   return (

@@ -1,12 +1,12 @@
 import { pagesOfRoute, type Route } from '../../course/route/route.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { blankLine, type Line, line, lineWidth } from '../line.ts'
-import { type ScrollWindow, scrollWindow } from '../prose/scroll.ts'
+import { type ScrollWindow, scrollWindowOf } from '../prose/scroll.ts'
 import { joinWithBlankRows } from '../quiz/line-blocks.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
-import { wrapHanging, wrapText } from '../wrap-text.ts'
+import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
 
 /**
  * The state of the screens before a route's first page and after its last. The introduction lists the route's lessons.
@@ -24,7 +24,7 @@ const MAX_COLUMNS = 78
  * Whether the route ends with a summary screen, which needs at least one lesson with a `remedy`. A remedy is a line of
  * advice on the problem that the lesson shows, such as "Give each call a timeout".
  */
-export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ remedy }) => remedy !== undefined)
+export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ advice }) => advice !== undefined)
 
 /** A sentence with the route's number of pages and minutes. */
 export const describeRouteLength = (route: Route): string =>
@@ -53,10 +53,10 @@ const drawIntroduction = (route: Route, columns: number, { size, theme }: Screen
 const drawSummary = ({ stops }: Route, columns: number): readonly Line[] => [
   line('What to do about each', 'title'),
   blankLine,
-  ...stops.flatMap(({ title, remedy }) =>
-    remedy === undefined
+  ...stops.flatMap(({ title, advice }) =>
+    advice === undefined
       ? []
-      : [line(sanitizeLine(title), 'strong'), ...wrapHanging(line('  '), line(sanitizeLine(remedy)), columns)],
+      : [line(sanitizeLine(title), 'strong'), ...wrapAfterPrefix(line('  '), line(sanitizeLine(advice)), columns)],
   ),
 ]
 
@@ -67,5 +67,5 @@ export const routeOverviewWindow = (
 ): ScrollWindow => {
   const columns = Math.min(context.size.columns - 2, MAX_COLUMNS)
   const lines = part === 'introduction' ? drawIntroduction(route, columns, context) : drawSummary(route, columns)
-  return scrollWindow(lines, context, scrolledRows)
+  return scrollWindowOf(lines, context, scrolledRows)
 }

@@ -42,7 +42,7 @@ export type FindingSearchProgress =
 /**
  * The sandbox's mode while the learner chooses from a paged menu which finding to look for, or while the search runs.
  */
-export type FindingSearchMode =
+export type SandboxSearchMode =
   | { readonly kind: 'finding-menu'; readonly page: number }
   | { readonly kind: 'searching'; readonly job: FindingSearchJob; readonly status: string }
 
@@ -57,7 +57,7 @@ const findingsOnPage = (page: number): readonly FindingName[] => {
 }
 
 /** One page of the menu of findings, such as stale reads, to search for. Pages count from 0 and wrap around. */
-export const findingMenuLabels = (page: number): readonly string[] =>
+export const labelsOfFindingsOnPage = (page: number): readonly string[] =>
   findingsOnPage(page).map(name => FINDING_PHRASES[name])
 
 /**
@@ -118,7 +118,7 @@ const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' 
 }
 
 /** Handles a digit in the menu of findings: 0 turns the page, and any other starts the search for that finding. */
-export const onFindingMenuDigit = (page: number, digit: number, session: Session): FindingSearchMode => {
+export const onFindingMenuDigit = (page: number, digit: number, session: Session): SandboxSearchMode => {
   if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
   const finding = findingsOnPage(page)[digit - 1]
   if (finding === undefined) return { kind: 'finding-menu', page }

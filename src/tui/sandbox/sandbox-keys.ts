@@ -2,7 +2,7 @@ import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { labKeyOf } from '../../lab/definition/key-press.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import { runWithoutCommand } from '../../lab/session/counterfactual.ts'
-import type { MapSelection } from '../../lab/session/possible-commands.ts'
+import type { SelectableMapItem } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { describeCommandInLab } from '../../lab/story/describe-command.ts'
 import type { PressedKey } from '../keymap.ts'
@@ -10,20 +10,20 @@ import type { ScreenContext } from '../screen/context.ts'
 import type { Layout } from '../screen/layout.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { type LabTransition, onLabKey, onRunControlKey } from '../stage/lab-keys.ts'
+import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab-keys.ts'
 import { hitTestStage } from '../stage/stage.ts'
-import { pauseLabIfPlaying, playLab, type StageRun, withSession } from '../stage/stage-run.ts'
-import type { FindingSearchMode } from './finding-search.ts'
+import { pauseStageRunIfPlaying, playStageRun, type StageRun, withSession } from '../stage/stage-run.ts'
+import type { SandboxSearchMode } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
   countPendingKeyCommands,
   currentCommandMenuPage,
   isSameSelection,
-  RUN_MODE,
+  NORMAL_SANDBOX_MODE,
   type SandboxState,
   selectableItems,
-  selectionsByLetter,
+  selectableItemsByLetter,
 } from './sandbox-state.ts'
 import { createSweepMode } from './sweep.ts'
 
@@ -38,23 +38,23 @@ const change = (
   notice,
 })
 
-const applyLabKeyResult = (state: SandboxState, { running: run, notice }: LabTransition): SandboxTransition =>
-  change(state, { running: run, selection: validSelection(state.selection, run) }, notice)
+const applyLabKeyResult = (state: SandboxState, { run, notice }: LabKeyResult): SandboxTransition =>
+  change(state, { run, selection: validSelection(state.selection, run) }, notice)
 
 /** Drops a selection that no longer exists, such as a message that has arrived. */
-const validSelection = (selection: MapSelection | null, run: StageRun): MapSelection | null =>
+const validSelection = (selection: SelectableMapItem | null, run: StageRun): SelectableMapItem | null =>
   selection !== null && selectableItems(run).some(candidate => isSameSelection(candidate, selection)) ? selection : null
 
 /** Presses one of the lab's keyboard keys. A key that schedules several commands in sequence also starts playback. */
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
-  const transition = onLabKey(state.running, letter)
-  const plays = countPendingKeyCommands(transition.running) > countPendingKeyCommands(state.running)
-  return applyLabKeyResult(state, plays ? { ...transition, running: playLab(transition.running, true) } : transition)
+  const transition = onLabKey(state.run, letter)
+  const plays = countPendingKeyCommands(transition.run) > countPendingKeyCommands(state.run)
+  return applyLabKeyResult(state, plays ? { ...transition, run: playStageRun(transition.run, true) } : transition)
 }
 
 /** Selects the next or previous item in the list of all machines, messages and links, wrapping around at its ends. */
 const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
-  const all = selectableItems(state.running)
+  const all = selectableItems(state.run)
   const index = all.findIndex(candidate => isSameSelection(candidate, state.selection))
   const next = all[(index + direction + all.length) % all.length]
   return change(state, { selection: next ?? null, menuPage: 0 })
@@ -62,7 +62,7 @@ const moveSelection = (state: SandboxState, direction: 1 | -1): SandboxTransitio
 
 /** Moves the selection to another kind of item, such as from a machine to the first message. */
 const selectFirstOfAdjacentKind = (state: SandboxState, direction: 1 | -1): SandboxTransition => {
-  const all = selectableItems(state.running)
+  const all = selectableItems(state.run)
   const kinds = [...new Set(all.map(({ type }) => type))]
   const index = kinds.indexOf(state.selection?.type ?? 'node')
   const next = kinds[(index + direction + kinds.length) % kinds.length]
@@ -71,10 +71,10 @@ const selectFirstOfAdjacentKind = (state: SandboxState, direction: 1 | -1): Sand
 
 const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
   if (digit === 0) return change(state, { menuPage: state.menuPage + 1 })
-  const { running: run } = state
+  const { run } = state
   const choice = currentCommandMenuPage(state).choices[digit - 1]
   if (choice === undefined) return { state }
-  return change(state, { selection: null, running: withSession(run, run.session.issueCommand(choice.command)) })
+  return change(state, { selection: null, run: withSession(run, run.session.issueCommand(choice.command)) })
 }
 
 /**
@@ -93,7 +93,7 @@ const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
 
 /** Shows the run as it would have gone without the command at this index, and keeps the original to go back to. */
 const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition => {
-  const original = state.counterfactual?.original ?? state.running
+  const original = state.counterfactual?.original ?? state.run
   const command = original.session.commands[index]
   if (command === undefined) return { state, notice: 'There is no fault to leave out yet.' }
   const { without, divergence } = runWithoutCommand(original.session, index)
@@ -101,16 +101,16 @@ const leaveOutCommand = (state: SandboxState, index: number): SandboxTransition 
     divergence === null
       ? 'It makes no difference so far.'
       : `The runs diverge at ${formatUsAsSeconds(divergence.atUs)} s.`
-  const run = pauseLabIfPlaying({ ...original, session: without, story: without.story })
+  const run = pauseStageRunIfPlaying({ ...original, session: without, story: without.story })
   const notice = `Without "${describeCommandInLab(original.session.lab, command.do)}". ${divergenceText} v goes back, ↑ ↓ leave out another.`
-  return change(state, { selection: null, counterfactual: { index, original }, running: run }, notice)
+  return change(state, { selection: null, counterfactual: { index, original }, run }, notice)
 }
 
 const onLeftOutCommandKey = (state: SandboxState, { action }: PressedKey): SandboxTransition | null => {
   if (state.counterfactual === null) return null
   const { index, original } = state.counterfactual
   if (action === 'leave-out-latest-fault' || action === 'leave')
-    return change(state, { counterfactual: null, running: original })
+    return change(state, { counterfactual: null, run: original })
   if (action === 'up') return leaveOutCommand(state, Math.max(0, index - 1))
   return action === 'down' ? leaveOutCommand(state, Math.min(original.session.commands.length - 1, index + 1)) : null
 }
@@ -124,16 +124,16 @@ const onSelectionKey = (state: SandboxState, { id, action }: PressedKey): Sandbo
 
 const onFindingSearchKey = (
   state: SandboxState,
-  search: FindingSearchMode,
+  search: SandboxSearchMode,
   { id, action }: PressedKey,
 ): SandboxTransition => {
-  if (action === 'search-for-finding' || action === 'leave') return change(state, { mode: RUN_MODE })
+  if (action === 'search-for-finding' || action === 'leave') return change(state, { mode: NORMAL_SANDBOX_MODE })
   if (search.kind === 'searching' || !/^[0-9]$/.test(id)) return { state }
-  const mode = onFindingMenuDigit(search.page, Number(id), state.running.session)
-  const run = mode.kind === 'searching' ? seekToFinding(state.running, mode.job.finding) : null
+  const mode = onFindingMenuDigit(search.page, Number(id), state.run.session)
+  const run = mode.kind === 'searching' ? seekToFinding(state.run, mode.job.finding) : null
   if (run === null) return change(state, { mode })
   const notice = `It happens in this run, at ${formatUsAsSeconds(run.session.nowUs)} s.`
-  return change(state, { mode: RUN_MODE, running: run }, notice)
+  return change(state, { mode: NORMAL_SANDBOX_MODE, run }, notice)
 }
 
 const hasMenu = ({ mode, selection }: SandboxState): boolean =>
@@ -166,15 +166,15 @@ export const onSandboxKey = (
 const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
   switch (state.mode.kind) {
     case 'sweep':
-      if (key.action === 'sweep' || key.action === 'leave') return change(state, { mode: RUN_MODE })
-      return onModeKey({ ...state, mode: RUN_MODE }, key)
+      if (key.action === 'sweep' || key.action === 'leave') return change(state, { mode: NORMAL_SANDBOX_MODE })
+      return onModeKey({ ...state, mode: NORMAL_SANDBOX_MODE }, key)
     case 'finding-menu':
     case 'searching':
       return onFindingSearchKey(state, state.mode, key)
     case 'letters':
       return change(state, {
-        mode: RUN_MODE,
-        selection: selectionsByLetter(state.running).get(key.id) ?? state.selection,
+        mode: NORMAL_SANDBOX_MODE,
+        selection: selectableItemsByLetter(state.run).get(key.id) ?? state.selection,
         menuPage: 0,
       })
     case 'normal':
@@ -183,32 +183,31 @@ const onModeKey = (state: SandboxState, key: PressedKey): SandboxTransition => {
 }
 
 const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTransition => {
-  const paused: SandboxState = { ...state, running: pauseLabIfPlaying(state.running) }
+  const paused: SandboxState = { ...state, run: pauseStageRunIfPlaying(state.run) }
   if (action === 'next') return moveSelection(paused, 1)
   if (action === 'select-by-letter') return change(paused, { mode: { kind: 'letters' } })
-  if (action === 'sweep') return change(paused, { mode: createSweepMode(state.running.session) })
+  if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })
   if (action === 'search-for-finding')
     return change(paused, { selection: null, mode: { kind: 'finding-menu', page: 0 } })
   if (action === 'leave' && state.selection === null && state.stageMode === 'page')
     return { state: paused, leaves: 'back' }
   if (action === 'leave') return change(state, state.selection === null ? { stageMode: 'page' } : { selection: null })
   const run = state.replacedRuns.at(-1)
-  if (action === 'undo' && run !== undefined && !state.running.session.canUndo) {
+  if (action === 'undo' && run !== undefined && !state.run.session.canUndo) {
     const replacedRuns = state.replacedRuns.slice(0, -1)
-    return change(state, { selection: null, running: run, replacedRuns }, 'This is your run from before the search.')
+    return change(state, { selection: null, run, replacedRuns }, 'This is your run from before the search.')
   }
   if (action === 'toggle-causes') return change(state, { isStoryCausallyFiltered: !state.isStoryCausallyFiltered })
-  if (action === 'leave-out-latest-fault')
-    return leaveOutCommand(state, defaultCommandToLeaveOut(state.running.session))
+  if (action === 'leave-out-latest-fault') return leaveOutCommand(state, defaultCommandToLeaveOut(state.run.session))
   if (action === 'restart')
-    return applyLabKeyResult({ ...state, counterfactual: null }, onRunControlKey(state.running, action))
-  if (action === 'share') return { state, runCodeToShare: state.running.session.runCode() }
+    return applyLabKeyResult({ ...state, counterfactual: null }, applyRunControlAction(state.run, action))
+  if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
   return action === undefined
     ? pressSandboxLabKey(state, id)
-    : applyLabKeyResult(state, onRunControlKey(state.running, action))
+    : applyLabKeyResult(state, applyRunControlAction(state.run, action))
 }
 
-const idOf = (selection: Exclude<MapSelection, { type: 'link' }>): string =>
+const idOf = (selection: Exclude<SelectableMapItem, { type: 'link' }>): string =>
   selection.type === 'node' ? selection.node : selection.message
 
 /**
@@ -217,8 +216,8 @@ const idOf = (selection: Exclude<MapSelection, { type: 'link' }>): string =>
  */
 export const onSandboxClick = (state: SandboxState, layout: Layout, x: number, y: number): SandboxState => {
   if (state.stageMode === 'timeline' || state.mode.kind === 'sweep') return state
-  const hit = hitTestStage(state.running, layout, x, y, sandboxStageOptions(state.running, state, layout))
+  const hit = hitTestStage(state.run, layout, x, y, sandboxStageOptions(state.run, state, layout))
   const selection =
-    selectableItems(state.running).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null
-  return { ...state, selection, menuPage: 0, running: pauseLabIfPlaying(state.running) }
+    selectableItems(state.run).find(candidate => candidate.type !== 'link' && idOf(candidate) === hit) ?? null
+  return { ...state, selection, menuPage: 0, run: pauseStageRunIfPlaying(state.run) }
 }

@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import { lightCone } from '../../lab/session/light-cone.ts'
-import { type MapSelection, possibleCommands } from '../../lab/session/possible-commands.ts'
+import { possibleCommands, type SelectableMapItem } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import { paintLines } from '../line.ts'
@@ -19,22 +19,22 @@ import { drawStage, storyViewOf, useDrawableRun } from '../stage/stage.ts'
 import { drawTimeline } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { tabHints } from '../stage/tab-cycle.ts'
-import { Rows } from '../terminal/rows.tsx'
+import { PaintedRows } from '../terminal/rows.tsx'
 import { drawSandboxControls, sandboxFooterKeyHints } from './controls.ts'
 import { DemoProse } from './demo-prose.tsx'
-import { type FindingSearchMode, findingMenuLabels } from './finding-search.ts'
-import { nextSandboxTabDestination, sandboxStageOptions } from './sandbox-stage.ts'
-import { CHOICES_PER_PAGE, currentCommandMenuPage, type SandboxState } from './sandbox-state.ts'
+import { labelsOfFindingsOnPage, type SandboxSearchMode } from './finding-search.ts'
+import { sandboxStageOptions, tabKeyDestinationInSandbox } from './sandbox-stage.ts'
+import { COMMANDS_PER_MENU_PAGE, currentCommandMenuPage, type SandboxState } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
 
-const nameOf = (session: Session, selection: MapSelection): string => {
+const nameOf = (session: Session, selection: SelectableMapItem): string => {
   if (selection.type === 'node') return selection.node
   if (selection.type === 'link') return `the link ${selection.from} to ${selection.to}`
   const message = session.messagesInFlight.find(flight => flight.message.id === selection.message)?.message
   return message === undefined ? 'a message' : `${message.info.label}, from ${message.from} to ${message.to}`
 }
 
-const describeNodeState = (session: Session, selection: MapSelection): readonly string[] => {
+const describeNodeState = (session: Session, selection: SelectableMapItem): readonly string[] => {
   if (selection.type !== 'node') return []
   const { role, facts } = session.view(selection.node)
   return [role, ...facts.slice(0, 2).map(({ label, value }) => `${label}: ${value}`)]
@@ -47,9 +47,9 @@ const describeNodeState = (session: Session, selection: MapSelection): readonly 
 const ROWS_ABOVE_COMMANDS = 5
 
 const keySequenceOf = (index: number): string =>
-  index < CHOICES_PER_PAGE
+  index < COMMANDS_PER_MENU_PAGE
     ? `  ${index + 1} `
-    : `${'0 '.repeat(Math.floor(index / CHOICES_PER_PAGE))}${(index % CHOICES_PER_PAGE) + 1} `
+    : `${'0 '.repeat(Math.floor(index / COMMANDS_PER_MENU_PAGE))}${(index % COMMANDS_PER_MENU_PAGE) + 1} `
 
 const SelectionMenu = ({
   state,
@@ -57,11 +57,11 @@ const SelectionMenu = ({
   rows,
 }: {
   readonly state: SandboxState
-  readonly selection: MapSelection
+  readonly selection: SelectableMapItem
   readonly rows: number
 }): ReactNode => {
   const { glyph } = useTheme()
-  const { session } = state.running
+  const { session } = state.run
   const { choices, pageCount } = currentCommandMenuPage(state)
   const facts = describeNodeState(session, selection).map(sanitizeLine).join(', ')
   const all = possibleCommands(session, selection)
@@ -110,7 +110,7 @@ const filterByCausality = (story: StoryView, session: Session): StoryView => {
 }
 
 const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
-  const { running: run, selection, mode, counterfactual } = state
+  const { run, selection, mode, counterfactual } = state
   const { session } = run
   if (mode.kind === 'finding-menu') return [{ key: '0-9', label: 'choose' }]
   if (mode.kind === 'searching') return [{ key: '*', label: 'stop looking' }]
@@ -131,7 +131,7 @@ const modeKeyHints = (state: SandboxState, size: Size): readonly KeyHint[] => {
 }
 
 /** The hints for the sandbox's tools, such as the seed sweep and sharing. The footer drops those that do not fit. */
-const toolKeyHints = ({ running: run, isStoryCausallyFiltered }: SandboxState): readonly KeyHint[] => [
+const toolKeyHints = ({ run, isStoryCausallyFiltered }: SandboxState): readonly KeyHint[] => [
   ...(isStoryCausallyFiltered ? [{ key: 'l', label: 'all lines' }] : []),
   ...(run.session.commands.length > 0 ? [{ key: 'v', label: 'without fault' }] : []),
   { key: 'f', label: 'letters' },
@@ -142,13 +142,13 @@ const toolKeyHints = ({ running: run, isStoryCausallyFiltered }: SandboxState): 
 ]
 
 /** Shows either the menu of findings to search for, such as a stale read, or the progress of the search. */
-const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): ReactNode => (
+const FindingSearchPane = ({ search }: { readonly search: SandboxSearchMode }): ReactNode => (
   <Box flexDirection="column" rowGap={1}>
     {search.kind === 'finding-menu' ? (
       <>
         <StyledText style="strong">The nearest run in which</StyledText>
         <Box flexDirection="column">
-          <Choices options={findingMenuLabels(search.page)} chosen={[]} compact />
+          <Choices options={labelsOfFindingsOnPage(search.page)} chosen={[]} compact />
           <HangingIndent marker={<StyledText style="key">{'0 '}</StyledText>}>
             <StyledText>more</StyledText>
           </HangingIndent>
@@ -165,7 +165,7 @@ const FindingSearchPane = ({ search }: { readonly search: FindingSearchMode }): 
 
 /** The sandbox: a cluster in which the learner can inject any fault. */
 export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxState>): ReactNode => {
-  const { running: run, selection, mode, counterfactual, isStoryCausallyFiltered, stageMode } = state
+  const { run, selection, mode, counterfactual, isStoryCausallyFiltered, stageMode } = state
   const { session } = run
   const { size, theme } = context
   const layout = useMemo(() => layoutOf(size), [size])
@@ -185,7 +185,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
       label: hasNoMenu && mode.kind === 'normal' && counterfactual === null && stageMode === 'page' ? 'leave' : 'close',
     },
     ...(hasNoMenu && counterfactual === null ? toolKeyHints(state) : []),
-    ...tabHints(nextSandboxTabDestination(state, context), stageMode, layout.isSideBySide),
+    ...tabHints(tabKeyDestinationInSandbox(state, context), stageMode, layout.isSideBySide),
     { key: '?', label: 'more' },
   ]
   const common = { context, title: `Sandbox  ${session.lab.title}`, keys: modeKeyHints(state, size), commonKeyHints }
@@ -219,7 +219,7 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
         ) : selection === null && state.demo !== undefined && !session.canUndo ? (
           <DemoProse demo={state.demo} />
         ) : selection === null ? (
-          <Rows rows={controls} width={layout.proseColumns} height={controls.length} />
+          <PaintedRows rows={controls} width={layout.proseColumns} height={controls.length} />
         ) : (
           <SelectionMenu state={state} selection={selection} rows={layout.rows} />
         )

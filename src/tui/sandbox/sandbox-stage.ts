@@ -7,7 +7,7 @@ import { isStillPanel } from '../stage/requested-sections.ts'
 import { mapHeightOf, type StageOptions } from '../stage/stage.ts'
 import type { DrawableRun } from '../stage/stage-run.ts'
 import { nextTabDestination, showListInStageMode, type TabDestination } from '../stage/tab-cycle.ts'
-import { type SandboxState, selectionsByLetter } from './sandbox-state.ts'
+import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
 
 /**
  * The story's minimum height on a wide screen. The sandbox has no lesson text, so only the story explains what is going
@@ -47,7 +47,7 @@ export const sandboxStageOptions = (
   // to make room for the map when the learner is selecting something on it.
   const omitsPanel =
     (isStoryCausallyFiltered && !layout.isWide) || (isChoosing && mapHeightOf(run, layout, options) === 0)
-  const selectionState = { selection, letters: mode.kind === 'letters' ? selectionsByLetter(run) : new Map() }
+  const selectionState = { selection, letters: mode.kind === 'letters' ? selectableItemsByLetter(run) : new Map() }
   return omitsPanel ? { selectionState } : { ...options, selectionState }
 }
 
@@ -55,8 +55,8 @@ export const sandboxStageOptions = (
  * Where `tab` leads next. Null if it must leave the stage as it is: outside the `normal` mode, or while a small screen
  * has the selection's menu open. `onTabKey` then at most moves the focus to the other pane.
  */
-export const nextSandboxTabDestination = (
-  { running: run, stageMode, selection, mode }: SandboxState,
+export const tabKeyDestinationInSandbox = (
+  { run, stageMode, selection, mode }: SandboxState,
   context: ScreenContext,
 ): TabDestination | null => {
   const { lab } = run.session

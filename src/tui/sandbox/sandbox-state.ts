@@ -1,21 +1,21 @@
 import type { GalleryDemo } from '../../course/catalogue/course.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
-import { type CommandMenuItem, type MapSelection, possibleCommands } from '../../lab/session/possible-commands.ts'
+import { type CommandMenuItem, possibleCommands, type SelectableMapItem } from '../../lab/session/possible-commands.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { keyActionOf } from '../keymap.ts'
 import {
   createStageRun,
   type DrawableRun,
-  pauseLab,
-  playLab,
+  pauseStageRun,
+  playStageRun,
   type StageRun,
-  tickLab,
-  tickLabWithoutAutoPause,
+  tickStageRun,
+  tickStageRunWithoutAutoPause,
   withSession,
 } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
-import type { FindingSearchMode } from './finding-search.ts'
+import type { SandboxSearchMode } from './finding-search.ts'
 import type { SweepMode } from './sweep.ts'
 
 /** Describes a demo: a ready-made run from the atlas or `netsplit gallery` that plays by itself in the sandbox. */
@@ -32,17 +32,17 @@ export interface SandboxDemo {
  * The sandbox's mode, which decides what a key press does. In `letters`, everything on the map is labelled with a
  * letter that selects it.
  */
-export type SandboxMode = { readonly kind: 'normal' } | { readonly kind: 'letters' } | SweepMode | FindingSearchMode
+export type SandboxMode = { readonly kind: 'normal' } | { readonly kind: 'letters' } | SweepMode | SandboxSearchMode
 
 /** The mode in which keys act on the run. */
-export const RUN_MODE: SandboxMode = { kind: 'normal' }
+export const NORMAL_SANDBOX_MODE: SandboxMode = { kind: 'normal' }
 
 /** The state of the sandbox: a lab without a lesson, in which any fault can be injected. */
 export interface SandboxState {
   readonly labId: string
-  readonly running: StageRun
+  readonly run: StageRun
   /** The selected node, message or link. The prose pane lists the commands that can be applied to it. */
-  readonly selection: MapSelection | null
+  readonly selection: SelectableMapItem | null
   readonly menuPage: number
   readonly mode: SandboxMode
   /** Set while the stage shows the run without one of its commands: that command's index, and the original run. */
@@ -65,10 +65,10 @@ export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = n
   labId: lab.id,
   // A restart replays `run.script`. Leave it empty, so that a learner who opens somebody else's run code can
   // restart the lab without that person's commands.
-  running: { ...advanceToTime(createStageRun(lab, inputs), atUs), script: [] },
+  run: { ...advanceToTime(createStageRun(lab, inputs), atUs), script: [] },
   selection: null,
   menuPage: 0,
-  mode: RUN_MODE,
+  mode: NORMAL_SANDBOX_MODE,
   counterfactual: null,
   isStoryCausallyFiltered: false,
   stageMode: 'page',
@@ -78,7 +78,7 @@ export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = n
 /** Opens a sandbox with a ready-made run, which starts playing at once. */
 export const openDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const state = openSandbox(lab, inputs)
-  return { ...state, demo, running: playLab(state.running) }
+  return { ...state, demo, run: playStageRun(state.run) }
 }
 
 /** Counts the commands that were scheduled by a lab key and have not run yet. One key press can schedule several. */
@@ -89,51 +89,50 @@ export const countPendingKeyCommands = ({ session }: StageRun): number =>
 export const openFromGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const hint = `Press ! to start again. The lesson ${demo.lesson} explains this run.`
   const state = openDemo({ title: demo.title, about: demo.about, hint, stopAtGoal: demo.goal }, lab, inputs)
-  return { ...state, running: { ...state.running, script: inputs.commands ?? [] } }
+  return { ...state, run: { ...state.run, script: inputs.commands ?? [] } }
 }
 
 /** Playback speeds up the longer it has been watched, so resetting that time keeps its speed. */
 const withoutSpeedup = (run: Extract<StageRun, { playing: true }>): StageRun => ({ ...run, watchedMs: 0 })
 
-/** Advances a demo's playback. Unlike `tickLab`, it does not speed up before the demo has shown what it is about. */
+/**
+ * Advances a demo's playback. Unlike `tickStageRun`, it does not speed up before the demo has shown what it is about.
+ */
 const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
-  const run = tickLab(before, elapsedMs)
+  const run = tickStageRun(before, elapsedMs)
   if (!before.playing) return run
   if (stopAtGoal === undefined) {
     // A demo's script may press a lab key, and playback must not stop until that key's delayed commands have run.
     if (countPendingKeyCommands(run) === 0 || run.session.ended) return run
-    return withoutSpeedup(run.playing ? run : tickLabWithoutAutoPause(before, elapsedMs))
+    return withoutSpeedup(run.playing ? run : tickStageRunWithoutAutoPause(before, elapsedMs))
   }
   const hasLearnerActed = before.session.canUndo
   if (!run.playing || hasLearnerActed || stopAtGoal in before.session.goals) return run
-  return stopAtGoal in run.session.goals ? pauseLab(run) : withoutSpeedup(run)
+  return stopAtGoal in run.session.goals ? pauseStageRun(run) : withoutSpeedup(run)
 }
 
 /** Advances the sandbox's playback by `elapsedMs` of real time. */
 export const tickSandbox = (state: SandboxState, elapsedMs: number): SandboxState => {
-  const { demo, running: run } = state
-  return { ...state, running: demo === undefined ? tickLab(run, elapsedMs) : tickDemo(demo, run, elapsedMs) }
+  const { demo, run } = state
+  return { ...state, run: demo === undefined ? tickStageRun(run, elapsedMs) : tickDemo(demo, run, elapsedMs) }
 }
 
 /** Opens a fresh sandbox on the run that a `FindingSearchJob` has found, and keeps the previous run for undo. */
-export const showFoundRun = (
-  { running: run, counterfactual, replacedRuns }: SandboxState,
-  inputs: RunInputs,
-): SandboxState => ({
+export const showFoundRun = ({ run, counterfactual, replacedRuns }: SandboxState, inputs: RunInputs): SandboxState => ({
   ...openSandbox(run.session.lab, inputs),
   replacedRuns: [...replacedRuns, counterfactual?.original ?? run],
 })
 
 /** Everything that can be selected: servers, clients, messages in flight (unless hidden) and links. */
-export const selectableItems = ({ session, showsBackgroundTraffic }: DrawableRun): readonly MapSelection[] => {
+export const selectableItems = ({ session, showsBackgroundTraffic }: DrawableRun): readonly SelectableMapItem[] => {
   const { servers, clients, messagesInFlight } = session
   return [
-    ...[...servers, ...clients].map((node): MapSelection => ({ type: 'node', node })),
+    ...[...servers, ...clients].map((node): SelectableMapItem => ({ type: 'node', node })),
     ...messagesInFlight
       .filter(({ message }) => showsBackgroundTraffic || !isBackgroundTraffic(message.info))
-      .map(({ message }): MapSelection => ({ type: 'message', message: message.id })),
+      .map(({ message }): SelectableMapItem => ({ type: 'message', message: message.id })),
     ...servers.flatMap((from, index) =>
-      servers.slice(index + 1).map((to): MapSelection => ({ type: 'link', from, to })),
+      servers.slice(index + 1).map((to): SelectableMapItem => ({ type: 'link', from, to })),
     ),
   ]
 }
@@ -144,27 +143,27 @@ const SELECTION_LETTERS = [...'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVW
 )
 
 /** Assigns a letter to each selectable item, until the letters run out. */
-export const selectionsByLetter = (run: DrawableRun): ReadonlyMap<string, MapSelection> =>
+export const selectableItemsByLetter = (run: DrawableRun): ReadonlyMap<string, SelectableMapItem> =>
   new Map(
     selectableItems(run).flatMap((selection, index) =>
       SELECTION_LETTERS[index] === undefined ? [] : [[SELECTION_LETTERS[index], selection]],
     ),
   )
 
-export const isSameSelection = (a: MapSelection, b: MapSelection | null): boolean =>
+export const isSameSelection = (a: SelectableMapItem, b: SelectableMapItem | null): boolean =>
   JSON.stringify(a) === JSON.stringify(b)
 
 /** One for each of the digits 1 to 9. */
-export const CHOICES_PER_PAGE = 9
+export const COMMANDS_PER_MENU_PAGE = 9
 
 /** The current page of the menu of commands for the selected node, message or link, and the number of pages. */
 export const currentCommandMenuPage = ({
-  running: run,
+  run,
   selection,
   menuPage,
 }: SandboxState): { choices: readonly CommandMenuItem[]; pageCount: number } => {
   const all = selection === null ? [] : possibleCommands(run.session, selection)
-  const pageCount = Math.ceil(all.length / CHOICES_PER_PAGE)
-  const from = pageCount === 0 ? 0 : (menuPage % pageCount) * CHOICES_PER_PAGE
-  return { choices: all.slice(from, from + CHOICES_PER_PAGE), pageCount }
+  const pageCount = Math.ceil(all.length / COMMANDS_PER_MENU_PAGE)
+  const from = pageCount === 0 ? 0 : (menuPage % pageCount) * COMMANDS_PER_MENU_PAGE
+  return { choices: all.slice(from, from + COMMANDS_PER_MENU_PAGE), pageCount }
 }

@@ -3,10 +3,10 @@ import { formatQuantity } from '../../lab/panels/format-quantity.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import {
-  findingProportions,
   latencyPercentilesOf,
   nonLinearizableProportion,
-  type RunProportion,
+  type ProportionOfRuns,
+  proportionsOfFindings,
   type SeedSweep,
   type SeedSweepResults,
 } from '../../lab/sweep/lab-runs.ts'
@@ -40,11 +40,11 @@ export const createSweepMode = ({ lab, seed, initialSettings: settings, commands
 
 const percent = (share: number): number => Math.round(share * 100)
 
-const barOf = (label: string, { runs, p, lo, hi }: RunProportion): readonly ChartBar[] =>
+const barOf = (label: string, { runs, p, lo, hi }: ProportionOfRuns): readonly ChartBar[] =>
   runs === 0 ? [] : [{ label, value: p, valueText: `${percent(lo)} to ${percent(hi)} %` }]
 
 const findingBars = (runs: SeedSweepResults, violatesConsistency: boolean): readonly ChartBar[] =>
-  findingProportions(runs)
+  proportionsOfFindings(runs)
     .filter(found => found.breaksPromise === violatesConsistency)
     .flatMap(found => barOf(FINDING_PHRASES[found.finding], found))
 

@@ -3,7 +3,7 @@ import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { GlossaryEntry } from '../../course/catalogue/glossary.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { ScheduledQuestion } from '../../course/review/due.ts'
-import type { Settings } from '../../progress/settings.ts'
+import type { UserSettings } from '../../progress/settings.ts'
 import type { Theme } from '../theme.ts'
 import type { WorkshopState } from '../workshop/workshop.ts'
 import type { Pane, ScreenSize } from './layout.ts'
@@ -33,7 +33,7 @@ export interface ScreenContext {
    * and again after each answer.
    */
   readonly schedule: readonly ScheduledQuestion[]
-  readonly settings: Settings
+  readonly settings: UserSettings
   /** Whether the command line's `--dir` has set the folder for exercise files. */
   readonly hasExplicitExerciseFolder?: boolean
   /** The pane that has the focus. A small screen shows only this one. */

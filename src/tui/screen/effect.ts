@@ -6,7 +6,7 @@ import type { QuestionRef } from '../../course/quiz/quiz-topic.ts'
 import type { JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { ExerciseScenario } from '../../exercise/run/scenario.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import type { Settings } from '../../progress/settings.ts'
+import type { UserSettings } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
 
 /**
@@ -15,7 +15,7 @@ import type { ShareFormat } from '../share/share-run.ts'
  */
 export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
-  | { readonly type: 'save-settings'; readonly settings: Settings }
+  | { readonly type: 'save-settings'; readonly settings: UserSettings }
   | {
       readonly type: 'open-lesson'
       readonly id: string
@@ -32,7 +32,7 @@ export type AppEffect =
   | { readonly type: 'load-glossary' }
   | { readonly type: 'load-atlas' }
   /** Loads a question from its lesson, or generates it by simulating a run. */
-  | { readonly type: 'load-question'; readonly source: QuestionRef }
+  | { readonly type: 'load-question'; readonly questionRef: QuestionRef }
   /** Computes the schedule of the spaced-repetition review. If `startsReview` is true, the review then starts. */
   | { readonly type: 'schedule-review'; readonly progress: Progress; readonly startsReview: boolean }
   /**
@@ -52,9 +52,9 @@ export type AppEffect =
       readonly lab: Lab
       readonly code: string
       readonly format: ShareFormat
-      readonly views: readonly ShowEntry[]
+      readonly showList: readonly ShowEntry[]
     }
-  | { readonly type: 'open-gallery-run'; readonly entry: GalleryDemo }
+  | { readonly type: 'open-gallery-run'; readonly demo: GalleryDemo }
   | ExerciseEffect
   | { readonly type: 'quit' }
 

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { memo, type ReactNode } from 'react'
 import { clipLine, type Line, lineWidth, paintLines, type TextSpan } from '../line.ts'
 import { useTheme } from '../prose/styled-text.tsx'
-import { Rows } from '../terminal/rows.tsx'
+import { PaintedRows } from '../terminal/rows.tsx'
 
 /** A keyboard key and what it does, as shown in the footer, such as `u undo`. */
 export interface KeyHint {
@@ -122,6 +122,10 @@ export const KeyRow = memo(({ hints, columns, dimmed = false }: KeyRowProps): Re
   const row = lines.flatMap((line, index) => [{ text: ' '.repeat(index === 0 ? MARGIN_COLUMNS : gap) }, ...line])
   // For a screen reader each hint is a separate line, so that only new ones are read out.
   return (
-    <Rows rows={paintLines(theme.screenReader ? lines : [clipLine(row, columns)], theme)} width={columns} height={1} />
+    <PaintedRows
+      rows={paintLines(theme.screenReader ? lines : [clipLine(row, columns)], theme)}
+      width={columns}
+      height={1}
+    />
   )
 }, isDeepStrictEqual)

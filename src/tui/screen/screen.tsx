@@ -3,7 +3,7 @@ import { type ReactNode, useMemo } from 'react'
 import { type Line, paintLines, plainText } from '../line.ts'
 import { ProseColumnsContext } from '../prose/prose.tsx'
 import { StyledText } from '../prose/styled-text.tsx'
-import { Rows } from '../terminal/rows.tsx'
+import { PaintedRows } from '../terminal/rows.tsx'
 import { wrapText } from '../wrap-text.ts'
 import type { ScreenContext } from './context.ts'
 import { fitCommonKeyHints, type KeyHint, KeyRow, layOutKeyHints } from './keys.tsx'
@@ -83,7 +83,7 @@ const layOutFooter = ({ context, keys, aside = null, notice = context.notice, co
  * `Layout.paneTopRow`, or less if a long notice in `context` pushes the panes up. Assumes that the page's key hints
  * take one row, as even an empty list of them does.
  */
-export const paneTopRowAfterNotice = (context: ScreenContext): number =>
+export const paneTopRowAllowingForNotice = (context: ScreenContext): number =>
   1 + layOutFooter({ context, keys: [] }).blankRows
 
 /** The frame that every screen uses: prose on the left, the stage on the right, key hints at the bottom. */
@@ -127,7 +127,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
         flexDirection={theme.screenReader ? 'column' : 'row'}
       >
         {fullWidth === undefined ? null : (
-          <Rows rows={painted} width={edgeToEdge ? size.columns : size.columns - 2} height={layout.rows} />
+          <PaintedRows rows={painted} width={edgeToEdge ? size.columns : size.columns - 2} height={layout.rows} />
         )}
         {showsProse ? (
           // Only vertical overflow is hidden, so that a long row, such as a menu entry with progress marks, can extend
@@ -142,7 +142,7 @@ export const Screen = (props: ScreenProps): ReactNode => {
             <ProseColumnsContext value={props.proseColumns ?? layout.proseColumns}>{prose}</ProseColumnsContext>
           </Box>
         ) : null}
-        {showsStage ? <Rows rows={painted} width={layout.stageColumns} height={rows} /> : null}
+        {showsStage ? <PaintedRows rows={painted} width={layout.stageColumns} height={rows} /> : null}
       </Box>
       <Box height={noticeRows} paddingLeft={1} overflow="hidden" flexDirection="column">
         {asideLines.length === 0 ? null : <StyledText>{asideLines.map(plainText).join('\n')}</StyledText>}

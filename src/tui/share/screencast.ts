@@ -10,10 +10,10 @@ import { isStillPanel } from '../stage/requested-sections.ts'
 import { drawStage, storyViewOf } from '../stage/stage.ts'
 import {
   createStageRun,
-  pauseLab,
-  playLab,
+  pauseStageRun,
+  playStageRun,
   type StageRun,
-  tickLabWithoutAutoPause,
+  tickStageRunWithoutAutoPause,
   withSession,
 } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
@@ -76,16 +76,16 @@ export const recordScreencast = (
     return Array.from({ length: SCREENCAST_SIZE.rows }, (_, y) => rows[y]?.trimEnd() ?? '')
   }
   const frames: ScreencastFrame[] = []
-  let run = playLab(createStageRun(lab, inputs))
+  let run = playStageRun(createStageRun(lab, inputs))
   let atMs = 0
   for (; run.session.nowUs < untilUs && atMs < MAX_DURATION_MS; atMs += FRAME_MS) {
     // Playback speeds up with the time already played (`watchedMs`), so hold that at 0 for the first `NORMAL_SPEED_MS`.
     run = { ...run, watchedMs: Math.max(0, atMs - NORMAL_SPEED_MS) }
     frames.push({ atMs, rows: rowsOf(run) })
-    run = tickLabWithoutAutoPause(run, FRAME_MS)
+    run = tickStageRunWithoutAutoPause(run, FRAME_MS)
   }
   const last = withSession(run, run.session.advanceTo(untilUs))
-  return [...frames, { atMs, rows: rowsOf(pauseLab(last)) }]
+  return [...frames, { atMs, rows: rowsOf(pauseStageRun(last)) }]
 }
 
 /** Formats frames as an asciinema recording (asciicast v2): a header line, then a line for each piece of output. */

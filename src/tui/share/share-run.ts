@@ -37,7 +37,7 @@ const publicName = (id: string): string => (win32.isAbsolute(id) || id.startsWit
  * Simulates a run to its end and exports it in this format. The animated formats, `svg` and `cast`, draw `showList`.
  * See `recordScreencast` for the default.
  */
-export const exportRun = (
+export const formatRunForExport = (
   lab: Lab,
   code: RunCodeInputs,
   format: ShareFormat,

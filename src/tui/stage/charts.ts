@@ -9,7 +9,7 @@ import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { Panel } from './panel.ts'
 import { describeRates, drawRates, type RatesView, ratesOfRun } from './rates.ts'
-import { headingRule } from './story-rows.ts'
+import { drawPanelHeading } from './story-rows.ts'
 
 /** One bar of a chart. `value` is null if there is nothing to measure yet. */
 export interface ChartBar {
@@ -115,7 +115,7 @@ export const drawCharts = (
 ): Line[] => {
   const rows: Line[] = []
   for (const { title, bars, rates, max = Math.max(...bars.map(({ value }) => value ?? 0)), table = [] } of charts) {
-    const heading = headingRule(title, rows.length === 0 ? timeText : '', width, theme)
+    const heading = drawPanelHeading(title, rows.length === 0 ? timeText : '', width, theme)
     const labelledBars = bars.map(({ label, value, valueText }) => ({
       label: alignLeftAndRight(line(label), line(valueText, 'strong'), width, theme),
       bar: line(barText(value ?? 0, max, width, theme), 'accent'),

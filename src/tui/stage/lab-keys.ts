@@ -7,22 +7,22 @@ import type { KeyAction } from '../keymap.ts'
 import { applyPlaybackAction } from './playback.ts'
 import {
   labPlaybackDriver,
-  pauseLab,
-  playLab,
-  restartLab,
+  pauseStageRun,
+  playStageRun,
+  restartStageRun,
   type StageRun,
   willActWithoutInput,
   withSession,
 } from './stage-run.ts'
 
 /** The run after a key press, with a notice for the learner if there is one. */
-export interface LabTransition {
-  readonly running: StageRun
+export interface LabKeyResult {
+  readonly run: StageRun
   readonly notice?: string
 }
 
-const withRestartNotice = (run: StageRun, message: string): LabTransition => ({
-  running: run,
+const withRestartNotice = (run: StageRun, message: string): LabKeyResult => ({
+  run,
   notice: willActWithoutInput(run) ? `${message} Press space to run it.` : message,
 })
 
@@ -30,28 +30,28 @@ const withRestartNotice = (run: StageRun, message: string): LabTransition => ({
  * Handles an action that means the same in every lab: play or pause, the arrows, undo, redo, restart, and
  * showing or hiding background traffic. Any other action changes nothing. A lab's own letters go to `onLabKey`.
  */
-export const onRunControlKey = (run: StageRun, action: KeyAction): LabTransition => {
+export const applyRunControlAction = (run: StageRun, action: KeyAction): LabKeyResult => {
   const { session } = run
   if (action === 'toggle-playback' && session.ended)
-    return { running: run, notice: 'This run is over. Step back with ←, or start it again with !.' }
+    return { run, notice: 'This run is over. Step back with ←, or start it again with !.' }
   switch (action) {
     case 'undo':
       return session.canUndo
-        ? { running: pauseLab(withSession(run, session.undo())) }
-        : { running: run, notice: 'There is nothing to undo.' }
+        ? { run: pauseStageRun(withSession(run, session.undo())) }
+        : { run, notice: 'There is nothing to undo.' }
     case 'redo':
       return session.canRedo
-        ? { running: pauseLab(withSession(run, session.redo())) }
-        : { running: run, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
+        ? { run: pauseStageRun(withSession(run, session.redo())) }
+        : { run, notice: 'There is nothing to redo. To undo, press u with caps lock off.' }
     case 'restart':
-      return withRestartNotice(restartLab(run, session.settings), 'The run starts again with the same settings.')
+      return withRestartNotice(restartStageRun(run, session.settings), 'The run starts again with the same settings.')
     case 'toggle-verbose':
       return {
-        running: { ...run, showsBackgroundTraffic: !run.showsBackgroundTraffic },
+        run: { ...run, showsBackgroundTraffic: !run.showsBackgroundTraffic },
         notice: run.showsBackgroundTraffic ? 'Background messages are hidden.' : 'Background messages are shown.',
       }
     default:
-      return { running: applyPlaybackAction(labPlaybackDriver, run, action) ?? run }
+      return { run: applyPlaybackAction(labPlaybackDriver, run, action) ?? run }
   }
 }
 
@@ -65,14 +65,14 @@ const RESTART_NOTICE = 'The run starts again with this setting.'
  * Sets a knob to its next value and restarts the run. This is needed for knobs that cannot change mid-run, such as
  * those that add nodes, and for knobs that the lab marks with `restartsOnKeyPress`.
  */
-const cycleKnobAndRestart = (run: StageRun, name: string): LabTransition => {
+const cycleKnobAndRestart = (run: StageRun, name: string): LabKeyResult => {
   const { session } = run
   const knob = session.lab.knobs.find(candidate => candidate.name === name)
   const next = knob && nextKnobValue(knob, session.settings[name])
-  if (next === undefined) return { running: run }
-  const fresh = restartLab(run, { ...session.settings, [name]: next })
+  if (next === undefined) return { run }
+  const fresh = restartStageRun(run, { ...session.settings, [name]: next })
   if (!session.canUndo) return withRestartNotice(fresh, RESTART_NOTICE)
-  return { running: fresh, notice: 'A new setting needs a new run, so make your moves again, then press space.' }
+  return { run: fresh, notice: 'A new setting needs a new run, so make your moves again, then press space.' }
 }
 
 /**
@@ -83,19 +83,19 @@ const cycleKnobAndRestart = (run: StageRun, name: string): LabTransition => {
  * the learner paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the letter's
  * commands as concurrent with the latest event.
  */
-export const onLabKey = (run: StageRun, letter: string): LabTransition => {
+export const onLabKey = (run: StageRun, letter: string): LabKeyResult => {
   const { session } = run
   const knob = session.lab.knobs.find(candidate => candidate.key === letter)
   if (knob !== undefined && restartsRunWhenPressed(knob)) return cycleKnobAndRestart(run, knob.name)
   const key = session.lab.keys.find(candidate => candidate.letter === letter)
-  if (knob === undefined && key === undefined) return { running: run }
+  if (knob === undefined && key === undefined) return { run }
   if (key !== undefined && !isLabKeyUsable(key, session.lab, [...session.servers, ...session.clients]))
-    return { running: run, notice: `"${key.label}" only works with other switch settings.` }
+    return { run, notice: `"${key.label}" only works with other switch settings.` }
   const next = session.advanceTo(session.nowUs + 1).press(letter)
   const entry = next.commandLog.at(-1)
   const moved = withSession(run, next)
-  const pressed = run.playing || run.autoPaused ? playLab(moved, true) : moved
+  const pressed = run.playing || run.autoPaused ? playStageRun(moved, true) : moved
   return entry?.state === 'skipped' && entry.why !== null
-    ? { running: pressed, notice: `Nothing happened: ${entry.why.replace(/\.$/, '')}.` }
-    : { running: pressed }
+    ? { run: pressed, notice: `Nothing happened: ${entry.why.replace(/\.$/, '')}.` }
+    : { run: pressed }
 }

@@ -116,7 +116,7 @@ export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly 
   const sideOf = (id: string): boolean | undefined => wall?.sideByNode.get(id)
   const found = new Map<string, MapLink>()
   for (const pair of [
-    ...view.workingLinks,
+    ...view.uncutLinks,
     ...(relevantCuts.length > 0 || wall ? relevantCuts : view.cuts),
     ...view.selectableLinks,
     ...view.messages,

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
-import { formatKeyCopy } from '../../lab/panels/value-text.ts'
+import { formatValueOrSiblings } from '../../lab/panels/value-text.ts'
 import { sanitizeLine } from '../sanitize.ts'
 
 /** Matches as many whole words as fit on one line of a card (ten columns), for wrapping a long value. */
@@ -27,7 +27,7 @@ export const fillCardTemplate = (template: string, view: NodeView, labelOf: (tex
     const none = `no ${name}`
     const missing = labelOf(none) === none ? labelOf('nothing') : labelOf(none)
     const value = copy
-      ? labelOf(formatKeyCopy(copy))
+      ? labelOf(formatValueOrSiblings(copy))
       : name === 'role'
         ? labelOf(view.role)
         : fact
@@ -55,7 +55,7 @@ const isHiddenLine = (template: string, view: NodeView, labelOf: (text: string) 
  */
 const defaultCardLines = (view: NodeView, labelOf: (text: string) => string): readonly string[] => [
   ...(Object.keys(view.values).length === 0 ? ['empty'] : []),
-  ...Object.entries(view.values).map(([key, copy]) => `${key} = ${labelOf(formatKeyCopy(copy))}`),
+  ...Object.entries(view.values).map(([key, copy]) => `${key} = ${labelOf(formatValueOrSiblings(copy))}`),
   ...(view.term === undefined ? [] : [`term ${view.term}`]),
   ...view.facts.slice(0, 2).map(({ label, value }) => `${label} ${value}`),
   labelOf(view.role),

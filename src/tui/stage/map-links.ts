@@ -42,7 +42,7 @@ const DASHED_GLYPHS = '   ╰ ╎╭├ ╯╌┴╮┤┬┼'
  */
 export const drawMapLinks = ({ canvas, view, routedLinks }: MapDrawContext): void => {
   const busy = new Set(
-    [...view.workingLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(linkIdOf),
+    [...view.uncutLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(linkIdOf),
   )
   const selected = view.selectableLinks.filter(link => link.selected).map(linkIdOf)
   for (const { x, y, linksThrough } of cellsOf(routedLinks).values()) {
@@ -196,7 +196,7 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
   const { canvas, view, routedLinks, space } = context
-  const delays = new Map(view.workingLinks.map(link => [linkIdOf(link), link.delay]))
+  const delays = new Map(view.uncutLinks.map(link => [linkIdOf(link), link.delay]))
   const tried = new Set<string>()
   for (const [linkId, delay] of delays) {
     const routedLink = routedLinks.get(linkId)

@@ -1,16 +1,16 @@
 import { toDisplayName } from '../../check/format.ts'
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { shownNames } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
-import { isOpen, isRead, type Operation } from '../../kernel/operation.ts'
+import { isAwaitingReply, isRead, type Operation } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { MessageInfo, MessagePurpose } from '../../kernel/protocol.ts'
 import { FACT_LABELS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import type { Lab, Zone } from '../../lab/definition/lab.ts'
 import { formatStoredValue } from '../../lab/panels/value-text.ts'
-import type { MapSelection } from '../../lab/session/possible-commands.ts'
+import type { SelectableMapItem } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { outcomeNameOf } from '../../lab/story/default-sentences.ts'
@@ -36,15 +36,15 @@ const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
  * each letter selects. Otherwise it is empty.
  */
 export interface MapSelectionState {
-  readonly selection: MapSelection | null
-  readonly letters: ReadonlyMap<string, MapSelection>
+  readonly selection: SelectableMapItem | null
+  readonly letters: ReadonlyMap<string, SelectableMapItem>
 }
 
 const NOTHING_SELECTED: MapSelectionState = { selection: null, letters: new Map() }
 
 const selectionStateOf = (
   { selection, letters }: MapSelectionState,
-  target: MapSelection,
+  target: SelectableMapItem,
 ): { readonly selected: boolean; readonly letter: string | null } => {
   if (selection === null && letters.size === 0) return { selected: false, letter: null }
   const text = JSON.stringify(target)
@@ -125,7 +125,7 @@ const REQUEST_STATE_TEXTS: { readonly [state: string]: string } = {
  */
 const latestRequestOf = ({ lab, history }: Session, client: string): Operation | undefined => {
   const clientOps = history.filter(op => op.client === client && (op.returnedUs ?? Infinity) > setupEndUsOf(lab))
-  return clientOps.findLast(isOpen) ?? clientOps.at(-1)
+  return clientOps.findLast(isAwaitingReply) ?? clientOps.at(-1)
 }
 
 /**
@@ -133,7 +133,7 @@ const latestRequestOf = ({ lab, history }: Session, client: string): Operation |
  * Empty if there is no request. These words appear on screen, unless the lab or `REQUEST_STATE_TEXTS` replaces them.
  */
 const requestStateOf = (op: Operation | undefined): string =>
-  op === undefined ? '' : isOpen(op) ? 'waits' : outcomeNameOf(op)
+  op === undefined ? '' : isAwaitingReply(op) ? 'waits' : outcomeNameOf(op)
 
 const mapClientOf = (
   session: Session,
@@ -168,7 +168,7 @@ const mapClientOf = (
 
 /**
  * The id under which a node is drawn: its own or, for a client in a crowd, that of the crowd's first member.
- * `resolveMap` gives all members of a crowd the same position object.
+ * `resolveMapPositions` gives all members of a crowd the same position object.
  */
 const representativeOf = ({ lab, clients }: Session, id: string): string => {
   const spot = lab.map[id]
@@ -283,10 +283,10 @@ export const buildMapViewOfRun = (
 ): MapView => {
   const { session } = run
   const { lab, servers } = session
-  const [cardSet] = shownNames(showList, 'cards')
+  const [cardSet] = namesInShowList(showList, 'cards')
   const cardTemplates = cardSet === undefined ? lab.cards : { ...lab.cards, ...lab.definition.cardSets?.[cardSet] }
   const isCard = (id: NodeId): boolean => servers.includes(id)
-  const { workingLinks, cuts } = networkLinksOfRun(session, run.showsBackgroundTraffic)
+  const { uncutLinks, cuts } = networkLinksOfRun(session, run.showsBackgroundTraffic)
   const representatives = new Map<string, string>(session.clients.map(id => [id, representativeOf(session, id)]))
   const shownAs = (id: string): string => representatives.get(id) ?? id
   const withRepresentatives = <Link extends LinkEnds>(link: Link): Link => ({
@@ -298,7 +298,7 @@ export const buildMapViewOfRun = (
     cards: lab.nodes.filter(({ id }) => isCard(id)).map(({ id }) => cardOf(session, id, selectionState, cardTemplates)),
     clients: mapClientsOf(session, selectionState, cardTemplates),
     messages: messagesOf(run, selectionState).map(withRepresentatives),
-    workingLinks: workingLinks.map(withRepresentatives),
+    uncutLinks: uncutLinks.map(withRepresentatives),
     cuts: cuts.map(withRepresentatives),
     selectableLinks: servers.flatMap((from, index) =>
       servers.slice(index + 1).flatMap(to => {

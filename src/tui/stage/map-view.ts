@@ -93,7 +93,7 @@ export interface MapView {
   readonly clients: readonly MapClient[]
   readonly messages: readonly MapMessage[]
   readonly cuts: readonly MapCut[]
-  readonly workingLinks: readonly UncutLink[]
+  readonly uncutLinks: readonly UncutLink[]
   readonly selectableLinks: readonly SelectableLink[]
   /** Geographical labels, such as cities, spread along the upper edge from left to right. */
   readonly placeNames: readonly string[]

@@ -6,12 +6,12 @@ import type { Session } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { compileSpec } from '../../sim/compiled-spec.ts'
 import { distributionQuantileMs } from '../../sim/distribution.ts'
-import type { Distribution } from '../../sim/spec.ts'
+import type { DurationDistributionMs } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { linkIdOf } from './link-bundles.ts'
 import type { MapCut, MapView, UncutLink } from './map-view.ts'
 
-type NetworkLinks = Pick<MapView, 'workingLinks' | 'cuts'>
+type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
 
 /**
  * The entries of a node's `via` option, which lists in order the middleboxes that its messages pass through. The
@@ -46,7 +46,7 @@ const configurableNeighboursOf = memoizeLast((lab: Session['lab'], spec: Session
 /** A link is labelled with its delay if the median one-way delay is at least this long. */
 const SLOW_LINK_MS = 30
 
-const latencyOf = ({ spec, world }: Session, from: NodeId, to: NodeId): Distribution =>
+const latencyOf = ({ spec, world }: Session, from: NodeId, to: NodeId): DurationDistributionMs =>
   world.links[from]?.[to]?.overrides?.latencyMs ?? compileSpec(spec).link(from, to).spec.latencyMs
 
 /**
@@ -56,7 +56,7 @@ const latencyOf = ({ spec, world }: Session, from: NodeId, to: NodeId): Distribu
  * A constant or uniform latency is shown with its full range: `75 ms` or `2–250 ms`. Any other distribution is shown as
  * `about 75 ms` if it varies little (p99 < 1.5 × p1), and otherwise as `delay varies`.
  */
-export const formatLinkDelay = (latencies: readonly Distribution[]): string | undefined => {
+export const formatLinkDelay = (latencies: readonly DurationDistributionMs[]): string | undefined => {
   const percentilesMs = (share: number): readonly number[] =>
     latencies.map(latency => distributionQuantileMs(latency, share))
   if (Math.max(...percentilesMs(0.5)) < SLOW_LINK_MS) return undefined
@@ -168,5 +168,5 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
   }
   for (const [index, a] of clients.entries())
     for (const b of clients.slice(index + 1)) if (hasSent(a, b) || hasSent(b, a)) add(a, b, true)
-  return { workingLinks: uncutLinks, cuts }
+  return { uncutLinks, cuts }
 }

@@ -10,8 +10,8 @@ import { timeSpansPanel } from './shapes/spans.ts'
 import { stateDiagramPanel } from './shapes/states.ts'
 import { textPanel } from './shapes/text.ts'
 import { treePanel } from './shapes/tree.ts'
-import { drawStack, stackHeightRange } from './stack.ts'
-import { headingRule } from './story-rows.ts'
+import { drawPanelStack, panelStackHeightRange } from './stack.ts'
+import { drawPanelHeading } from './story-rows.ts'
 
 const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape, { readonly kind: Kind }>) => Panel } =
   {
@@ -33,12 +33,12 @@ export const picturePanel = (picture: Picture): Panel => {
   const shapes = picture.shapes.map(shapePanel)
   return {
     heightRange: width => {
-      const { min, max } = stackHeightRange(shapes, width)
+      const { min, max } = panelStackHeightRange(shapes, width)
       return { min: min + 1, max: max + 1 }
     },
     draw: (width, height, theme) => [
-      truncateLine(headingRule(title, aside, width, theme), width, theme),
-      ...drawStack(shapes, width, height - 1, theme),
+      truncateLine(drawPanelHeading(title, aside, width, theme), width, theme),
+      ...drawPanelStack(shapes, width, height - 1, theme),
     ],
     describe: theme => [
       line(aside === '' ? title : `${title}, ${aside}`),

@@ -1,5 +1,5 @@
 import type { LabChart } from '../../lab/definition/lab.ts'
-import { matchingNodes } from '../../lab/language/node-set.ts'
+import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { MAX_CHART_INTERVALS } from '../../lab/story/rate-counts.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
@@ -37,7 +37,9 @@ export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): R
   const endInterval = Math.min(Math.floor(session.nowUs / intervalUs), latest + MAX_CHART_INTERVALS / 2) + 1
   const first = Math.max(0, endInterval - MAX_CHART_INTERVALS)
   const series = rates.map((rate): Series => {
-    const nodes = rate.measure.of ? matchingNodes(rate.measure.of, session) : [...session.servers, ...session.clients]
+    const nodes = rate.measure.of
+      ? resolveNodeSetLeniently(rate.measure.of, session)
+      : [...session.servers, ...session.clients]
     const counts = new Array<number>(endInterval - first).fill(0)
     for (const tally of session.rateCounts.get(rate) ?? [])
       if (tally.interval >= first)

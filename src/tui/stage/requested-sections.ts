@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { shownNames } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 
 /**
@@ -65,4 +65,4 @@ export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
  */
 export const showsRun = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
-  shownNames(showList, 'panel').some(name => !isStillPanel(lab, name))
+  namesInShowList(showList, 'panel').some(name => !isStillPanel(lab, name))

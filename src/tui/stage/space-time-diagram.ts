@@ -7,7 +7,7 @@ import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { Panel } from './panel.ts'
 import type { Lane } from './sequence-diagram.ts'
-import { headingRule } from './story-rows.ts'
+import { drawPanelHeading } from './story-rows.ts'
 
 /**
  * The data of the space-time (Lamport) diagram that `show: lanes` draws. It shows single events on each node's lane,
@@ -175,7 +175,7 @@ export const drawSpaceTimeDiagram = (view: SpaceTimeView, columns: number, heigh
   }
   if (overflows)
     body.text(0, 0, `${formatCount(hiddenEventCount, 'earlier event')}: ${glyph.left} steps back`.padEnd(width), 'dim')
-  const rule = footerRows === 0 ? [] : [headingRule('what each one stores', '', width, theme)]
+  const rule = footerRows === 0 ? [] : [drawPanelHeading('what each one stores', '', width, theme)]
   return [...header.lines(), ...body.lines(), ...rule, ...footer.lines()]
 }
 

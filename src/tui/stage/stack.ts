@@ -14,7 +14,7 @@ export interface PlacedPanel<P extends Panel = Panel> {
  * The height range of a stack of panels. The blank rows between them count only towards the maximum, because they are
  * dropped when room is short.
  */
-export const stackHeightRange = (panels: readonly Panel[], width: number): HeightRange => {
+export const panelStackHeightRange = (panels: readonly Panel[], width: number): HeightRange => {
   const ranges = panels.map(panel => panel.heightRange(width))
   return {
     min: sum(ranges.map(({ min }) => min)),
@@ -66,7 +66,7 @@ const selectFittingPanels = <P extends Panel>(
  * but the first to be served, optional or not, is left out if its minimum no longer fits. The result keeps the order of
  * `panels`.
  */
-export const layOutStack = <P extends Panel>(
+export const layOutPanelStack = <P extends Panel>(
   panels: readonly P[],
   width: number,
   rows: number,
@@ -93,10 +93,10 @@ export const layOutStack = <P extends Panel>(
 }
 
 /** Draws panels one below the other or, for a screen reader, returns their descriptions. */
-export const drawStack = (panels: readonly Panel[], width: number, rows: number, theme: Theme): Line[] => {
+export const drawPanelStack = (panels: readonly Panel[], width: number, rows: number, theme: Theme): Line[] => {
   if (theme.screenReader) return panels.flatMap(panel => panel.describe(theme))
   const lines: Line[] = []
-  for (const { panel, top, height } of layOutStack(panels, width, rows)) {
+  for (const { panel, top, height } of layOutPanelStack(panels, width, rows)) {
     while (lines.length < top) lines.push(blankLine)
     lines.push(...panel.draw(width, height, theme).slice(0, height))
   }

@@ -1,5 +1,5 @@
 import type { ShowEntry } from '../../course/lesson/page.ts'
-import { shownNames } from '../../course/lesson/show-list.ts'
+import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
 import type { PanelPageContext } from '../../lab/panels/data-source.ts'
@@ -27,7 +27,7 @@ import { shownTradeoffPoints, tradeoffPanel } from './tradeoff.ts'
 
 /** What the stage's panels are built from: a run, and the options for showing it. */
 export interface StageContext {
-  readonly running: DrawableRun
+  readonly run: DrawableRun
   readonly layout: Layout
   readonly story: StoryView
   /** The entries of the page's `show:`, such as `map` or `panel=log`. */
@@ -86,15 +86,15 @@ const MIN_STORY_ROWS = 4
 const mapMinHeightOverride = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || hasDiagramOrChart(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
-const pageContextOf = ({ running: { setupEndUs, session }, highlightedNames }: StageContext): PanelPageContext => ({
+const pageContextOf = ({ run: { setupEndUs, session }, highlightedNames }: StageContext): PanelPageContext => ({
   setupEndUs,
   colourOf: name =>
     lookup(session.lab.definition.colours ?? {}, name) ?? (highlightedNames.includes(name) ? 'highlight' : undefined),
 })
 
 /** Silences a panel for screen readers while the run plays, because its numbers change with every frame. */
-const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
-  running.playing ? { ...panel, describe: () => [] } : panel
+const silentWhilePlaying = ({ run }: StageContext, panel: Panel): Panel =>
+  run.playing ? { ...panel, describe: () => [] } : panel
 
 /**
  * For each section of the stage, the function that builds its panels. The order of the entries is the order of the
@@ -102,26 +102,26 @@ const silentWhilePlaying = ({ running }: StageContext, panel: Panel): Panel =>
  */
 const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageContext) => readonly Panel[] } = {
   map: context => {
-    const view = buildMapViewOfRun(context.running, context.selectionState, context.showList, context.highlightedNames)
+    const view = buildMapViewOfRun(context.run, context.selectionState, context.showList, context.highlightedNames)
     // A map that only fills spare rows is worth showing only if two lines of text fit on each card.
     const minCardLines = asksFor(context, 'map') ? 1 : 2
     return [mapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: mapMinHeightOverride(context) })]
   },
   panel: context =>
-    shownNames(context.showList, 'panel')
-      .flatMap(name => context.running.session.picture(name, pageContextOf(context)) ?? [])
+    namesInShowList(context.showList, 'panel')
+      .flatMap(name => context.run.session.picture(name, pageContextOf(context)) ?? [])
       .map(picture => silentWhilePlaying(context, picturePanel(picture))),
-  lanes: ({ running }) => [spaceTimePanel(spaceTimeViewOfRun(running))],
-  tradeoff: ({ running }) => [tradeoffPanel(shownTradeoffPoints(running.session))],
+  lanes: ({ run }) => [spaceTimePanel(spaceTimeViewOfRun(run))],
+  tradeoff: ({ run }) => [tradeoffPanel(shownTradeoffPoints(run.session))],
   bars: context => {
-    const { session } = context.running
-    const charts = chartsOfRun(session, shownNames(context.showList, 'chart'))
+    const { session } = context.run
+    const charts = chartsOfRun(session, namesInShowList(context.showList, 'chart'))
     return [silentWhilePlaying(context, chartsPanel(charts, `now ${formatUsAsSeconds(session.nowUs)} s`))]
   },
   story: context => {
-    const { running, story, layout } = context
+    const { run, story, layout } = context
     if (context.showList.includes('logs')) return [storyPanel(story, null)]
-    const diagram = sequenceDiagramOfRun(running)
+    const diagram = sequenceDiagramOfRun(run)
     const isAlone = SECTIONS_IN_ORDER.every(section => section === 'story' || !asksFor(context, section))
     const hasRoom =
       layout.isWide && minSequenceDiagramWidth(diagram.lanes) <= layout.stageColumns / 2 && !asksFor(context, 'lanes')
@@ -138,8 +138,8 @@ const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection
  * the events. For other users, see `StageContext.fillsSpareRows`.
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
-  const { showList, running, layout, fillsSpareRows = layout.isTall } = context
-  if (!showsRun(showList, running.session.lab)) return []
+  const { showList, run, layout, fillsSpareRows = layout.isTall } = context
+  if (!showsRun(showList, run.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
   return hasDiagramOrChart(context) ? ['map', 'story'] : ['story']

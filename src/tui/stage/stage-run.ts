@@ -1,4 +1,4 @@
-import { isOpen, type Operation } from '../../kernel/operation.ts'
+import { isAwaitingReply, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { KnobSettings, Lab } from '../../lab/definition/lab.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
@@ -58,14 +58,15 @@ const withoutPlaybackState = ({
 })
 
 /** Starts or resumes playback. For `spaceKeepsPlaying`, see `PlayingRun`. */
-export const playLab = (run: StageRunData, spaceKeepsPlaying = false): PlayingRun<StageRunData> =>
+export const playStageRun = (run: StageRunData, spaceKeepsPlaying = false): PlayingRun<StageRunData> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 
 /** Pauses playback as the learner would, so `autoPaused` becomes false. */
-export const pauseLab = (run: StageRunData): PausedRun<StageRunData> => pausePlayback(labPlaybackDriver, run)
+export const pauseStageRun = (run: StageRunData): PausedRun<StageRunData> => pausePlayback(labPlaybackDriver, run)
 
 /** Unlike `pauseStageRun`, this keeps the `autoPaused` flag of a run that is already paused. */
-export const pauseLabIfPlaying = (run: StageRun): PausedRun<StageRunData> => (run.playing ? pauseLab(run) : run)
+export const pauseStageRunIfPlaying = (run: StageRun): PausedRun<StageRunData> =>
+  run.playing ? pauseStageRun(run) : run
 
 /** Whether playback paused by itself because there was nothing more to see. */
 export const isAutoPaused = (run: StageRun): boolean => !run.playing && run.autoPaused
@@ -94,7 +95,7 @@ export const createStageRun = (
  * Restarts the run, paused where the learner first started watching. Ignores the settings of knobs that have no key,
  * because only the script sets those, and the restart replays the script.
  */
-export const restartLab = (
+export const restartStageRun = (
   { session, script, showsBackgroundTraffic, setupEndUs }: StageRun,
   settings: KnobSettings,
 ): StageRun => {
@@ -114,7 +115,13 @@ const openSession = (
   setupEndUs: number,
 ): StageRun => {
   const session = start.advanceTo(setupEndUs)
-  return pauseLab({ session, script, showsBackgroundTraffic, setupEndUs, story: storyAfterSetup(session, setupEndUs) })
+  return pauseStageRun({
+    session,
+    script,
+    showsBackgroundTraffic,
+    setupEndUs,
+    story: storyAfterSetup(session, setupEndUs),
+  })
 }
 
 /**
@@ -169,7 +176,7 @@ const shouldAutoPause = ({ session, quietMs }: PlayingRun<StageRunData>): boolea
   if (hasTimedKeyPress || hasTimedEffectOfKeyPress) return false
   const isWaiting = waiting.length > 0
   // A paused client is waiting for the learner to resume it, not for a reply.
-  const awaitsReply = (op: Operation): boolean => isOpen(op) && session.status(op.client) !== 'paused'
+  const awaitsReply = (op: Operation): boolean => isAwaitingReply(op) && session.status(op.client) !== 'paused'
   return (
     session.isIdle ||
     (quietMs > (isWaiting ? AUTO_PAUSE_WITH_PENDING_MS : AUTO_PAUSE_MS) && !session.history.some(awaitsReply))
@@ -179,7 +186,7 @@ const shouldAutoPause = ({ session, quietMs }: PlayingRun<StageRunData>): boolea
 /** Whether a workload, a pending request or a scheduled command will give the learner something to watch. */
 export const willActWithoutInput = ({ session }: StageRun): boolean =>
   workloadPaceUsPerS(session) > 0 ||
-  session.history.some(isOpen) ||
+  session.history.some(isAwaitingReply) ||
   session.commandLog.some(({ state }) => state === 'waiting')
 
 /** A predicate that is checked after each event. Once it holds, the run advances no further in this tick. */
@@ -204,11 +211,13 @@ const advance = (
 /**
  * Advances a playing run by `elapsedMs` of real time. Unlike `tickStageRun`, it plays on if nothing is left to show.
  */
-export const tickLabWithoutAutoPause = (run: PlayingRun<StageRunData>, elapsedMs: number): PlayingRun<StageRunData> =>
-  tickPlaybackWithoutAutoPause(labPlaybackDriver, run, elapsedMs)
+export const tickStageRunWithoutAutoPause = (
+  run: PlayingRun<StageRunData>,
+  elapsedMs: number,
+): PlayingRun<StageRunData> => tickPlaybackWithoutAutoPause(labPlaybackDriver, run, elapsedMs)
 
 /** Advances a playing run by `elapsedMs` of real time, and pauses it once there is nothing more to see. */
-export const tickLab = (run: StageRun, elapsedMs: number, shouldEndTick?: TickEndCondition): StageRun =>
+export const tickStageRun = (run: StageRun, elapsedMs: number, shouldEndTick?: TickEndCondition): StageRun =>
   tickPlayback<StageRunData>(
     { ...labPlaybackDriver, advance: (current, options) => advance(current, options, shouldEndTick) },
     run,
@@ -233,14 +242,14 @@ export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageR
       isAt: isVisible,
     })
     const hasArrived = next.ended || (next.event !== null && isVisible(next.event))
-    return pauseLab(hasArrived ? withSession(run, next) : run)
+    return pauseStageRun(hasArrived ? withSession(run, next) : run)
   }
   // Of the events that show on the map or in the story, the latest is on the screen now. Go to the one before it.
   const [, previousEventIndex = -1] = [...run.session.trace.filter(isVisible), ...run.session.story]
     .map(({ index }) => index)
     .filter((index, at, all) => all.indexOf(index) === at)
     .sort((a, b) => b - a)
-  return pauseLab(withSession(run, seekPastEvent(run.session, previousEventIndex)))
+  return pauseStageRun(withSession(run, seekPastEvent(run.session, previousEventIndex)))
 }
 
 /**
@@ -262,7 +271,7 @@ const stepStoryLine = (run: StageRunData, direction: 1 | -1): StageRunData => {
     direction === 1
       ? story.find(({ index }) => index > currentEventIndex)
       : story.findLast(({ index }) => index < currentEventIndex)
-  return line === undefined ? run : pauseLab(withSession(run, seekPastEvent(run.session, line.index)))
+  return line === undefined ? run : pauseStageRun(withSession(run, seekPastEvent(run.session, line.index)))
 }
 
 /** Lets the generic playback functions play a live simulation. */

@@ -7,7 +7,7 @@ import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { buildMapViewOfRun } from './map-of-run.ts'
 import { cardTextWidth, layOutMap } from './place-cards.ts'
-import { drawStack, layOutStack, type PlacedPanel } from './stack.ts'
+import { drawPanelStack, layOutPanelStack, type PlacedPanel } from './stack.ts'
 import { createStagePanels, type PanelWithSection, type StageContext } from './stage-panels.ts'
 import { currentStoryLineIndex, type DrawableRun, type StageRun } from './stage-run.ts'
 import type { StoryView } from './story-rows.ts'
@@ -41,10 +41,10 @@ export const storyViewOf = (run: DrawableRun, title = 'what happened'): StoryVie
  * How a screen wants a run shown. By default the stage shows `DEFAULT_SHOW_LIST` with the whole story, and highlights
  * nothing.
  */
-export type StageOptions = Partial<Omit<StageContext, 'running' | 'layout'>>
+export type StageOptions = Partial<Omit<StageContext, 'run' | 'layout'>>
 
 const stageContextOf = (run: DrawableRun, layout: Layout, options: StageOptions): StageContext => ({
-  running: run,
+  run,
   layout,
   story: storyViewOf(run),
   showList: DEFAULT_SHOW_LIST,
@@ -54,7 +54,7 @@ const stageContextOf = (run: DrawableRun, layout: Layout, options: StageOptions)
 
 /** Draws the panels of a run, one below the other. */
 export const drawStage = (run: DrawableRun, layout: Layout, theme: Theme, options: StageOptions = {}): Line[] =>
-  drawStack(
+  drawPanelStack(
     createStagePanels(stageContextOf(run, layout, options), theme.screenReader),
     layout.stageColumns,
     layout.rows,
@@ -67,7 +67,7 @@ export const layOutStage = (
   layout: Layout,
   options: StageOptions,
 ): readonly PlacedPanel<PanelWithSection>[] =>
-  layOutStack(createStagePanels(stageContextOf(run, layout, options), false), layout.stageColumns, layout.rows)
+  layOutPanelStack(createStagePanels(stageContextOf(run, layout, options), false), layout.stageColumns, layout.rows)
 
 /** The height of the map, which is always the top panel, or 0 if it is not shown. */
 export const mapHeightOf = (run: DrawableRun, layout: Layout, options: StageOptions): number =>

@@ -16,7 +16,7 @@ export interface StoryView {
 }
 
 /** Draws `title` and `end` with a horizontal line between them, as in `what happened ────── 1.03 s ▶`. */
-export const headingRule = (title: string, end: string, width: number, theme: Theme): Line => {
+export const drawPanelHeading = (title: string, end: string, width: number, theme: Theme): Line => {
   const used = title.length + end.length + 2
   return line(
     `${title} ${theme.glyph.horizontal.repeat(Math.max(1, width - used))}${end === '' ? '' : ` ${end}`}`,
@@ -28,7 +28,7 @@ export const headingRule = (title: string, end: string, width: number, theme: Th
 export const storyHeading = (view: StoryView, width: number, theme: Theme): Line => {
   const seconds = formatUsAsSeconds(view.nowUs)
   const state = view.playing ? theme.glyph.playing : theme.glyph.paused
-  return headingRule(view.title, `${seconds} s ${state}`, width, theme)
+  return drawPanelHeading(view.title, `${seconds} s ${state}`, width, theme)
 }
 
 const MIN_TIME_COLUMNS = 5

@@ -1,24 +1,27 @@
 import { formatPercent } from '../../kernel/format-number.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { type TradeoffPoint, tradeoffPoints } from '../../lab/staleness/tradeoff.ts'
+import { estimateTradeoffChartPoints, type TradeoffChartPoint } from '../../lab/staleness/tradeoff.ts'
 import { Canvas } from '../canvas.ts'
 import type { Line } from '../line.ts'
 import { line } from '../line.ts'
 import type { Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { Panel } from './panel.ts'
-import { headingRule } from './story-rows.ts'
+import { drawPanelHeading } from './story-rows.ts'
 
-interface ShownPoint extends TradeoffPoint {
+interface ShownPoint extends TradeoffChartPoint {
   /** Whether this point stands for the current setting of the knob that the chart varies. */
   readonly isChosen: boolean
 }
 
-/** The lab's `tradeoffPoints`, with the one for the knob's current value marked. Empty if it has no tradeoff chart. */
+/**
+ * The lab's `estimateTradeoffChartPoints`, with the one for the knob's current value marked. Empty if it has no
+ * tradeoff chart.
+ */
 export const shownTradeoffPoints = ({ lab, settings }: Session): readonly ShownPoint[] =>
-  tradeoffPoints(lab, settings).map(point => ({
+  estimateTradeoffChartPoints(lab, settings).map(point => ({
     ...point,
-    isChosen: point.knobValue === (settings[lab.tradeoff?.knob.name ?? ''] ?? lab.tradeoff?.knob.initial),
+    isChosen: point.knobValue === (settings[lab.tradeoffChart?.knob.name ?? ''] ?? lab.tradeoffChart?.knob.initial),
   }))
 
 const formatStaleShare = (share: number): string => formatPercent(Number(share.toFixed(2)))
@@ -29,7 +32,7 @@ const formatWait = (ms: number): string => `${Math.round(ms)} ms`
  * Formats a point, as in `2 copies: 50 % stale, 42 ms`. The parts are the knob's value, the share of stale reads, and
  * the time to write and then read (the sum of the two median latencies).
  */
-const formatPoint = ({ label, staleFraction, writePlusReadMs }: TradeoffPoint): string =>
+const formatPoint = ({ label, staleFraction, writePlusReadMs }: TradeoffChartPoint): string =>
   `${label}: ${formatStaleShare(staleFraction)} stale, ${formatWait(writePlusReadMs)}`
 
 /** The columns to the left of the vertical axis, enough for `100 %`. */
@@ -126,7 +129,7 @@ export const drawTradeoffChart = (
     }
     canvas.text(mark.x, mark.y, isChosen ? glyph.event : glyph.open, isChosen ? ['accent', 'strong'] : 'plain')
   }
-  return [headingRule('share of stale reads', '', width, theme), ...canvas.lines()]
+  return [drawPanelHeading('share of stale reads', '', width, theme), ...canvas.lines()]
 }
 
 /** The panel for `show: tradeoff`, which plots stale reads against latency. */

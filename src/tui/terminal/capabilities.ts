@@ -74,7 +74,7 @@ export const detectCapabilities = (environment: TerminalEnvironment): TerminalCa
 /**
  * `detectCapabilities` for this process's environment. `hasAsciiFlag` is the `--ascii` option, which turns off Unicode.
  */
-export const capabilitiesOfProcess = (hasAsciiFlag = false): TerminalCapabilities =>
+export const capabilitiesOfOwnTerminal = (hasAsciiFlag = false): TerminalCapabilities =>
   detectCapabilities({
     env: process.env,
     stdinIsTerminal: process.stdin.isTTY === true,

@@ -1,4 +1,4 @@
-import { characterKey, type Key, namedKey } from './key.ts'
+import { characterKey, namedKey, type TerminalKey } from './key.ts'
 
 /** Key names by the final character of `CSI 1 ; modifiers X` and `SS3 X` (xterm, ctlseqs: "PC-Style Function Keys"). */
 const KEYS_BY_FINAL: Readonly<Record<string, string>> = {
@@ -57,7 +57,7 @@ const isKeyCode = (code: number): boolean => code <= 0x10ffff && !(code >= 0xd80
  * `1;5` and `A` give ctrl+up. Knows the encodings of xterm, vt220, modifyOtherKeys and kitty. Undefined for anything
  * else: key releases, mouse and focus reports, replies to queries, and keys that have no name here.
  */
-export const keyOfControlSequence = (body: string, final: string): Key | undefined => {
+export const keyOfControlSequence = (body: string, final: string): TerminalKey | undefined => {
   if (!/^[\d;:]*$/.test(body)) return undefined
   const parameters = body.split(';')
   if (parameters[1]?.split(':')[1] === RELEASED) return undefined
@@ -77,7 +77,7 @@ export const keyOfControlSequence = (body: string, final: string): Key | undefin
  * The key for the sequence `ESC O` (SS3) followed by the character `final`. A terminal in application mode sends these
  * for the arrows and some other keys.
  */
-export const keyOfSs3Sequence = (final: string): Key | undefined => {
+export const keyOfSs3Sequence = (final: string): TerminalKey | undefined => {
   if (final === 'M') return namedKey('enter', 0)
   const name = KEYS_BY_FINAL[final]
   return name === undefined ? undefined : namedKey(name, 0)

@@ -1,5 +1,5 @@
 /** A key press as decoded from the terminal's input, before the keymap turns it into a `PressedKey`. */
-export interface Key {
+export interface TerminalKey {
   /**
    * The key's name in the keymap: a printable character (`a`, `A`, `?`, `é`), or one of `enter`, `escape`, `tab`,
    * `backspace`, `delete`, `insert`, `space`, `up`, `down`, `left`, `right`, `home`, `end`, `pageup`, `pagedown`, `f1`
@@ -12,7 +12,7 @@ export interface Key {
 }
 
 export type TerminalInput =
-  | { readonly kind: 'key'; readonly key: Key }
+  | { readonly kind: 'key'; readonly key: TerminalKey }
   /** The left mouse button was pressed on this cell, counted from 0. */
   | { readonly kind: 'click'; readonly column: number; readonly row: number }
   /** Pasted text, with `\n` line endings. The text must never be treated as keys. */
@@ -36,14 +36,14 @@ const NAMED_BY_CODE: ReadonlyMap<number, string> = new Map([
 ])
 
 /** The key with this name and xterm's modifier bits (shift 1, alt 2, ctrl 4, super 8). Super is treated as alt. */
-export const namedKey = (name: string, modifiers: number): Key => {
+export const namedKey = (name: string, modifiers: number): TerminalKey => {
   const prefix = `${modifiers & CTRL ? 'ctrl+' : ''}${modifiers & (ALT | SUPER) ? 'alt+' : ''}`
   const id = `${prefix}${modifiers & SHIFT ? 'shift+' : ''}${name}`
   return name === 'space' && prefix === '' ? { id: 'space', text: ' ' } : { id }
 }
 
 /** The key for a code point, with `modifiers` as in `namedKey`. Undefined if the code point is not a key. */
-export const characterKey = (code: number, modifiers: number): Key | undefined => {
+export const characterKey = (code: number, modifiers: number): TerminalKey | undefined => {
   const name = NAMED_BY_CODE.get(code)
   if (name !== undefined) return namedKey(name, modifiers)
   // ctrl+a is 1, and so on to ctrl+_ at 31; ctrl+space is 0.

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Size } from '../screen/layout.ts'
 import type { TerminalCapabilities } from './capabilities.ts'
 import { FrameStream } from './frame-stream.ts'
-import type { Key } from './key.ts'
+import type { TerminalKey } from './key.ts'
 import { KeyReader } from './key-reader.ts'
 import { ScreenReaderStream } from './screen-reader-stream.ts'
 import { TerminalGuard } from './terminal-guard.ts'
@@ -10,7 +10,7 @@ import { TerminalGuard } from './terminal-guard.ts'
 export interface TerminalOptions {
   readonly capabilities: TerminalCapabilities
   /** Receives every key except ctrl+z, which suspends the program. */
-  readonly onKey: (key: Key) => void
+  readonly onKey: (key: TerminalKey) => void
   /** Receives a left click on this cell, counted from 0. Called only after `setMouseReporting(true)`. */
   readonly onClick?: (column: number, row: number) => void
   /** Receives pasted text with `\n` line endings, up to a length limit. The text has not been sanitised. */

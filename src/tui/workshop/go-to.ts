@@ -52,11 +52,11 @@ export const onGoToKey = (
 ): ScreenTransition<string> => {
   if (action === 'next') return (input.startsWith('e') ? goToExercise : goToPage)(input, context)
   const typed = action === 'previous' ? input.slice(0, -1) : input + id.toLowerCase().replace(/^(space|,)$/, '.')
-  return { state: isGoToInput(typed) ? typed : input }
+  return { state: isDestinationPrefix(typed) ? typed : input }
 }
 
 /**
  * Whether the text is a destination such as "2.5" (lesson 2, page 5) or "e2" (exercise 2), or the beginning of one. The
  * empty text counts too.
  */
-export const isGoToInput = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)
+export const isDestinationPrefix = (typed: string): boolean => /^(e\d?\d?|\d\d?(\.\d?\d?)?)?$/.test(typed)

@@ -32,7 +32,7 @@ export interface NextActivity {
  * The short label of the key that goes on to this activity, for a crowded footer. It is just "next", except in a
  * workshop's plan, which mixes lessons and exercises.
  */
-export const shortNextLabel = ({ course }: ScreenContext, { label, isLesson }: NextActivity): string => {
+export const shortLabelOfNextActivity = ({ course }: ScreenContext, { label, isLesson }: NextActivity): string => {
   if (!course.isWorkshopSelection) return 'next'
   return isLesson ? 'next lesson' : label.toLowerCase()
 }

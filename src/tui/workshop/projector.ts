@@ -3,17 +3,17 @@ import type { OptionFeedback } from '../../course/quiz/grade.ts'
 import type { PressedKey } from '../keymap.ts'
 import { advanceLesson, firstOpenGoal, type LessonTransition } from '../lesson/lesson-keys.ts'
 import { currentPageOf, type LessonState, type TaskState } from '../lesson/lesson-state.ts'
-import { describeGoalAdvice, type RunPhrases } from '../lesson/tips.ts'
+import { describeGoalAdvice, type PlayPrompts } from '../lesson/tips.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Pane } from '../screen/layout.ts'
 import type { WorkshopHints } from './workshop.ts'
 
-const INSTRUCTOR_PLAY_PROMPTS: RunPhrases = { run: 'Press space to run', runUntil: 'Press → until' }
+const INSTRUCTOR_PLAY_PROMPTS: PlayPrompts = { play: 'Press space to run', playUntil: 'Press → until' }
 
 /** Whether the page shows a question on which nothing has been chosen or typed yet, which the instructor may skip. */
 const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
-  task.kind === 'questions' && task.quiz !== null && isAnswerInputEmpty(task.quiz.question)
+  task.kind === 'questions' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input)
 
 /**
  * The notice on the instructor's projected screen, which says what to do next. Null if there is nothing to say, or if
@@ -22,7 +22,7 @@ const showsUntouchedQuestion = ({ task }: LessonState): boolean =>
  * The notice reveals the next key to press only while the stage has the focus, so showing the prose gives nothing away.
  */
 export const instructorNotice = (state: LessonState, focus: Pane): string | null => {
-  const { task, running: run } = state
+  const { task, run } = state
   if (showsUntouchedQuestion(state)) return 'Answer on your own screen. Here, enter skips the question.'
   if (state.hasWarnedAboutSkipping) return null
   const goal = firstOpenGoal(state)
@@ -39,8 +39,8 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
  * question that asks to put the options in order.
  */
 const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
-  if (task.kind !== 'questions' || task.quiz === null || task.quiz.question.form === 'order') return []
-  const { question: input, feedback } = task.quiz
+  if (task.kind !== 'questions' || task.quiz === null || task.quiz.input.form === 'order') return []
+  const { input, feedback } = task.quiz
   return input.displayOrder.flatMap(index => feedback?.grade.options[index] ?? [])
 }
 

@@ -1,7 +1,7 @@
 import { lessonProgress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { answerPrediction, type LessonTransition, startPredictionRun } from '../lesson/lesson-keys.ts'
-import { type LessonState, previousAnswerIndex, type TaskState, withTask } from '../lesson/lesson-state.ts'
+import { type LessonState, previousAnswerIndex, type TaskState, withTaskChanges } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { WorkshopHints, WorkshopRole } from './workshop.ts'
 
@@ -20,7 +20,7 @@ export const withSavedVotes = (state: LessonState, { progress, workshop }: Scree
   const chosenIndex = previousAnswerIndex(task.prediction, lesson.id, progress)
   return lastVoteRound === undefined || chosenIndex === null
     ? state
-    : withTask(state, task, { isVoting: true, lastVoteRound, chosenIndex })
+    : withTaskChanges(state, task, { isVoting: true, lastVoteRound, chosenIndex })
 }
 
 /**

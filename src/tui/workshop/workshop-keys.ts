@@ -1,7 +1,7 @@
 import type { PressedKey } from '../keymap.ts'
 import type { LessonTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
-import { chosenOptionOf, withTask } from '../lesson/lesson-state.ts'
+import { chosenOptionOf, withTaskChanges } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { onInstructorQuestionKey } from './projector.ts'
 import { onVoteKey } from './vote.ts'
@@ -42,7 +42,7 @@ export const pasteUnlockCode = (state: LessonState, text: string, { workshop }: 
 const startVoteOrShowBanner = (state: LessonState): LessonTransition => {
   const { task } = state
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
-  if (task.chosenIndex === null) return { state: withTask(state, task, { isVoting: true }) }
+  if (task.chosenIndex === null) return { state: withTaskChanges(state, task, { isVoting: true }) }
   const banner = { digit: task.order.indexOf(task.chosenIndex) + 1, optionText: chosenOptionOf(task)?.say ?? '' }
   // With this key press in between, the next digit is no double tap.
   return { state, workshop: { banner, doubleTapGuardStartMs: null } }

@@ -1,6 +1,6 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, isAbsolute, join } from 'node:path'
-import type { Environment } from '../../progress/config-directory.ts'
+import type { EnvironmentVariables } from '../../progress/config-directory.ts'
 
 /** The text editor in which the learner's solution opens. */
 export interface Editor {
@@ -63,12 +63,12 @@ const isProgram = (path: string): boolean => {
   }
 }
 
-const isInstalled = (name: string, { PATH = '', PATHEXT = '' }: Environment): boolean =>
+const isInstalled = (name: string, { PATH = '', PATHEXT = '' }: EnvironmentVariables): boolean =>
   PATH.split(delimiter)
     .filter(folder => isAbsolute(folder))
     .some(folder => ['', ...PATHEXT.split(';')].some(extension => isProgram(join(folder, name + extension))))
 
-const hasDisplay = (env: Environment, platform: NodeJS.Platform): boolean =>
+const hasDisplay = (env: EnvironmentVariables, platform: NodeJS.Platform): boolean =>
   platform === 'darwin' || platform === 'win32' ? !env.SSH_CONNECTION : Boolean(env.DISPLAY || env.WAYLAND_DISPLAY)
 
 /**
@@ -100,7 +100,10 @@ const editorOf = (setting: string, variable: Editor['variable']): Editor => {
 }
 
 /** The editor named by $VISUAL or $EDITOR, or else a common one that is installed. Null if there is none. */
-export const chooseEditor = (env: Environment, platform: NodeJS.Platform = process.platform): Editor | null => {
+export const chooseEditor = (
+  env: EnvironmentVariables,
+  platform: NodeJS.Platform = process.platform,
+): Editor | null => {
   for (const variable of ['VISUAL', 'EDITOR'] as const) {
     const setting = env[variable]?.trim()
     if (setting) return editorOf(setting, variable)

@@ -1,6 +1,6 @@
 import { deepStrictEqual } from 'node:assert'
+import type { DetectorContext } from '../../../src/check/detector-context.ts'
 import type { Detector, Finding } from '../../../src/check/finding.ts'
-import type { RunContext } from '../../../src/check/run-context.ts'
 import { messageId, type NodeId, nodeId, type RequestId, requestId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import type { Operation, OperationKind } from '../../../src/kernel/operation.ts'
@@ -33,14 +33,14 @@ export class Play {
   readonly #servers = ['n1', 'n2', 'n3'].map(nodeId)
   readonly #clients = ['alice', 'bob', 'carol'].map(nodeId)
   initial: Json = null
-  invariants: RunContext['invariants'] = []
+  invariants: DetectorContext['invariants'] = []
 
   constructor(detector: Detector) {
     this.#detector = detector
     this.#state = detector.initial
   }
 
-  get scene(): RunContext {
+  get scene(): DetectorContext {
     const history = [...this.#history]
     const views = new Map(this.#views)
     const status = new Map(this.#status)

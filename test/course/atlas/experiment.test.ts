@@ -72,10 +72,10 @@ describe('when the machine in charge is cut off', () => {
   })
 
   test.each(DOCUMENTED)('%s behaves as documented', (id, write, read, bob, waits, ...rest) => {
-    const { results, session } = runPartitionExperiment(presets.get(id) as AtlasPreset)
-    expect(results.map(({ responseText }) => short(responseText))).toEqual([write, read, bob, ...rest])
+    const { rows, session } = runPartitionExperiment(presets.get(id) as AtlasPreset)
+    expect(rows.map(({ responseText }) => short(responseText))).toEqual([write, read, bob, ...rest])
     const [least = 0, most = 0] = waits.split('-').map(Number)
-    const seconds = Math.round((results[2]?.tookMs ?? 0) / 1000)
+    const seconds = Math.round((rows[2]?.tookMs ?? 0) / 1000)
     expect(seconds).toBeGreaterThanOrEqual(least)
     expect(seconds).toBeLessThanOrEqual(most)
     // Cassandra takes each retry for a new write, and only at level ALL does Bob have to retry.
@@ -96,15 +96,15 @@ describe('when the machine in charge is cut off', () => {
     ['postgresql', '$300'],
     ['riak', '$300'],
   ])('a read is marked only if its price is lost later: %s shows %s', (id, gets) => {
-    expect(runPartitionExperiment(presets.get(id) as AtlasPreset).results[1]?.responseText).toBe(gets)
+    expect(runPartitionExperiment(presets.get(id) as AtlasPreset).rows[1]?.responseText).toBe(gets)
   })
 
   test('an isolated CouchDB node blocks for a minute before it accepts a write', () => {
-    expect(runPartitionExperiment(presets.get('couchdb') as AtlasPreset).results[0]?.tookMs).toBe(60_001)
+    expect(runPartitionExperiment(presets.get('couchdb') as AtlasPreset).rows[0]?.tookMs).toBe(60_001)
   })
 
   test('semi-synchronous MySQL confirms the write after 10 s', () => {
-    expect(runPartitionExperiment(presets.get('mysql-semi-sync') as AtlasPreset).results[0]?.tookMs).toBe(10_001)
+    expect(runPartitionExperiment(presets.get('mysql-semi-sync') as AtlasPreset).rows[0]?.tookMs).toBe(10_001)
   })
 })
 
@@ -119,6 +119,6 @@ test.each([
   ['couchdb', 21, 21, '$300'],
   ['postgresql', 1, 1, '$200, stale'],
 ])('without a cut, %s writes in %i ms and reads in %i ms, and Bob then reads %s', (id, writeMs, readMs, gets) => {
-  const { results } = runFaultFreeExperiment(presets.get(id) as AtlasPreset)
-  expect(results).toMatchObject([{ tookMs: writeMs }, { tookMs: readMs, responseText: '$300' }, { responseText: gets }])
+  const { rows } = runFaultFreeExperiment(presets.get(id) as AtlasPreset)
+  expect(rows).toMatchObject([{ tookMs: writeMs }, { tookMs: readMs, responseText: '$300' }, { responseText: gets }])
 })

@@ -29,7 +29,9 @@ const miss = (item: string): NewProgressEvent => {
   return { kind: 'answered', lesson, item, answer, right: false, certainty: 2, attempt: 1, quiz: 'start' }
 }
 const due = (events: readonly StoredEvent[]) =>
-  dueQuestions(reviewScheduleOf(bundledCourse.index, foldProgress(events, NOW_MS)), NOW_MS).map(({ item }) => item)
+  dueQuestions(reviewScheduleOf(bundledCourse.index, foldProgress(events, NOW_MS)), NOW_MS).map(
+    ({ questionId }) => questionId,
+  )
 
 afterEach(() => vi.useRealTimers())
 

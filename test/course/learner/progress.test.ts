@@ -92,7 +92,7 @@ describe('the fold over events', () => {
     expect(lessonProgress(progress, lesson).answers.get('q1')).toMatchObject({
       answer: { kind: 'choices', choices: [0] },
       right: true,
-      attemptCount: 2,
+      attempts: 2,
     })
     expect(progress.calibration).toEqual({
       1: { asked: 0, right: 0 },

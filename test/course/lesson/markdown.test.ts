@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseMarkdown } from '../../../src/course/lesson/markdown.ts'
-import { blockTexts } from '../../../src/course/lesson/prose.ts'
+import { inlinesOfBlock } from '../../../src/course/lesson/prose.ts'
 import { parseTiny, refusal, tinyLesson } from '../tiny-lesson.ts'
 
 /** The refusal of the tiny lesson with this text on its first page. */
@@ -14,7 +14,7 @@ const outline = (markdown: string) =>
   parse(markdown).flatMap(block => {
     const margin = block.margin ?? ''
     if (block.kind === 'code') return block.lines.map(line => `${margin}code(${line})`)
-    return blockTexts(block).map((inlines, index) => {
+    return inlinesOfBlock(block).map((inlines, index) => {
       const sign = block.kind !== 'list' ? '' : block.ordered ? `${(block.start ?? 1) + index}. ` : '• '
       return margin + sign + inlines.map(({ text, style }) => (style ? `${style}(${text})` : text)).join('')
     })

@@ -5,7 +5,7 @@ import { labByNameOrPath } from '../../../src/course/labs/lab-by-name-or-path.ts
 import { listLabs } from '../../../src/course/labs/labs.ts'
 import { resolveRunCode } from '../../../src/course/labs/resolve-run-code.ts'
 import { parseMarkdown } from '../../../src/course/lesson/markdown.ts'
-import { type Block, blockTexts } from '../../../src/course/lesson/prose.ts'
+import { inlinesOfBlock, type ProseBlock } from '../../../src/course/lesson/prose.ts'
 import { createLabValidator } from '../../../src/course/loading/lab-validator.ts'
 import { loadCourseFolder, readLessonFiles } from '../../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/course/loading/load-lesson.ts'
@@ -20,9 +20,9 @@ const LESSONS = `${RELEASED}/lessons`
 const shipped = bundledCourse.legacyLabs()
 const bundled = { ...bundledCourse, legacyLabs: () => shipped }
 
-const textOf = (blocks: readonly Block[]) =>
+const textOf = (blocks: readonly ProseBlock[]) =>
   blocks
-    .flatMap(blockTexts)
+    .flatMap(inlinesOfBlock)
     .map(inlines =>
       inlines
         .map(({ text }) => text)

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
 import { allLessons } from '../../../src/course/catalogue/course.ts'
-import { labOf } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
+import { toGradableQuestion } from '../../../src/tui/quiz/gradable-question.ts'
 import { optionOrderOf } from '../../../src/tui/quiz/quiz-state.ts'
-import { resolveQuizQuestion } from '../../../src/tui/quiz/resolved-questions.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { advantage, RULES } from './guessing.ts'
 
 const inLessons = allLessons(bundledCourse.index).flatMap(({ id }) => {
   const lesson = bundledCourse.lesson(id)
-  const lab = labOf(lesson.lab)
+  const lab = toRunnableLab(lesson.lab)
   const predictions = lab.predictions.map(({ id }) =>
-    resolveQuizQuestion(lesson, lab, { kind: 'run', id, prediction: id }),
+    toGradableQuestion(lesson, lab, { kind: 'run', id, prediction: id }),
   )
   return [...predictions, ...lesson.quiz]
 })

@@ -5,16 +5,16 @@ import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { StoredEvent } from '../../../src/course/learner/progress-event.ts'
 import { findTopic, type HandWrittenQuestionRef, remainingTopicQuestions } from '../../../src/course/quiz/quiz-topic.ts'
 import { currentRound, pickQuizRound } from '../../../src/course/quiz/round.ts'
-import { teachingLessonOf } from '../../../src/course/quiz/scores.ts'
+import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 const { index } = bundledCourse
 const topic = (id: string) => findTopic(index, id)!
-const nameOf = ({ lesson, item }: HandWrittenQuestionRef) => `${lesson} ${item}`
-const lessonOf = (source: HandWrittenQuestionRef) => teachingLessonOf(index, source).id
+const nameOf = ({ ownerId, questionId }: HandWrittenQuestionRef) => `${ownerId} ${questionId}`
+const lessonOf = (source: HandWrittenQuestionRef) => whereQuestionIsTaught(index, source).id
 const standalone = bundledCourse.trackQuizzes().fallacies
-const asksWhichFallacy = ({ lesson, item }: HandWrittenQuestionRef) =>
-  lesson === 'fallacies' && /Which fallacy/.test(standalone.find(({ id }) => id === item)?.stem ?? '')
+const asksWhichFallacy = ({ ownerId, questionId }: HandWrittenQuestionRef) =>
+  ownerId === 'fallacies' && /Which fallacy/.test(standalone.find(({ id }) => id === questionId)?.stem ?? '')
 const EIGHT = 'reliable latency bandwidth secure topology administrator transport-cost homogeneous'
   .split(' ')
   .map(name => `fallacies/${name}`)
@@ -24,11 +24,21 @@ class Learner {
   round(id: string) {
     return currentRound(index, topic(id), foldProgress(this.events))
   }
-  answer({ lesson, item }: HandWrittenQuestionRef, right: boolean, quiz: string) {
+  answer({ ownerId, questionId }: HandWrittenQuestionRef, right: boolean, quiz: string) {
     const count = this.events.length
     const stamp = { id: `${count}`, at: new Date(1000 * count).toISOString(), v: 1 }
     const answer = { kind: 'choices', choices: [0] }
-    this.events.push({ ...stamp, kind: 'answered', lesson, item, answer, right, certainty: 2, attempt: 1, quiz })
+    this.events.push({
+      ...stamp,
+      kind: 'answered',
+      lesson: ownerId,
+      item: questionId,
+      answer,
+      right,
+      certainty: 2,
+      attempt: 1,
+      quiz,
+    })
   }
   play(id: string, isRight: (at: number) => boolean = () => true) {
     const round = this.round(id)
@@ -40,13 +50,13 @@ class Learner {
 describe('a round', () => {
   test.each(index.tracks.filter(({ id }) => id !== 'fallacies'))('on $id has ten questions, spread evenly', track => {
     const round = new Learner().play(track.id)
-    const counts = track.lessons.map(({ id }) => round.filter(({ lesson }) => lesson === id).length)
+    const counts = track.lessons.map(({ id }) => round.filter(({ ownerId }) => ownerId === id).length)
     expect(new Set(round.map(nameOf)).size).toBe(10)
     expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
   })
 
   test('on everything touches every track', () => {
-    const tracks = new Learner().play('everything').map(({ lesson }) => lesson.split('/')[0])
+    const tracks = new Learner().play('everything').map(({ ownerId }) => ownerId.split('/')[0])
     expect(new Set(tracks).size).toBe(index.tracks.length)
   })
 
@@ -133,8 +143,8 @@ describe('the page that teaches a question', () => {
       expect(quiz.filter(({ page }) => page === undefined).map(item => `${id} ${item.id}`)).toEqual([])
     }
     for (const { id: lesson, questionIds } of questionSets(index.tracks))
-      for (const item of questionIds) {
-        const { page } = teachingLessonOf(index, { kind: 'hand-written', lesson, item })
+      for (const questionId of questionIds) {
+        const { page } = whereQuestionIsTaught(index, { kind: 'hand-written', ownerId: lesson, questionId })
         const found = bundledCourse.lesson(page!.lesson).pages[page!.position - 1]
         expect(found).toMatchObject({ id: page!.id, task: { kind: expect.stringMatching(/^(read|goal|predict)$/) } })
       }
@@ -142,12 +152,12 @@ describe('the page that teaches a question', () => {
 
   test('is in the lesson of the fallacy that answers it', () => {
     const which = standalone.filter(({ id }) =>
-      asksWhichFallacy({ kind: 'hand-written', lesson: 'fallacies', item: id }),
+      asksWhichFallacy({ kind: 'hand-written', ownerId: 'fallacies', questionId: id }),
     )
-    expect(index.tracks.find(({ id }) => id === 'fallacies')?.whichLessonQuestions).toEqual(which.map(({ id }) => id))
+    expect(index.tracks.find(({ id }) => id === 'fallacies')?.whichLessonQuestionIds).toEqual(which.map(({ id }) => id))
   })
 
   test.each(GENERATED_QUESTION_KINDS)('exists for fresh runs of the kind $name', ({ name }) => {
-    expect(teachingLessonOf(index, { kind: 'generated', generatedKind: name, seed: 1 }).page).toBeDefined()
+    expect(whereQuestionIsTaught(index, { kind: 'generated', generatedKind: name, seed: 1 }).page).toBeDefined()
   })
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { createLabValidator, labOf } from '../../../src/course/loading/lab-validator.ts'
+import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
-import { parseMeasure } from '../../../src/lab/language/measure-selector.ts'
+import { parseMeasureSelector } from '../../../src/lab/language/measure-selector.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 
@@ -17,10 +17,10 @@ untilMs: 60000
 prices: ${of}
 `
 const lab = (of: string) =>
-  labOf(loadLab({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabValidator()))
+  toRunnableLab(loadLab({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabValidator()))
 
 const costOf = (of: string, measure = 'cost'): number | null =>
-  runLab(lab(of), { seed: 1, commands: parseScript('read(app page)@0') }).measure(parseMeasure(measure))
+  runLab(lab(of), { seed: 1, commands: parseScript('read(app page)@0') }).measure(parseMeasureSelector(measure))
 
 test('bytes are billed by the link that they are sent over, one way', () => {
   expect(costOf('{ out: { usd: 0.09, per: GB, links: [store>app] } }')).toBeCloseTo(0.09, 6)

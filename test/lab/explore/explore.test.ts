@@ -4,11 +4,11 @@ import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { type Exploration, type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
-import { requestsToInterleave, searchStartUs } from '../../../src/lab/explore/requests.ts'
+import { explorationStartUs, requestsToInterleave } from '../../../src/lab/explore/requests.ts'
 import { findRunWithoutHeldMessages } from '../../../src/lab/explore/seed-search.ts'
 import { formatScript, parseScript } from '../../../src/lab/language/script-text.ts'
-import { showsFinding } from '../../../src/lab/session/shrink-commands.ts'
-import type { Distribution } from '../../../src/sim/spec.ts'
+import { reproducesFinding } from '../../../src/lab/session/shrink-commands.ts'
+import type { DurationDistributionMs } from '../../../src/sim/spec.ts'
 import { registry } from '../mini-labs.ts'
 
 const labOf = (definition: Omit<LabDefinition, 'id' | 'title'>): Lab =>
@@ -19,7 +19,7 @@ const search = (lab: Lab, asks: string, request: Partial<ExploreOptions> & Pick<
     explore({
       lab,
       inputs: {},
-      atUs: searchStartUs(lab),
+      atUs: explorationStartUs(lab),
       requests: requestsToInterleave(lab, parseScript(asks, lab.names)) ?? [],
       faults: [],
       maxFaults: 1,
@@ -35,14 +35,14 @@ const search = (lab: Lab, asks: string, request: Partial<ExploreOptions> & Pick<
 const commandsOf = (lab: Lab, { found }: Exploration, finding: ExploreOptions['finding']): string => {
   if (found === null) return 'nothing'
   const { commands = [] } = found
-  expect(showsFinding(lab, found, finding)).toBe(true)
+  expect(reproducesFinding(lab, found, finding)).toBe(true)
   for (const at of commands.keys())
-    expect(showsFinding(lab, { ...found, commands: commands.toSpliced(at, 1) }, finding)).toBe(false)
+    expect(reproducesFinding(lab, { ...found, commands: commands.toSpliced(at, 1) }, finding)).toBe(false)
   return formatScript(commands)
 }
 
 /** Three replicas that do nothing by themselves. */
-const quorum = (config: { readonly r: number; readonly w: number }, latencyMs: Distribution = 10): Lab =>
+const quorum = (config: { readonly r: number; readonly w: number }, latencyMs: DurationDistributionMs = 10): Lab =>
   labOf({
     nodes: {
       'n1..n3': { role: 'store' },

@@ -6,7 +6,7 @@ import { commandsForPath } from '../../../src/lab/explore/replay-path.ts'
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../../../src/lab/explore/state-space-search.ts'
-import { showsFinding } from '../../../src/lab/session/shrink-commands.ts'
+import { reproducesFinding } from '../../../src/lab/session/shrink-commands.ts'
 import { registry } from '../mini-labs.ts'
 
 /** Three servers of which n1 leads first and n3 never wants to. Entries travel one by one, as in the paper's figure. */
@@ -51,8 +51,8 @@ const search = (lab: Lab, states: number) => {
   const bounds = { finding: 'diverged', requests, faults: [], maxFaults: 0 } as const
   const runs = new StateSpace(createSearchOrigin(lab, {}, 300_000), bounds)
   const found = new StateSpaceSearch(runs, { depth: 100, states }, 'delay-bounded')
-  for (const steps of found.counterexamples()) if (steps !== null) return { steps, states: found.table.size }
-  return { steps: null, states: found.table.size }
+  for (const steps of found.counterexamples()) if (steps !== null) return { steps, states: found.visited.size }
+  return { steps: null, states: found.visited.size }
 }
 
 test('without the rule of section 5.4.2 Raft loses a committed write, and with it not (Figure 8)', {
@@ -62,7 +62,7 @@ test('without the rule of section 5.4.2 Raft loses a committed write, and with i
   const { steps, states } = search(broken, 1_500_000)
   expect(steps?.filter(({ type }) => type === 'timer')).toHaveLength(3)
   const run = { commands: commandsForPath(broken, {}, 300_000, steps ?? [], commands, 'natural') ?? [] }
-  expect(showsFinding(broken, run, 'diverged')).toBe(true)
-  expect(showsFinding(broken, run, 'acked-write-lost')).toBe(true)
+  expect(reproducesFinding(broken, run, 'diverged')).toBe(true)
+  expect(reproducesFinding(broken, run, 'acked-write-lost')).toBe(true)
   expect(search(raft('none'), states).steps).toBeNull()
 })

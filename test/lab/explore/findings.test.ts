@@ -5,10 +5,10 @@ import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
-import { requestsToInterleave, searchStartUs } from '../../../src/lab/explore/requests.ts'
+import { explorationStartUs, requestsToInterleave } from '../../../src/lab/explore/requests.ts'
 import type { InjectableFault } from '../../../src/lab/explore/transitions.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { showsFinding } from '../../../src/lab/session/shrink-commands.ts'
+import { reproducesFinding } from '../../../src/lab/session/shrink-commands.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 
 const cluster = (size: number, protocol: string, config = {}, more: Partial<LabDefinition> = {}): Lab =>
@@ -39,7 +39,7 @@ const search = (
     explore({
       lab,
       inputs: {},
-      atUs: searchStartUs(lab),
+      atUs: explorationStartUs(lab),
       finding,
       requests: requestsToInterleave(lab, parseScript(asks, lab.names)) ?? [],
       faults,
@@ -85,20 +85,20 @@ describe('a search finds what only time reveals, and the simulator confirms it',
     ['a request to a server that is cut off from the majority', raft(), 'refused-at-live-node', ['cut']],
   ])('%s', (_, lab, finding, faults) => {
     const { found } = search(lab, WRITE, finding, faults)
-    expect(found !== null && showsFinding(lab, found, finding)).toBe(true)
+    expect(found !== null && reproducesFinding(lab, found, finding)).toBe(true)
   })
 })
 
 test('a search knows the leader that was elected before it began', () => {
   const lab = raft()
   const { found } = search(lab, '', 'two-leaders', ['cut'], { requests: [], limits: { depth: 30, states: 100_000 } })
-  expect(found !== null && showsFinding(lab, found, 'two-leaders')).toBe(true)
+  expect(found !== null && reproducesFinding(lab, found, 'two-leaders')).toBe(true)
 })
 
 test('a search knows the writes that were confirmed before it began', () => {
   const lab = cluster(1, 'raft', {}, { script: `${WRITE}@400` })
   const { found } = search(lab, 'read(alice x)', 'stale-read', ['disk'])
-  expect(found !== null && showsFinding(lab, found, 'stale-read')).toBe(true)
+  expect(found !== null && reproducesFinding(lab, found, 'stale-read')).toBe(true)
 })
 
 test('the heartbeats of plain Raft lead to no new states, so a search of it can end by itself', () => {

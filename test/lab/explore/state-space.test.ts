@@ -39,7 +39,7 @@ const statesOfTwoPhase = (managers: number): number => {
   const search = new StateSpaceSearch(new StateSpace(createSearchOrigin(lab, {}, 0), bounds), reach, 'exhaustive')
   expect([...search.counterexamples()].every(found => found === null)).toBe(true)
   expect(search.isDone).toBe(true)
-  return search.table.size
+  return search.visited.size
 }
 
 // TLC counts the same distinct states of the specification TwoPhase.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import { formatScheduledCommand, parseScript } from '../../../src/lab/language/script-text.ts'
-import { type MapSelection, possibleCommands } from '../../../src/lab/session/possible-commands.ts'
+import { possibleCommands, type SelectableMapItem } from '../../../src/lab/session/possible-commands.ts'
 import { Session } from '../../../src/lab/session/session.ts'
 import { raftLab } from '../mini-labs.ts'
 
@@ -15,9 +15,9 @@ const flight = (session: Session) => {
   if (first === undefined) throw new Error('no message is under way')
   return { session: at, message: first.message.id }
 }
-const labels = (session: Session, selection: MapSelection) =>
+const labels = (session: Session, selection: SelectableMapItem) =>
   possibleCommands(session, selection).map(choice => choice.label)
-const choose = (session: Session, selection: MapSelection, label: string): Session => {
+const choose = (session: Session, selection: SelectableMapItem, label: string): Session => {
   const choice = possibleCommands(session, selection).find(one => one.label === label)
   if (choice === undefined) throw new Error(`there is no choice "${label}"`)
   return session.issueCommand(choice.command)
@@ -25,7 +25,7 @@ const choose = (session: Session, selection: MapSelection, label: string): Sessi
 
 describe('what can be done to a selection', () => {
   const { session: busy, message } = flight(running)
-  const selections: readonly (readonly [string, Session, MapSelection])[] = [
+  const selections: readonly (readonly [string, Session, SelectableMapItem])[] = [
     ['a server', busy, { type: 'node', node: n1 }],
     ['a client', busy, { type: 'node', node: nodeId('alice') }],
     ['a link', busy, { type: 'link', from: n1, to: n2 }],
@@ -66,7 +66,7 @@ describe('what can be done to a selection', () => {
   })
 
   it('restores a changed link to what the lab says', () => {
-    const link: MapSelection = { type: 'link', from: n1, to: n2 }
+    const link: SelectableMapItem = { type: 'link', from: n1, to: n2 }
     const slow = choose(busy, link, 'make it slow: 200 ms')
     expect(slow.world.links.n1?.n2?.overrides).toEqual({ latencyMs: 200 })
     expect(choose(slow, link, 'restore its settings').world.links.n1?.n2?.overrides).toMatchObject({

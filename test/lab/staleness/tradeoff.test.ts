@@ -3,7 +3,7 @@ import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
-import { tradeoffPoints } from '../../../src/lab/staleness/tradeoff.ts'
+import { estimateTradeoffChartPoints } from '../../../src/lab/staleness/tradeoff.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 
 const definition: LabDefinition = {
@@ -71,7 +71,7 @@ const simulated = (write: string): { readonly stale: number; readonly waitMs: nu
 
 describe('the picture of waiting against old reads', () => {
   it('shows what the simulator does under the same network', () => {
-    const points = tradeoffPoints(lab, { write: 'two' })
+    const points = estimateTradeoffChartPoints(lab, { write: 'two' })
     for (const [index, write] of ['one', 'two', 'three'].entries()) {
       const { stale, waitMs } = simulated(write)
       expect(points[index]?.staleFraction).toBeCloseTo(stale, 1)
@@ -80,7 +80,7 @@ describe('the picture of waiting against old reads', () => {
   })
 
   it.each(['all', 'as-asked'])('follows the other knobs: %s', read => {
-    expect(tradeoffPoints(lab, { read }).map(({ staleFraction }) => staleFraction)).toEqual([0, 0, 0])
+    expect(estimateTradeoffChartPoints(lab, { read }).map(({ staleFraction }) => staleFraction)).toEqual([0, 0, 0])
   })
 
   it('counts what a reader loses on the way to the machine once', () => {
@@ -88,7 +88,7 @@ describe('the picture of waiting against old reads', () => {
       ...definition,
       knobs: { pause: { values: { none: {}, half: { links: { 'bob>n2': { latencyMs: 500 } } } } } },
     }
-    const [none, half] = tradeoffPoints(
+    const [none, half] = estimateTradeoffChartPoints(
       resolveLab({ ...later, tradeoff: { knob: 'pause', writer: 'alice', readers: ['bob'] } }, protocolsByName),
       {},
     )
@@ -112,7 +112,7 @@ describe('the picture of waiting against old reads', () => {
       varying: { links: { 'bob>n2': { latencyMs } } },
     }
     const tradeoff = { knob: 'link', writer: 'alice', readers: ['bob'] }
-    const [constant, varying] = tradeoffPoints(
+    const [constant, varying] = estimateTradeoffChartPoints(
       resolveLab({ ...definition, knobs: { link: { values } }, tradeoff }, protocolsByName),
       {},
     )

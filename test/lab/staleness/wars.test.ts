@@ -5,27 +5,27 @@ import {
   histogramPercentileMs,
   recordDurationMs,
 } from '../../../src/lab/staleness/histogram.ts'
-import { type PublishedLatencyName, warsModelOfProfile } from '../../../src/lab/staleness/published-latencies.ts'
+import { type LatencyProfileName, warsModelOfProfile } from '../../../src/lab/staleness/latency-profiles.ts'
 import { createSamplingTable, sampleFromTableMs } from '../../../src/lab/staleness/sampling-table.ts'
 import {
-  mergeStalenessTrials,
+  mergeStalenessTrialResults,
   type StalenessReport,
-  type StalenessTrials,
+  type StalenessTrialResults,
   stalenessReport,
 } from '../../../src/lab/staleness/trials.ts'
 import { runStalenessTrials, type WarsLatencies, type WarsModel } from '../../../src/lab/staleness/wars.ts'
 import { sampleDistributionMs } from '../../../src/sim/distribution.ts'
-import type { Distribution } from '../../../src/sim/spec.ts'
+import type { DurationDistributionMs } from '../../../src/sim/spec.ts'
 
 const reportOf = (store: WarsModel, count = 50_000): StalenessReport =>
   stalenessReport(runStalenessTrials(store, 7, 0, count))
 const percentFresh = ({ pConsistent }: StalenessReport, afterMs: number): number =>
   100 * (pConsistent.find(({ tMs }) => tMs === afterMs)?.p ?? Number.NaN)
 
-const published = (latency: PublishedLatencyName, r = 1, w = 1): StalenessReport =>
+const published = (latency: LatencyProfileName, r = 1, w = 1): StalenessReport =>
   reportOf(warsModelOfProfile(latency, 3, r, w))
 
-const sameBothWays = (write: Distribution, read: Distribution): WarsLatencies => ({
+const sameBothWays = (write: DurationDistributionMs, read: DurationDistributionMs): WarsLatencies => ({
   write,
   acknowledgement: write,
   read,
@@ -91,7 +91,7 @@ describe('a quorum store', () => {
 })
 
 /** All the counts as one text; comparing large arrays entry by entry takes seconds. */
-const digest = (trials: StalenessTrials): string =>
+const digest = (trials: StalenessTrialResults): string =>
   JSON.stringify(trials, (_, value) =>
     value instanceof Uint32Array ? Buffer.from(value.buffer).toString('base64') : value,
   )
@@ -100,7 +100,10 @@ describe('trials', () => {
   it('are the same in one piece and in many', () => {
     const store = warsModelOfProfile('wan', 3, 1, 1)
     const whole = runStalenessTrials(store, 5, 0, 3000)
-    const parts = mergeStalenessTrials(runStalenessTrials(store, 5, 0, 1234), runStalenessTrials(store, 5, 1234, 1766))
+    const parts = mergeStalenessTrialResults(
+      runStalenessTrials(store, 5, 0, 1234),
+      runStalenessTrials(store, 5, 1234, 1766),
+    )
     expect(digest(parts)).toBe(digest(whole))
     expect(digest(runStalenessTrials(store, 6, 0, 3000))).not.toBe(digest(whole))
   })
@@ -118,7 +121,7 @@ describe('a percentile', () => {
 
 describe('a table of quantiles', () => {
   it('draws what the distribution says', () => {
-    const distributions: readonly Distribution[] = [
+    const distributions: readonly DurationDistributionMs[] = [
       41.3,
       { uniform: { min: 3, max: 9 } },
       { normal: { mean: 10, sd: 2 } },

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { createLabValidator, labOf } from '../../../src/course/loading/lab-validator.ts'
+import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobSettings } from '../../../src/lab/language/knob-text.ts'
@@ -18,7 +18,7 @@ const storyOf = (lesson: string, script: string, knobs = ''): readonly StoryLine
     { id: lesson, title: lesson },
     createLabValidator(),
   )
-  const lab = labOf(definition)
+  const lab = toRunnableLab(definition)
   const choice = { settings: parseKnobSettings(knobs, lab.names), commands: parseScript(script, lab.names) }
   return runLab(lab, choice, { collectsDisplayData: true }).story
 }
@@ -109,7 +109,7 @@ test('a loss can name the value of its request', () => {
 })
 
 test('a client can have sentences of its own, and a request for votes points at every voter', () => {
-  const lab = labOf({
+  const lab = toRunnableLab({
     id: 'test/story',
     title: 'Two clients',
     nodes: { 'n1..n3': { role: 'store' }, alice: { role: 'client' }, bob: { role: 'client' } },

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import {
-  findingProportions,
   latencyPercentilesOf,
   mergeSeedSweepResults,
   nonLinearizableProportion,
+  proportionsOfFindings,
   runSeedBatch,
 } from '../../../src/lab/sweep/lab-runs.ts'
 import { raftLab } from '../mini-labs.ts'
@@ -19,7 +19,7 @@ const choice = {
 describe('many runs of a lab', () => {
   it('count the runs that show a finding, and name the first that does', () => {
     const runs = runSeedBatch(raftLab, choice, 0, 12)
-    const refused = findingProportions(runs).find(({ finding }) => finding === 'refused-at-live-node')
+    const refused = proportionsOfFindings(runs).find(({ finding }) => finding === 'refused-at-live-node')
     expect(refused?.runs).toBeGreaterThan(0)
     const { runs: hits = 0, lo = 1, hi = 0, seed } = refused ?? {}
     expect(lo).toBeLessThan(hits / 12)
@@ -31,7 +31,7 @@ describe('many runs of a lab', () => {
   it('are the same in one piece and in many', () => {
     const whole = runSeedBatch(raftLab, choice, 0, 9)
     const parts = mergeSeedSweepResults(runSeedBatch(raftLab, choice, 4, 5), runSeedBatch(raftLab, choice, 0, 4))
-    expect(findingProportions(parts)).toEqual(findingProportions(whole))
+    expect(proportionsOfFindings(parts)).toEqual(proportionsOfFindings(whole))
     expect(latencyPercentilesOf(parts.readMs)).toEqual(latencyPercentilesOf(whole.readMs))
     expect(parts.verdicts).toEqual(whole.verdicts)
     expect(parts.skippedCommands).toEqual(whole.skippedCommands)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { createLabValidator, labOf } from '../../../src/course/loading/lab-validator.ts'
+import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { loadLab } from '../../../src/course/loading/load-lab.ts'
 import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -12,7 +12,7 @@ const read = file => loadLab({ file, text: readFileSync(file, 'utf8') }, { id: '
 const shop = read('lessons/start/one-click/puzzle.yaml')
 const days = read('test/trial-course/trial/again/puzzle.yaml')
 const troubles = (lab, change, letters = lab === shop ? 'w p k d' : 'r o') =>
-  puzzleErrors(labOf({ ...lab, puzzle: { ...lab.puzzle, ...change } }), letters.split(' '))
+  puzzleErrors(toRunnableLab({ ...lab, puzzle: { ...lab.puzzle, ...change } }), letters.split(' '))
     .map(({ message }) => message)
     .join('\n')
 const asking = when => ({ steps: [{ say: 'it', when }] })
@@ -56,7 +56,7 @@ it.each([
   ['not (alice ok or did crash)', true],
   ['bank is down', false],
 ])('after two charges, "%s" is out of reach: %s', (text, expected) => {
-  const lab = labOf(shop)
+  const lab = toRunnableLab(shop)
   const run = runLab(lab, { commands: parseScript('d@1 w@2 p@1000') })
   expect(canNeverHoldAgain(parseCondition(text, lab.names), run)).toBe(expected)
 })

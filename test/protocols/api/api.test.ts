@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nodeId, requestId } from '../../../src/kernel/ids.ts'
-import { apiOptions, apiServer } from '../../../src/protocols/api/api.ts'
+import { apiServer, apiServerOptions } from '../../../src/protocols/api/api.ts'
 import { apiClient } from '../../../src/protocols/api/api-client.ts'
 import { edgeCache } from '../../../src/protocols/api/edge.ts'
 import type { ApiRequest } from '../../../src/protocols/api/messages.ts'
@@ -101,10 +101,10 @@ describe('a page that is kept', () => {
 
 describe('the server', () => {
   test('says what a field must look like', () => {
-    expect(apiOptions.validate({ fields: ['name text 20', 'photo 4000'] })?.message).toMatch(
+    expect(apiServerOptions.validate({ fields: ['name text 20', 'photo 4000'] })?.message).toMatch(
       /^fields must be a list of fields such as "photo sealed 24000"/,
     )
-    expect(apiOptions.validate({ fields: ['name text 20', 'photo sealed 4000'] })).toBeNull()
+    expect(apiServerOptions.validate({ fields: ['name text 20', 'photo sealed 4000'] })).toBeNull()
   })
 
   test('sends the fields that were asked for, and no others', () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { PHONE_OWNERS, writePairsOf } from '../../../src/course/generated/conversation.ts'
-import { runForQuestion } from '../../../src/course/generated/run-for-question.ts'
+import { CONVERSATION_PARTICIPANTS, pairsOfWritesIn } from '../../../src/course/generated/conversation.ts'
+import { runQuestionScript } from '../../../src/course/generated/run-question-script.ts'
 import { SeededRandom } from '../../../src/course/generated/seeded-random.ts'
-import { labOf } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../../src/lab/story/space-time-events.ts'
 
 const phones = (clock: string, network = {}) =>
-  labOf({
+  toRunnableLab({
     id: 'test/phones',
     title: 'Phones',
     nodes: { alice: { role: 'client', clock: { offsetMs: 9000 } }, bob: { role: 'client' }, carol: { role: 'client' } },
@@ -22,12 +22,12 @@ it.each([
   ['hybrid', '(10s,0) (11s,0) (11s,1) (11s,2) (12s,0)'],
 ])('the %s clock stamps a write, a send, a receipt and two more writes', (clock, stamps) => {
   const commands = 'write(alice x)@1000 write(alice to bob)@2000 write(bob x)@4000 write(bob x)@12000'
-  const { trace } = runForQuestion(phones(clock), commands, 1, true)
+  const { trace } = runQuestionScript(phones(clock), commands, 1, true)
   expect(spaceTimeEventsOf(trace).map(({ stamp }) => stamp)).toEqual(stamps.split(' '))
 })
 
 it('both sides break a tie the same way', () => {
-  const run = runForQuestion(
+  const run = runQuestionScript(
     phones('lamport'),
     'write(alice x a)@1 write(bob x b)@2 write(alice to bob)@3 write(bob to alice)@4',
     1,
@@ -41,13 +41,14 @@ describe('when messages are lost, doubled and reordered, and a clock jumps back'
     return Array.from({ length: 20 }, (_, seed) => {
       const chance = new SeededRandom(seed, 'clocks')
       const commands = Array.from({ length: 24 }, (_, at) => {
-        const who = chance.choose(PHONE_OWNERS)
-        const what = at % 3 === 0 ? 'x' : `to ${chance.choose(PHONE_OWNERS.filter(other => other !== who))}`
+        const who = chance.choose(CONVERSATION_PARTICIPANTS)
+        const what =
+          at % 3 === 0 ? 'x' : `to ${chance.choose(CONVERSATION_PARTICIPANTS.filter(other => other !== who))}`
         return `write(${who} ${what})@${500 * (at + 1)}`
       })
-      return writePairsOf(
+      return pairsOfWritesIn(
         spaceTimeEventsOf(
-          runForQuestion(lab, `${commands.join(' ')} clock(alice stepMs=-8000)@4100`, seed, true).trace,
+          runQuestionScript(lab, `${commands.join(' ')} clock(alice stepMs=-8000)@4100`, seed, true).trace,
         ),
       )
     }).flat()
@@ -57,14 +58,14 @@ describe('when messages are lost, doubled and reordered, and a clock jumps back'
     numbers(to).map((count, at) => count - (numbers(from)[at] ?? 0))
 
   it.each(['lamport', 'hybrid'])('a cause has a lower %s stamp than its effect', clock => {
-    const ordered = pairs(clock).filter(({ path }) => path.length > 0)
+    const ordered = pairs(clock).filter(({ causalPath }) => causalPath.length > 0)
     expect(ordered.length).toBeGreaterThan(100)
     for (const { first, second } of ordered) expect(growth(first, second).find(Boolean)).toBeGreaterThan(0)
   })
 
   it('a vector is lower exactly when its event happened before', () => {
-    for (const { first, second, path } of pairs('vector')) {
-      expect(Math.min(...growth(first, second)) >= 0).toBe(path.length > 0)
+    for (const { first, second, causalPath } of pairs('vector')) {
+      expect(Math.min(...growth(first, second)) >= 0).toBe(causalPath.length > 0)
       expect(Math.max(...growth(first, second))).toBeGreaterThan(0)
     }
   })

@@ -3,8 +3,8 @@ import { nodeId, requestId } from '../../../src/kernel/ids.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
-import { commitCoordinator } from '../../../src/protocols/commit/coordinator.ts'
-import { commitParticipant } from '../../../src/protocols/commit/participant.ts'
+import { twoPhaseCommitCoordinator } from '../../../src/protocols/commit/coordinator.ts'
+import { twoPhaseCommitParticipant } from '../../../src/protocols/commit/participant.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { bench } from '../../support/driver.ts'
 
@@ -17,7 +17,7 @@ const commit = { t: 'outcome', op, commits: true } as const
 const synced = { type: 'synced' } as const
 
 describe('a coordinator with awaitSync', () => {
-  const start = () => bench(commitCoordinator, agency, [], { participants: [hotel], awaitSync: true })
+  const start = () => bench(twoPhaseCommitCoordinator, agency, [], { participants: [hotel], awaitSync: true })
 
   test('tells nobody of a decision before it is durable, whoever asks', () => {
     const coordinator = start()
@@ -48,7 +48,7 @@ describe('a coordinator with awaitSync', () => {
 })
 
 test('a participant with awaitSync votes and acknowledges only after the sync, even for a duplicate', () => {
-  const participant = bench(commitParticipant, hotel, [], { awaitSync: true })
+  const participant = bench(twoPhaseCommitParticipant, hotel, [], { awaitSync: true })
   for (const [message, reply] of [
     [{ t: 'prepare', work }, yes],
     [commit, { t: 'done', op }],

@@ -5,8 +5,8 @@ import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { explore } from '../../../src/lab/explore/explore.ts'
 import { requestsToInterleave } from '../../../src/lab/explore/requests.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
-import { commitCoordinator } from '../../../src/protocols/commit/coordinator.ts'
-import { commitParticipant } from '../../../src/protocols/commit/participant.ts'
+import { twoPhaseCommitCoordinator } from '../../../src/protocols/commit/coordinator.ts'
+import { twoPhaseCommitParticipant } from '../../../src/protocols/commit/participant.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { bench } from '../../support/driver.ts'
 import { Laboratory } from '../../support/laboratory.ts'
@@ -14,10 +14,10 @@ import { Laboratory } from '../../support/laboratory.ts'
 /** Alice asks the agency for a trip, which takes a flight and a hotel. */
 const trip = (hotel: object = {}, seed = 1): Laboratory =>
   new Laboratory({
-    protocol: commitParticipant,
+    protocol: twoPhaseCommitParticipant,
     servers: ['agency', 'flight', 'hotel'],
     special: {
-      agency: { protocol: commitCoordinator, config: { participants: ['flight', 'hotel'] } },
+      agency: { protocol: twoPhaseCommitCoordinator, config: { participants: ['flight', 'hotel'] } },
       hotel: { config: hotel },
     },
     clients: ['alice', 'bob'],
@@ -114,18 +114,18 @@ describe('a late message', () => {
   const work = { op: requestId(alice, 1), kind: 'add', key: 'nights', input: 1 } as const
 
   test('a prepare that arrives again after the commit neither locks the key nor repeats the work', () => {
-    const participant = bench(commitParticipant, hotel, [], {})
+    const participant = bench(twoPhaseCommitParticipant, hotel, [], {})
     participant.receive(agency, { t: 'prepare', work })
     participant.receive(agency, { t: 'outcome', op: work.op, commits: true })
     participant.restart()
     participant.receive(agency, { t: 'prepare', work })
-    expect(commitParticipant.view(participant.state).facts).toContainEqual({ label: 'lock', value: 'unlocked' })
+    expect(twoPhaseCommitParticipant.view(participant.state).facts).toContainEqual({ label: 'lock', value: 'unlocked' })
     participant.receive(agency, { t: 'outcome', op: work.op, commits: true })
-    expect(commitParticipant.view(participant.state).values.nights?.value).toBe(1)
+    expect(twoPhaseCommitParticipant.view(participant.state).values.nights?.value).toBe(1)
   })
 
   test('a call that arrives again cannot commit what a participant was told had aborted', () => {
-    const coordinator = bench(commitCoordinator, agency, [], { participants: [hotel] })
+    const coordinator = bench(twoPhaseCommitCoordinator, agency, [], { participants: [hotel] })
     const call = { t: 'call', ...work, attempt: 1, session: null } as const
     coordinator.receive(alice, call)
     coordinator.restart()

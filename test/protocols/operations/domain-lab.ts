@@ -1,4 +1,4 @@
-import { companyService } from '../../../src/protocols/operations/company-service.ts'
+import { adminDomain } from '../../../src/protocols/operations/admin-domain.ts'
 import { onCallTeam } from '../../../src/protocols/operations/on-call.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
@@ -18,7 +18,7 @@ export interface PathSetup {
 export const path = ({ config = {}, special = {}, duty, more = {} }: PathSetup = {}): Laboratory => {
   const behind = { cdn: 'shop', shop: 'pay', pay: '' } as const
   return new Laboratory({
-    protocol: companyService,
+    protocol: adminDomain,
     servers: [...OWNERS, ...(duty === undefined ? [] : ['duty'])],
     config,
     special: {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { nodeId, requestId } from '../../../src/kernel/ids.ts'
-import type { Completion } from '../../../src/kernel/operation.ts'
+import type { OperationCompletion } from '../../../src/kernel/operation.ts'
 import type { Call, CallReply } from '../../../src/protocols/shared/call.ts'
 import {
   type ForwardedCall,
@@ -26,10 +26,10 @@ const answer = (result: CallReply['result']): CallReply => ({ t: 'answer', op: c
 
 /** n1 with its peers n2 and n3, and all that it sends and completes. */
 const follower = (forward: boolean) => {
-  const said: (readonly [to: string, what: Call | CallReply | Completion])[] = []
+  const said: (readonly [to: string, what: Call | CallReply | OperationCompletion])[] = []
   const out = {
     send: (to: string, message: Call | CallReply) => void said.push([to, message]),
-    complete: (op: string, result: Completion) => void said.push([op, result]),
+    complete: (op: string, result: OperationCompletion) => void said.push([op, result]),
   }
   const server = { self: n1, peers: [n2, n3], config: { forward }, forwarded: [] as ForwardedCall[] }
   return { server, out, said }

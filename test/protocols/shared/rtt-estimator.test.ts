@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createRttEstimator, doubleTimeout, recordRoundTrip } from '../../../src/protocols/shared/rtt-estimator.ts'
+import { backOffTimeout, createRttEstimator, recordRoundTrip } from '../../../src/protocols/shared/rtt-estimator.ts'
 
 describe('RFC 6298', () => {
   test('section 2.2: the first measurement R gives R + 4 (R/2)', () => {
@@ -19,8 +19,8 @@ describe('RFC 6298', () => {
 
   test('section 5.5: a timeout that fired doubles, and the next measurement undoes it', () => {
     const trip = createRttEstimator(100)
-    doubleTimeout(trip, 100_000)
-    doubleTimeout(trip, 200_000)
+    backOffTimeout(trip, 100_000)
+    backOffTimeout(trip, 200_000)
     expect(trip.rtoUs).toBe(400_000)
     recordRoundTrip(trip, 40_000)
     expect(trip.rtoUs).toBe(120_000)
@@ -28,7 +28,7 @@ describe('RFC 6298', () => {
 
   test('calls that were sent under one timeout double it once together', () => {
     const trip = createRttEstimator(100)
-    for (let call = 0; call < 5; call += 1) doubleTimeout(trip, 100_000)
+    for (let call = 0; call < 5; call += 1) backOffTimeout(trip, 100_000)
     expect(trip.rtoUs).toBe(200_000)
   })
 
@@ -39,7 +39,7 @@ describe('RFC 6298', () => {
         const trip = createRttEstimator(200)
         for (const [answered, us] of before) {
           if (answered) recordRoundTrip(trip, us)
-          else doubleTimeout(trip, trip.rtoUs)
+          else backOffTimeout(trip, trip.rtoUs)
           expect(trip.rtoUs).toBeGreaterThanOrEqual(10_000)
           expect(trip.rtoUs).toBeLessThanOrEqual(5_000_000)
         }

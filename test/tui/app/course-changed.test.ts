@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Lesson } from '../../../src/course/lesson/lesson.ts'
-import { labOf } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from './trial.ts'
 
@@ -13,7 +13,12 @@ const opened = (): Trial => new Trial(course).openLesson(ID).press('enter w')
 
 /** What the app is told when the files of the lesson have been saved. */
 const save = (trial: Trial, lesson: Lesson): Trial =>
-  trial.send({ type: 'course-changed', course: course.index, labs: [], lessons: [{ lesson, lab: labOf(lesson.lab) }] })
+  trial.send({
+    type: 'course-changed',
+    course: course.index,
+    labs: [],
+    lessons: [{ lesson, lab: toRunnableLab(lesson.lab) }],
+  })
 
 const withTitle = (title: string): Lesson => ({
   ...before,
@@ -23,10 +28,10 @@ const withTitle = (title: string): Lesson => ({
 describe('a lesson whose files are saved while it is open', () => {
   it('shows new words, and the run goes on', () => {
     const trial = opened()
-    const { running } = trial.lesson
+    const { run } = trial.lesson
     save(trial, withTitle('Another title'))
     expect(trial.rows.join('\n')).toContain('Another title')
-    expect(trial.lesson.running).toBe(running)
+    expect(trial.lesson.run).toBe(run)
   })
 
   it('stays on its page when others come before it', () => {
@@ -38,7 +43,7 @@ describe('a lesson whose files are saved while it is open', () => {
 
   it('begins the run anew when the lab is another', () => {
     const trial = save(opened(), { ...before, lab: { ...before.lab, network: { latencyMs: 100 } } })
-    expect(trial.lesson.running.session.commands).toEqual([])
+    expect(trial.lesson.run.session.commands).toEqual([])
     expect(trial.lesson.lab.network.latencyMs).toBe(100)
     expect(trial.lesson.page).toBe(1)
   })

@@ -15,7 +15,7 @@ const predicted = trial => trial.events.filter(({ kind }) => kind === 'predicted
 
 describe('another keyboard', () => {
   it.each(['W', 'ц', 'Ц', 'ｗ'])('presses w with %s', key => {
-    const commands = keys => sandbox().press(keys).sandbox.running.session.commands
+    const commands = keys => sandbox().press(keys).sandbox.run.session.commands
     expect(commands(key)).toHaveLength(1)
     expect(commands(key)).toEqual(commands('w'))
   })
@@ -24,8 +24,8 @@ describe('another keyboard', () => {
 
   it('keeps undo and redo apart', () => {
     const trial = sandbox().press('w г')
-    expect(trial.sandbox.running.session.commands).toHaveLength(0)
-    expect(trial.press('Г').sandbox.running.session.commands).toHaveLength(1)
+    expect(trial.sandbox.run.session.commands).toHaveLength(0)
+    expect(trial.press('Г').sandbox.run.session.commands).toHaveLength(1)
     expect(trial.press('U').model.notice).toContain('caps lock')
   })
 

@@ -14,9 +14,9 @@ test('the speed that was chosen holds everywhere and is kept for the next start'
 test('twice the speed is twice the time that passes', () => {
   const passed = (keys: string): number => {
     const trial = new Trial(course).openLesson('trial/letters').press(`${keys} w space`)
-    const { session } = trial.lesson.running
+    const { session } = trial.lesson.run
     for (let tick = 0; tick < 10; tick++) trial.send({ type: 'tick', elapsedMs: 10 })
-    return trial.lesson.running.session.nowUs - session.nowUs
+    return trial.lesson.run.session.nowUs - session.nowUs
   }
   expect(passed('+')).toBeCloseTo(2 * passed('+ -'), -2)
 })

@@ -2,12 +2,12 @@ import { galleryDemoInputs } from '../../../src/course/catalogue/gallery.ts'
 import { findLab } from '../../../src/course/labs/labs.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
 import type { NewProgressEvent, ProgressEvent } from '../../../src/course/learner/progress-event.ts'
-import { labOf } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import type { Course } from '../../../src/course/loading/load.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
-import type { Route, RoutePage } from '../../../src/course/route/route.ts'
+import type { Route, RoutePageRef } from '../../../src/course/route/route.ts'
 import { parseRunCode } from '../../../src/lab/session/run-code.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../../src/progress/settings.ts'
+import { DEFAULT_USER_SETTINGS, type UserSettings } from '../../../src/progress/settings.ts'
 import type { AppMessage } from '../../../src/tui/app/app-message.ts'
 import {
   type AppModel,
@@ -16,7 +16,7 @@ import {
   currentScreen,
   isScreenPlaying,
 } from '../../../src/tui/app/model.ts'
-import { openRoutePageEffect } from '../../../src/tui/app/route-transitions.ts'
+import { effectToOpenRoutePage } from '../../../src/tui/app/route-transitions.ts'
 import { update } from '../../../src/tui/app/update.ts'
 import type { LessonState } from '../../../src/tui/lesson/lesson-state.ts'
 import type { SandboxState } from '../../../src/tui/sandbox/sandbox-state.ts'
@@ -41,7 +41,7 @@ export class Trial {
   /** All that was recorded, in order. */
   readonly events: NewProgressEvent[] = []
   copied: string | null = null
-  kept: Settings | null = null
+  kept: UserSettings | null = null
   quit = false
   #events: ProgressEvent[] = []
   #screenRows: { readonly model: AppModel; readonly rows: readonly string[] } | undefined
@@ -55,7 +55,7 @@ export class Trial {
       course: course.index,
       labs: course.labs.map(({ name, about, lab }) => ({ name, title: lab.title, about })),
       progress: foldProgress([]),
-      settings: DEFAULT_SETTINGS,
+      settings: DEFAULT_USER_SETTINGS,
       notice: null,
     })
   }
@@ -97,8 +97,8 @@ export class Trial {
     return this.openLesson(lesson, at + 1)
   }
 
-  openRoute(route: Route, page: RoutePage): this {
-    this.#perform(openRoutePageEffect(route, page))
+  openRoute(route: Route, page: RoutePageRef): this {
+    this.#perform(effectToOpenRoutePage(route, page))
     return this
   }
 
@@ -165,7 +165,7 @@ export class Trial {
         this.send({
           type: 'lesson-loaded',
           lesson,
-          lab: labOf(lesson.lab),
+          lab: toRunnableLab(lesson.lab),
           shouldShow: effect.shouldShow ?? true,
           page: effect.page,
           route: effect.route,
@@ -173,7 +173,7 @@ export class Trial {
         return
       }
       case 'open-gallery-run':
-        this.send({ type: 'gallery-run-opened', entry: effect.entry, ...galleryDemoInputs(this.course, effect.entry) })
+        this.send({ type: 'gallery-run-opened', demo: effect.demo, ...galleryDemoInputs(this.course, effect.demo) })
         return
       case 'open-lab': {
         const lab = findLab(this.course, effect.name)
@@ -181,7 +181,11 @@ export class Trial {
         return
       }
       case 'load-question':
-        this.send({ type: 'question-loaded', source: effect.source, item: loadQuestion(this.course, effect.source) })
+        this.send({
+          type: 'question-loaded',
+          questionRef: effect.questionRef,
+          question: loadQuestion(this.course, effect.questionRef),
+        })
         return
       case 'schedule-review':
         this.send({

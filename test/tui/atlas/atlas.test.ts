@@ -21,7 +21,7 @@ test('a digit chooses a setting, space puts it on the stage, and after a fresh s
 })
 
 test.each(['space', 'space ! e'])('"%s" plays the experiment to its end, however long the timeouts are', keys => {
-  const { session } = pageAbout('couchbase').press(keys).play().sandbox.running
+  const { session } = pageAbout('couchbase').press(keys).play().sandbox.run
   expect(session.story.map(({ text }) => text)).toContain('The network is repaired')
   expect(session.history.at(-1)).toMatchObject({ outcome: 'ok', output: 400 })
 })

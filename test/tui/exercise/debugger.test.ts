@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { splitInlineCode } from '../../../src/course/exercises/code-marks.ts'
+import { splitInlineCode } from '../../../src/course/exercises/inline-code.ts'
 import { openCompiledCourse } from '../../../src/course/loading/load.ts'
 import { Realm } from '../../../src/exercise/code/realm.ts'
 import { SolutionRunner } from '../../../src/exercise/judge/solution-runner.ts'

@@ -88,7 +88,7 @@ const withRecording = (count, scenes = []) => {
     summaryText: `step ${at}`,
     line: null,
     machine: null,
-    envelope: null,
+    arrow: null,
     messageBody: null,
   }))
   const replays = [{ ...replay, steps, clusterStates: [replay.clusterStates[0], ...scenes] }]

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createLabValidator, labOf } from '../../../src/course/loading/lab-validator.ts'
+import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { readLessonFiles } from '../../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../../src/course/loading/load-lesson.ts'
 import { goalErrors } from '../../../src/lab/tasks/goal.ts'
@@ -50,12 +50,14 @@ it('a run stops at the event that loses its goal, says why, and can go on', () =
   const trial = goal('w@10 w@100 w@200').press('space').play()
   expect(trial.model.notice).toMatch(/^This run can no longer meet "only one" \(2 calls\)/)
   expect(trial.rows.join()).toContain('✗ only one')
-  expect(trial.press('space').play().lesson.running.session.history).toHaveLength(3)
+  expect(trial.press('space').play().lesson.run.session.history).toHaveLength(3)
   expect(goal().press('k').model.notice).toMatch(/^Nobody restarts n1/)
 })
 
 it('a solution must not pass through a dead end', () => {
-  const lab = labOf(lessonWith('## Page\n', { lab: { ...files.lab, text: LAB.replace('did crash', 'did write') } }).lab)
+  const lab = toRunnableLab(
+    lessonWith('## Page\n', { lab: { ...files.lab, text: LAB.replace('did crash', 'did write') } }).lab,
+  )
   expect(goalErrors(lab, lab.goals[0]).join()).toContain('counts as lost')
 })
 
@@ -124,17 +126,17 @@ it('a prediction lists a switch that an earlier goal turned only if that would c
 
 it('writes that set a page up are done and not told, also after a restart', () => {
   const trial = open('## Page\nkeys: w\nstart: write(alice x)@0\n')
-  for (const { running } of [trial.lesson, trial.press('!').lesson]) {
-    expect(running.session.history).toMatchObject([{ outcome: 'ok' }])
-    expect(running.story).toEqual([])
+  for (const { run } of [trial.lesson, trial.press('!').lesson]) {
+    expect(run.session.history).toMatchObject([{ outcome: 'ok' }])
+    expect(run.story).toEqual([])
   }
 })
 
 it('a prediction shows its switches and its first fault, and nothing of the outcome', () => {
   const { rows, lesson } = prediction()
   expect(rows.at(-3)).toContain('retries: two')
-  expect(lesson.running.session.isCut('alice', 'n1')).toBe(true)
-  expect(lesson.running.session.history).toEqual([])
+  expect(lesson.run.session.isCut('alice', 'n1')).toBe(true)
+  expect(lesson.run.session.history).toEqual([])
 })
 
 it.each([

@@ -9,15 +9,15 @@ const goalPage = () => {
   const at = bundledCourse.lesson(ID).pages.findIndex(({ id }) => id === 'numbers-for-locks')
   return new Trial(bundledCourse).openLesson(ID, at + 1)
 }
-const count = (trial: Trial) => trial.lesson.running.session.view('store').values.visitors?.value
+const count = (trial: Trial) => trial.lesson.run.session.view('store').values.visitors?.value
 
 it('a visitor who was lost before fencing was switched on is no part of the run that reaches the goal', () => {
   const trial = goalPage().press('e x w b space').play()
   expect(count(trial)).toBe(1)
-  expect(trial.press('e').lesson.running.session.history).toEqual([])
+  expect(trial.press('e').lesson.run.session.history).toEqual([])
   trial.press('x w b space').play()
   expect(trial.lesson.task.reached).toEqual(['fenced'])
-  expect(trial.lesson.running.session.history).toHaveLength(2)
+  expect(trial.lesson.run.session.history).toHaveLength(2)
   expect(count(trial)).toBe(2)
 })
 

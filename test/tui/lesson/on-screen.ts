@@ -1,4 +1,4 @@
-import { type Block, blockTexts } from '../../../src/course/lesson/prose.ts'
+import { inlinesOfBlock, type ProseBlock } from '../../../src/course/lesson/prose.ts'
 import { takesWholeWidth } from '../../../src/course/lesson/summary-page.ts'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { labKeyHints } from '../../../src/tui/lesson/lesson-footer.ts'
@@ -9,9 +9,9 @@ import { stringWidth } from '../../../src/tui/width.ts'
 import type { Trial } from '../app/trial.ts'
 
 /** The cells of a table can wrap side by side, so their words are looked for one by one. */
-const phrasesOf = (block: Block): readonly string[] => {
+const phrasesOf = (block: ProseBlock): readonly string[] => {
   if (block.kind === 'code') return [block.lines.join(' ')]
-  const texts = blockTexts(block).map(inlines => inlines.map(({ text }) => text).join(''))
+  const texts = inlinesOfBlock(block).map(inlines => inlines.map(({ text }) => text).join(''))
   return block.kind === 'table' ? texts.flatMap(text => text.split(' ')) : texts
 }
 
@@ -52,7 +52,8 @@ export const saidBy = (trial: Trial): readonly string[] => {
   }
   if (task.kind === 'puzzle') {
     const { puzzle } = task
-    if (task.isShowingExplanation) return [puzzle.why.works, puzzle.why.tempting, puzzle.why.production]
+    if (task.isShowingExplanation)
+      return [puzzle.explanation.works, puzzle.explanation.tempting, puzzle.explanation.production]
     return [
       ...page.blocks.flatMap(phrasesOf),
       ...[puzzle, ...puzzle.parts, ...puzzle.scenarios].map(({ description }) => description),
@@ -71,17 +72,17 @@ export const saidBy = (trial: Trial): readonly string[] => {
 
 /** What a machine should say and its card has no room for; keys that are not in the row of keys. */
 export const overfull = (trial: Trial): readonly string[] => {
-  const { running, task } = trial.lesson
+  const { run, task } = trial.lesson
   if (takesWholeWidth(currentPageOf(trial.lesson))) return []
   const { offeredKeys, showList } = currentPageOf(trial.lesson)
   const { rows } = trial
-  const { settings, lab } = running.session
+  const { settings, lab } = run.session
   const footer = rows.slice(-3, -1).join('\n')
   const labels = labKeyHints(lab, offeredKeys, settings).flatMap(({ key, label, current }) => [
     `${key} ${label}`,
     ...(current ? [`[${current}]`] : []),
   ])
-  const cards = buildMapViewOfRun(running, undefined, showList).cards.flatMap(({ lines }) => lines.slice(0, 1))
+  const cards = buildMapViewOfRun(run, undefined, showList).cards.flatMap(({ lines }) => lines.slice(0, 1))
   return [
     ...(['goal', 'read', 'puzzle'].includes(task.kind) ? labels : []).filter(label => !footer.includes(label)),
     ...(showList.includes('map') && task.kind !== 'questions' ? cards : []).filter(

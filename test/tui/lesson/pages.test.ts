@@ -50,14 +50,14 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
       }
       if (task.kind === 'predict') trial.press('1 enter')
       else if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null) {
-        const { question } = task.quiz
+        const { input } = task.quiz
         trial.press(
-          question.form === 'number'
+          input.form === 'number'
             ? '4 2 enter 2'
-            : question.form === 'multiple'
+            : input.form === 'multiple'
               ? '1 enter 2'
-              : question.form === 'order'
-                ? [...question.displayOrder.map((_, index) => index + 1), 2].join(' ')
+              : input.form === 'order'
+                ? [...input.displayOrder.map((_, index) => index + 1), 2].join(' ')
                 : '1 2',
         )
       } else trial.press(task.kind === 'goal' || task.kind === 'incidents' ? 'enter enter' : 'enter')

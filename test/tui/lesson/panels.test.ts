@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Lesson } from '../../../src/course/lesson/lesson.ts'
 import { validateShownPanels } from '../../../src/course/lesson/shown-panels.ts'
-import { labOf } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { findPageProblems } from '../../../src/tui/lesson/page-problems.tsx'
 import { proseLines } from '../../../src/tui/prose/prose-lines.ts'
 import type { Size } from '../../../src/tui/screen/layout.ts'
@@ -21,7 +21,7 @@ const lessonWith = (show: string, text = '', panels = PANELS): Lesson =>
     lab: tinyLesson.lab + panels,
   })
 const errorsOf = (lesson: Lesson): string =>
-  findPageProblems(lesson, labOf(lesson.lab))
+  findPageProblems(lesson, toRunnableLab(lesson.lab))
     .map(({ line, problem }) => `${line}: ${problem}`)
     .join('\n')
 
@@ -30,7 +30,7 @@ const open = (show: string, size?: Size): Trial => {
   return new Trial(bundledCourse, size).send({
     type: 'lesson-loaded',
     lesson,
-    lab: labOf(lesson.lab),
+    lab: toRunnableLab(lesson.lab),
     shouldShow: true,
   })
 }
@@ -101,7 +101,11 @@ test('home previews the views of the page that was left', () => {
 })
 
 test('the sandbox shows the first live panel, and a click still selects a machine', () => {
-  const trial = new Trial(bundledCourse).send({ type: 'lab-opened', lab: labOf(lessonWith('map').lab), run: {} })
+  const trial = new Trial(bundledCourse).send({
+    type: 'lab-opened',
+    lab: toRunnableLab(lessonWith('map').lab),
+    run: {},
+  })
   expect(shown(trial)).toContain('map panel')
   const row = trial.rows.findIndex(text => text.includes('n1'))
   trial.send({ type: 'click', row, column: trial.rows[row]!.indexOf('n1') })

@@ -28,9 +28,9 @@ it.each([
   const trial = open(edit).press(keys).play()
   expect(text(trial)).toMatch(/Why it works: It waits.*The trap: Haste.*In production: Measure/s)
   expect(trial.lesson.task.scenarioIndex).toBe(0)
-  const { nowUs } = trial.lesson.running.session
+  const { nowUs } = trial.lesson.run.session
   expect(nowUs / 100_000).toBeCloseTo(2, 0)
-  expect(trial.press('space').play().lesson.running.session.nowUs).toBeGreaterThan(nowUs)
+  expect(trial.press('space').play().lesson.run.session.nowUs).toBeGreaterThan(nowUs)
   expect(text(trial.press('!'))).not.toContain('Why it works')
 })
 

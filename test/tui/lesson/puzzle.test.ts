@@ -29,7 +29,7 @@ describe('break it', () => {
 
   it('saves a run code that replays the solution', () => {
     const { code } = solvePuzzle(shop()).events.at(-1)
-    const { session } = new Trial(bundledCourse).openRun(code).sandbox.running
+    const { session } = new Trial(bundledCourse).openRun(code).sandbox.run
     expect(session.lab.hash()).toBe(findLab(bundledCourse, `${SHOP}/puzzle`).hash())
     expect(session.findingsOf('duplicate-applied')).toHaveLength(1)
   })
@@ -38,7 +38,7 @@ describe('break it', () => {
     const trial = shop().press('d w space').play()
     expect(trial.model.notice).toMatch(/the bank still had the key/)
     expect(text(trial.press('p'))).toContain('Moves: 2')
-    expect(trial.press('u').lesson.running.session.nowUs).toBeLessThan(10)
+    expect(trial.press('u').lesson.run.session.nowUs).toBeLessThan(10)
     expect(trial.press('w w').model.notice).toMatch(/^A second click/)
   })
 

@@ -54,7 +54,7 @@ it('a wrong attempt does not explain a run that has the same keys but avoids its
   const trial = atGoal('cap/the-ca-myth')
   while (!currentPageOf(trial.lesson).offeredKeys.includes('h')) next(trial)
   const words = () => {
-    const { session } = trial.lesson.running
+    const { session } = trial.lesson.run
     return unreachedGoalNotice(session.lab.goals.find(({ id }) => id === 'mended') as Goal, session, [])
   }
   trial.press('p w space').play().press('h')
@@ -78,7 +78,7 @@ describe('whoever follows the steps reaches every goal', () => {
       const { task } = trial.lesson
       for (const goal of task.kind === 'goal' ? task.goals : []) {
         for (let steps = 0; steps < 15 && !isReached(trial, goal); steps++) {
-          const advice = adviceForGoal(goal, trial.lesson.running.session, currentPageOf(trial.lesson).offeredKeys)
+          const advice = adviceForGoal(goal, trial.lesson.run.session, currentPageOf(trial.lesson).offeredKeys)
           if (advice === null) break
           follow(trial, advice)
         }

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, it } from 'vitest'
 import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
-import { openPage, upcomingPredictionCommands } from '../../../src/tui/lesson/lesson-state.ts'
+import { openPage, predictionCommandsAfterSetup } from '../../../src/tui/lesson/lesson-state.ts'
 import { currentQuizQuestion } from '../../../src/tui/quiz/quiz-state.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -32,7 +32,7 @@ const questionsOf = (trial: Trial) => {
 it('whoever skips a prediction sees its run all the same', () => {
   const trial = atPage(3).press('enter enter')
   expect(trial.lesson.page).toBe(3)
-  expect(trial.lesson.running.story.length).toBeGreaterThan(0)
+  expect(trial.lesson.run.story.length).toBeGreaterThan(0)
   expect(textOf(trial)).not.toContain('You said')
 })
 
@@ -49,10 +49,12 @@ it('before a prediction the stage shows what has happened already, and the story
   const { lesson, lab, page, task } = atPage(3).lesson
   if (task.kind !== 'predict') throw new Error(`the page is ${task.kind}`)
   const opensLater = { ...lab, openAtMs: 500 }
-  const { session } = openPage(lesson, opensLater, page, foldProgress([]), null).running
+  const { session } = openPage(lesson, opensLater, page, foldProgress([]), null).run
   expect(session.history.map(({ kind }) => kind)).toEqual(['write'])
-  expect(upcomingPredictionCommands(lab, task.prediction)).toHaveLength(2)
-  expect(upcomingPredictionCommands(opensLater, task.prediction).map(({ do: what }) => what.verb)).toEqual(['message'])
+  expect(predictionCommandsAfterSetup(lab, task.prediction)).toHaveLength(2)
+  expect(predictionCommandsAfterSetup(opensLater, task.prediction).map(({ do: what }) => what.verb)).toEqual([
+    'message',
+  ])
 })
 
 it('the questions wait for somebody who goes back to read again', () => {
@@ -68,16 +70,16 @@ it('the questions that went wrong are named, and can be tried again', () => {
   const trial = answered()
   const wrong = questionsOf(trial).results.filter(({ right }) => !right)
   expect(wrong.length).toBeGreaterThan(0)
-  for (const { item } of wrong) expect(textOf(trial)).toContain(item.stem.slice(0, 20))
+  for (const { question } of wrong) expect(textOf(trial)).toContain(question.stem.slice(0, 20))
   trial.press('!')
-  expect(questionsOf(trial).quiz?.items).toEqual(wrong.map(({ item }) => item))
+  expect(questionsOf(trial).quiz?.questions).toEqual(wrong.map(({ question: item }) => item))
 })
 
 it('on a question page the list behind ? offers nothing for the hidden run', () => {
   const trial = atPage(9)
-  const { running } = trial.lesson
+  const { run } = trial.lesson
   expect(textOf(trial.press('?'))).not.toMatch(/Alice writes|undo|start this run/)
-  expect(trial.press('escape').press('1 3 w space u').lesson.running).toBe(running)
+  expect(trial.press('escape').press('1 3 w space u').lesson.run).toBe(run)
 })
 
 it('a lesson is finished once its last page is seen, and the first one ends at home', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { type AnswerInput, createAnswerInput, onAnswerInputKey } from '../../../src/tui/quiz/answer-input.ts'
 
-const pressed = (question: AnswerInput, keys: string): ReturnType<typeof onAnswerInputKey> =>
+const pressed = (input: AnswerInput, keys: string): ReturnType<typeof onAnswerInputKey> =>
   keys
     .split(' ')
-    .reduce((asked, key) => onAnswerInputKey(asked.question, key), { question, answered: null } as ReturnType<
+    .reduce((asked, key) => onAnswerInputKey(asked.input, key), { input, answered: null } as ReturnType<
       typeof onAnswerInputKey
     >)
 
@@ -23,10 +23,10 @@ describe('a question', () => {
   })
 
   it('takes nothing that was not chosen, and no second answer', () => {
-    expect(pressed(createAnswerInput('single', [0, 1, 2]), 's down 4 enter').question.phase).toBe('answer')
+    expect(pressed(createAnswerInput('single', [0, 1, 2]), 's down 4 enter').input.phase).toBe('answer')
     const afterSecondAnswer = pressed(createAnswerInput('single', [0, 1, 2]), '1 2')
     expect(afterSecondAnswer.answered).toBeNull()
-    expect(afterSecondAnswer.question.picked).toEqual([0])
+    expect(afterSecondAnswer.input.picked).toEqual([0])
   })
 
   it('with several answers is done with enter', () => {
@@ -44,7 +44,7 @@ describe('a question', () => {
   })
 
   it('about a number takes one', () => {
-    expect(pressed(createAnswerInput('number', []), 'enter').question.phase).toBe('answer')
+    expect(pressed(createAnswerInput('number', []), 'enter').input.phase).toBe('answer')
     expect(pressed(createAnswerInput('number', []), '1 2 backspace 5 enter').answered?.answer).toEqual({
       kind: 'number',
       value: 15,

@@ -9,7 +9,7 @@ export const quizOf = ({ screen }: Trial): QuizState | null => {
 /** The keys of a right or a wrong answer. The wrong one to a multiple choice marks every wrong option and no other. */
 export const keysFor = (quiz: QuizState, isRight: boolean): string => {
   const item = currentQuizQuestion(quiz)
-  const { displayOrder } = quiz.question
+  const { displayOrder } = quiz.input
   if (item.kind === 'estimate') return [...`${isRight ? item.answer : item.answer * 100}`, 'enter'].join(' ')
   if (item.kind === 'order') {
     const digits = item.steps.map((_, step) => displayOrder.indexOf(step) + 1)

@@ -12,12 +12,12 @@ it.each([
   ['concurrent', /│ +│/],
 ])('a %s question shows its whole figure at 80x24, before and after any answer', (generatedKind, figure) => {
   for (let seed = 1; seed <= 12; seed++) {
-    const source = { kind: 'generated', generatedKind, seed }
-    const item = generateQuizQuestion(generatedKind, seed)
+    const questionRef = { kind: 'generated', generatedKind, seed }
+    const question = generateQuizQuestion(generatedKind, seed)
     const trial = new Trial(bundledCourse)
-    trial.model = openQuiz(trial.model, REVIEW_TOPIC, [source])[0]
-    const before = stageOf(trial.send({ type: 'question-loaded', source, item }))
-    const after = stageOf(trial.press(`${1 + (seed % item.options.length)}`))
+    trial.model = openQuiz(trial.model, REVIEW_TOPIC, [questionRef])[0]
+    const before = stageOf(trial.send({ type: 'question-loaded', questionRef, question }))
+    const after = stageOf(trial.press(`${1 + (seed % question.options.length)}`))
     expect(after).toContain('✓')
     for (const stage of [before, after]) {
       expect(stage).toMatch(figure)

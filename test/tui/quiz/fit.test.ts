@@ -11,17 +11,17 @@ const squeezed = (text: string) => text.replace(/\s/g, '')
 
 test.each(course.index.tracks)('the questions of $id that are on no page fit at 80x24', track => {
   const questions = [
-    ...(track.questionIds ?? []).map(item => ({ lesson: track.id, item })),
+    ...(track.questionIds ?? []).map(questionId => ({ ownerId: track.id, questionId })),
     ...track.lessons.flatMap(({ id, predictionIds }) =>
-      predictionIds.map(one => ({ lesson: id, item: predictionQuestionId(one) })),
+      predictionIds.map(one => ({ ownerId: id, questionId: predictionQuestionId(one) })),
     ),
   ]
   const cutOff = questions.filter(question => {
-    const source = { kind: 'hand-written', ...question } as const
-    const item = loadQuestion(course, source)
+    const questionRef = { kind: 'hand-written', ...question } as const
+    const item = loadQuestion(course, questionRef)
     const trial = new Trial(course)
-    trial.model = openQuiz(trial.model, REVIEW_TOPIC, [source])[0]
-    const { rows } = trial.send({ type: 'question-loaded', source, item })
+    trial.model = openQuiz(trial.model, REVIEW_TOPIC, [questionRef])[0]
+    const { rows } = trial.send({ type: 'question-loaded', questionRef, question: item })
     const hasStage = item.predictionPage !== undefined || ('code' in item && item.code !== undefined)
     const words = squeezed(rows.map(row => (hasStage ? row.slice(0, 32) : row)).join(''))
     const code = 'code' in item && item.code ? item.code.split('\n') : []

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { questionSets } from '../../../src/course/catalogue/course.ts'
 import { findTopic, type HandWrittenQuestionRef, type QuizTopic } from '../../../src/course/quiz/quiz-topic.ts'
-import { teachingLessonOf } from '../../../src/course/quiz/scores.ts'
+import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
 import { REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
@@ -20,20 +20,20 @@ const FRAME = wordsOf(`Quiz Review Everything question of answer sure guess esc 
 
 const ask = (
   topic: QuizTopic,
-  source: HandWrittenQuestionRef,
-  item,
+  questionRef: HandWrittenQuestionRef,
+  question,
   theme = plainTheme,
   size = { columns: 80, rows: 24 },
 ) => {
   const trial = new Trial(course, size, theme)
-  trial.model = openQuiz(trial.model, topic, [source])[0]
-  return trial.send({ type: 'question-loaded', source, item })
+  trial.model = openQuiz(trial.model, topic, [questionRef])[0]
+  return trial.send({ type: 'question-loaded', questionRef, question })
 }
 
 describe.each(course.index.tracks)('the questions of $id', track => {
   const questions = questionSets([track]).flatMap(({ id: lesson, questionIds }) =>
     questionIds.map(id => {
-      const source = { kind: 'hand-written', lesson, item: id } as const
+      const source = { kind: 'hand-written', ownerId: lesson, questionId: id } as const
       return { source, item: loadQuestion(course, source) }
     }),
   )
@@ -70,8 +70,8 @@ describe.each(course.index.tracks)('the questions of $id', track => {
     for (const { source, item } of questions) {
       const trial = ask(REVIEW_TOPIC, source, { ...item, predictionPage: undefined })
       const { rows } = trial.press(keysFor(quizOf(trial)!, false))
-      const { feedback, question } = quizOf(trial)!
-      expect(rows.join('\n')).toContain(`From the lesson "${teachingLessonOf(course.index, source).title}"`)
+      const { feedback, input } = quizOf(trial)!
+      expect(rows.join('\n')).toContain(`From the lesson "${whereQuestionIsTaught(course.index, source).title}"`)
       if (item.kind === 'order' || item.kind === 'estimate') continue
       const pane = item.kind === 'line' ? [0, 32] : item.code ? [33] : [0]
       const text = squeezed(rows.map(row => row.slice(...pane)).join('')).replace(
@@ -81,7 +81,7 @@ describe.each(course.index.tracks)('the questions of $id', track => {
       for (const [at, { say, why, chosen, right }] of feedback!.grade.options.entries())
         if (chosen || right)
           expect(text, item.id).toContain(
-            squeezed(`${question.displayOrder.indexOf(at) + 1}${item.code ? '' : say}${why}`),
+            squeezed(`${input.displayOrder.indexOf(at) + 1}${item.code ? '' : say}${why}`),
           )
     }
   })

@@ -27,7 +27,7 @@ const quizOf = ({ screen }: Trial) => {
 const KEYS = { single: '1', multiple: '1 enter', order: '1 2 3 4 5 6', number: '1 enter' }
 const answer = (trial: Trial, count = 99) => {
   for (let done = 0; done < count && quizOf(trial); done++) {
-    trial.press(KEYS[quizOf(trial)!.question.form])
+    trial.press(KEYS[quizOf(trial)!.input.form])
     while (quizOf(trial)?.feedback) trial.press('enter')
   }
   return trial
@@ -83,7 +83,7 @@ test.each([
   trial.model = withWorkshopRole(trial.model, role)
   const quiz = quizOf(answer(trial.openLesson(LESSON, 9)).press('!'))!
   expect(optionOrderOf(currentQuizQuestion(quiz), 1)).not.toEqual(optionOrderOf(currentQuizQuestion(quiz)))
-  expect(quiz.question.displayOrder).toEqual(optionOrderOf(currentQuizQuestion(quiz), repeats))
+  expect(quiz.input.displayOrder).toEqual(optionOrderOf(currentQuizQuestion(quiz), repeats))
 })
 
 test('a question outside its lesson names the lesson once it is answered', () => {
@@ -96,11 +96,11 @@ test('a question outside its lesson names the lesson once it is answered', () =>
 test('a standalone question is asked with its code, saved, and reviewed in another order', () => {
   const trial = new Trial(course).choose('quiz').choose('trial')
   expect(textOf(trial)).toContain(loop.code)
-  const { displayOrder } = quizOf(trial)!.question
+  const { displayOrder } = quizOf(trial)!.input
   expect(trial.press('g 1').events).toMatchObject([{ lesson: 'trial', item: 'loop', certainty: 1 }])
   trial.model = { ...restarted(trial).model, nowMs: trial.model.nowMs + 3 * 86_400_000 }
   expect(textOf(trial.choose('review'))).toContain(loop.stem)
-  expect(quizOf(trial)!.question.displayOrder).not.toEqual(displayOrder)
+  expect(quizOf(trial)!.input.displayOrder).not.toEqual(displayOrder)
 })
 
 test('a faulty standalone question is refused with its place', () => {

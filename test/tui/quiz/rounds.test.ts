@@ -16,9 +16,9 @@ const restarted = (trial: Trial) => {
   return trial
 }
 const beginAll = (id: string, trial = new Trial(course)) => {
-  const [model, [{ source }]] = openFullQuiz(trial.model, findTopic(course.index, id)!)
+  const [model, [{ questionRef }]] = openFullQuiz(trial.model, findTopic(course.index, id)!)
   trial.model = model
-  return trial.send({ type: 'question-loaded', source, item: loadQuestion(course, source) })
+  return trial.send({ type: 'question-loaded', questionRef, question: loadQuestion(course, questionRef) })
 }
 const [right, wrong] = [() => true, () => false]
 

@@ -7,8 +7,8 @@ import type { Certainty } from '../../../src/course/quiz/grade.ts'
 import { dayNumberOf, pickReviewQuestions } from '../../../src/course/review/due.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
 import { menuViewOf } from '../../../src/tui/home/menus.ts'
-import { endsMainPathOrLesson } from '../../../src/tui/lesson/lesson-state.ts'
-import { lessonIdForAnswer } from '../../../src/tui/quiz/topic-quiz.ts'
+import { isOnLastMainOrOptionalPage } from '../../../src/tui/lesson/lesson-state.ts'
+import { lessonIdToSaveAnswerUnder } from '../../../src/tui/quiz/topic-quiz.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -68,7 +68,7 @@ test('after a month away a review still has five questions, from five tracks, an
     questionIds.map(item => answer(0, false, id === 'cap/cp-or-ap' ? 3 : 2, id, item)),
   )
   const lessons = pickReviewQuestions(reviewScheduleOf(course.index, foldProgress(journal)), noonOf(30)).map(
-    lessonIdForAnswer,
+    lessonIdToSaveAnswerUnder,
   )
   expect(lessons).toHaveLength(5)
   expect(lessons[0]).toBe('cap/cp-or-ap')
@@ -108,7 +108,7 @@ test('a track ends with what the learner first believed, and then the next track
   const oneLastPage = { ...last, pages: last.pages.filter(({ id }) => id === 'to-remember') }
   const { lab } = trial.openLesson(last.id).lesson
   trial.press('escape').send({ type: 'lesson-loaded', lesson: oneLastPage, lab, shouldShow: true })
-  expect(endsMainPathOrLesson(trial.lesson)).toBe(true)
+  expect(isOnLastMainOrOptionalPage(trial.lesson)).toBe(true)
   expect(textOf(trial.press('enter'))).toContain('Next: Looking back')
   const [, believed, known] = textOf(trial.choose('move-on')).split(/You first believed|Now you know/)
   expect(believed).toContain(said.slice(0, 20))

@@ -19,7 +19,7 @@ const reachGoals = (trial: Trial): readonly string[] => {
   }
   for (let steps = 0; steps < MAX_STEPS; steps++) {
     const [goal] = open()
-    const advice = goal && adviceForGoal(goal, trial.lesson.running.session, currentPageOf(trial.lesson).offeredKeys)
+    const advice = goal && adviceForGoal(goal, trial.lesson.run.session, currentPageOf(trial.lesson).offeredKeys)
     if (advice) follow(trial, advice)
   }
   return open().map(({ id }) => `${id} is not reached`)
@@ -62,7 +62,7 @@ describe.each(course.index.routes)('the route $id', route => {
     }
     expect(troubles).toEqual([])
     expect(acts).toBeGreaterThan(pages.length / 2)
-    const remedies = route.stops.flatMap(({ remedy }) => remedy ?? [])
+    const remedies = route.stops.flatMap(({ advice }) => advice ?? [])
     for (const remedy of remedies) expect(trial.rows.join()).toContain(remedy)
     if (remedies.length > 0) trial.press('enter')
     const result = answer(trial, () => true).rows.join('\n')

@@ -4,7 +4,7 @@ import { recommendationsOf } from '../../../src/cli/commands/progress/recommenda
 import { lessonProgress } from '../../../src/course/learner/progress.ts'
 import { pagesOfRoute } from '../../../src/course/route/route.ts'
 import { resolveChosenCourse } from '../../../src/course/workshop/chosen-course.ts'
-import { loadContinuePage } from '../../../src/tui/app/load-continue-page.ts'
+import { loadPageToResume } from '../../../src/tui/app/load-page-to-resume.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -34,7 +34,7 @@ it('resumes through "Continue", on home and after quitting', () => {
   expect(text(trial)).toMatch(/Continue The essentials.*page 4 of \d+/s)
   expect(place(restarted(trial).choose('continue'))).toEqual(pages[3])
   expect(place(restarted(trial).choose('route essentials'))).toEqual(pages[3])
-  expect(loadContinuePage(restarted(trial).model)[1]).toMatchObject([
+  expect(loadPageToResume(restarted(trial).model)[1]).toMatchObject([
     { shouldShow: false, route: { page: pages[3]?.page } },
   ])
   expect(recommendationsOf(course.index, trial.model.progress).next?.id).toBe('essentials')
@@ -79,7 +79,7 @@ it('ends with a remedy for each fallacy, which a small screen scrolls, and turns
   const last = pagesOfRoute(tour).at(-1)!
   const trial = new Trial(course, { columns: 60, rows: 18 }).openRoute(tour, last)
   for (let steps = 0; steps < 3 && trial.screen.kind === 'lesson'; steps++) trial.press('enter')
-  expect(tour.stops.filter(({ remedy }) => remedy)).toHaveLength(8)
+  expect(tour.stops.filter(({ advice }) => advice)).toHaveLength(8)
   expect(text(trial)).toMatch(/Fallacy 1.*more below/s)
   expect(text(trial.press('down down'))).toContain('Fallacy 8')
   expect(place(trial.press('backspace'))).toEqual(last)

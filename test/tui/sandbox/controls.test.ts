@@ -20,9 +20,9 @@ test.each([SMALL, USUAL])('every key of every lab is on the screen at $columns x
 test('on a small screen a menu comes to the front, and a hidden one takes no digit', () => {
   const trial = open('raft', SMALL).press('w enter')
   expect(textOf(trial)).toContain('1 crash it')
-  const { session } = trial.sandbox.running
+  const { session } = trial.sandbox.run
   expect(textOf(trial.press('tab 1'))).toContain('1 crash it')
-  expect(trial.sandbox.running.session).toBe(session)
+  expect(trial.sandbox.run.session).toBe(session)
   expect(textOf(trial.press('1 *'))).toContain('The nearest run in which')
 })
 
@@ -32,7 +32,7 @@ test('the timeline makes way for a menu', () => {
 
 test('the cards of Raft show the entries of their logs', () => {
   const trial = open('raft').press('w b w space').play().press('tab')
-  const { session } = trial.sandbox.running
+  const { session } = trial.sandbox.run
   const entries = session.view(session.servers[0]!).facts.find(({ label }) => label === 'entries')!.value
   expect(entries).not.toBe('empty')
   for (const entry of entries.split(' ')) expect(textOf(trial)).toContain(entry)

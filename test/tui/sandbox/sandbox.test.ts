@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
-import { labOf } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runSeedBatch } from '../../../src/lab/sweep/lab-runs.ts'
 import { backgroundWork } from '../../../src/tui/app/model.ts'
-import { currentCommandMenuPage, selectionsByLetter } from '../../../src/tui/sandbox/sandbox-state.ts'
+import { currentCommandMenuPage, selectableItemsByLetter } from '../../../src/tui/sandbox/sandbox-state.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { readCourse } from '../../support/read-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -20,7 +20,7 @@ test('lists what can be done to what was chosen, and a digit does it', () => {
   const trial = atRaft().press('enter')
   expect(trial.rows.join('\n')).toMatch(/n1[\s\S]*1 crash it/)
   trial.press('1')
-  expect(trial.sandbox.running.session.status(trial.sandbox.running.session.servers[0] ?? never())).toBe('down')
+  expect(trial.sandbox.run.session.status(trial.sandbox.run.session.servers[0] ?? never())).toBe('down')
   expect(trial.rows.join('\n')).toMatch(/0 s crash n1/)
 })
 
@@ -36,7 +36,7 @@ test('a letter chooses at once', () => {
 test('everything that can be chosen shows its letter', () => {
   const trial = atRaft().press('f')
   const stage = trial.rows.map(row => stripVTControlCharacters(row).slice(33)).slice(2, 15)
-  const letters = [...selectionsByLetter(trial.sandbox.running).keys()]
+  const letters = [...selectableItemsByLetter(trial.sandbox.run).keys()]
   expect(letters).toHaveLength(17)
   // q quits at any time.
   expect(letters).not.toContain('q')
@@ -52,7 +52,7 @@ test('0 shows the rest of what can be done', () => {
   expect(choices).toHaveLength(9)
   expect(more.filter(choice => choices.some(({ label }) => label === choice.label))).toEqual([])
   trial.press('1')
-  expect(trial.sandbox.running.session.status(trial.sandbox.running.session.servers[0] ?? never())).toBe('paused')
+  expect(trial.sandbox.run.session.status(trial.sandbox.run.session.servers[0] ?? never())).toBe('paused')
 })
 
 /** A run in which the leader is cut off, until somebody else leads as well. */
@@ -60,7 +60,7 @@ const withTwoLeaders = (): Trial => {
   const trial = atRaft().press('space')
   const until = (words: string) => trial.play(() => hasTold(trial, words))
   until('leads')
-  const { session } = trial.sandbox.running
+  const { session } = trial.sandbox.run
   const leader = session.servers.findIndex(node => session.view(node).authority !== undefined)
   const cutOff = currentCommandMenuPage({
     ...trial.sandbox,
@@ -82,19 +82,19 @@ test('the arrows go from moment to moment, also where two sentences tell of one'
 })
 
 const hasTold = ({ sandbox }: Trial, words: string): boolean =>
-  sandbox.running.story.some(({ text }) => text.includes(words))
+  sandbox.run.story.some(({ text }) => text.includes(words))
 
 test('the run survives when one leaves', () => {
   const trial = atRaft().press('enter 1')
-  const { commands } = trial.sandbox.running.session
+  const { commands } = trial.sandbox.run.session
   expect(trial.press('escape escape').screen.kind).toBe('home')
   trial.choose('sandbox').choose('raft')
-  expect(trial.sandbox.running.session.commands).toEqual(commands)
+  expect(trial.sandbox.run.session.commands).toEqual(commands)
 })
 
 test('y copies the run whole and shows it from edge to edge', () => {
   const trial = atRaft().press('enter 1 y')
-  expect(trial.copied).toBe(trial.sandbox.running.session.runCode())
+  expect(trial.copied).toBe(trial.sandbox.run.session.runCode())
   expect(trial.rows.join('')).toContain(trial.copied)
 })
 
@@ -102,14 +102,14 @@ test('a run that was copied opens at the same moment', () => {
   const trial = withTwoLeaders().press('space right y')
   const stage = trial.press('escape').rows
   const again = new Trial(course).openRun(trial.copied ?? '')
-  expect(again.sandbox.running.session.event).toEqual(trial.sandbox.running.session.event)
+  expect(again.sandbox.run.session.event).toEqual(trial.sandbox.run.session.event)
   expect(again.rows.slice(0, 13)).toEqual(stage.slice(0, 13))
 })
 
 test('v takes the latest fault out, and puts it back', () => {
   const trial = atRaft().press('enter 1 v')
-  expect(trial.sandbox.running.session.commands).toHaveLength(0)
-  expect(trial.press('v').sandbox.running.session.commands).toHaveLength(1)
+  expect(trial.sandbox.run.session.commands).toHaveLength(0)
+  expect(trial.press('v').sandbox.run.session.commands).toHaveLength(1)
 })
 
 test('shows the logs of Raft above the story, and the map as well where there is room', () => {
@@ -135,13 +135,13 @@ test('a click on the map chooses what it hits', () => {
 test('! forgets what a copied run brought along', () => {
   const { copied } = atRaft().press('enter 1 y')
   const again = new Trial(course).openRun(copied ?? '')
-  expect(again.sandbox.running.session.commands).toHaveLength(1)
-  expect(again.press('!').sandbox.running.session.commands).toEqual([])
+  expect(again.sandbox.run.session.commands).toHaveLength(1)
+  expect(again.press('!').sandbox.run.session.commands).toEqual([])
 })
 
 test('shows what every switch is set to', () => {
   const trial = atRaft()
-  const [knob] = trial.sandbox.running.session.lab.knobs
+  const [knob] = trial.sandbox.run.session.lab.knobs
   const [first, second] = knob?.values ?? []
   const words = (): string =>
     trial.rows
@@ -160,7 +160,7 @@ test('the heading says that only causes and effects are shown, and how to see al
 test('→ goes on to the messages, and then to the links', () => {
   const trial = atRaft().press('space')
   trial.play(() =>
-    trial.sandbox.running.session.messagesInFlight.some(({ message }) => message.info.purpose === 'election'),
+    trial.sandbox.run.session.messagesInFlight.some(({ message }) => message.info.purpose === 'election'),
   )
   expect(trial.press('enter right').sandbox.selection?.type).toBe('message')
   expect(trial.press('right').sandbox.selection?.type).toBe('link')
@@ -170,7 +170,7 @@ test('where there is room everything that can be done is listed at once', () => 
   const trial = new Trial(course, { columns: 120, rows: 40 }).press('escape').choose('sandbox').choose('raft')
   expect(trial.press('enter').rows.join('\n')).toMatch(/9 make it lie[\s\S]*0 1 freeze it/)
   trial.press('0 1')
-  expect(trial.sandbox.running.session.status(trial.sandbox.running.session.servers[0] ?? never())).toBe('paused')
+  expect(trial.sandbox.run.session.status(trial.sandbox.run.session.servers[0] ?? never())).toBe('paused')
 })
 
 test('whoever leaves is told that the run is kept', () => {
@@ -195,7 +195,7 @@ test('a partition stands in the timeline from the cut to the repair', () => {
 
 test('% tells broken promises from allowed behaviour, and warns of a command that was left out', () => {
   const trial = atRaft().press('%')
-  const lab = labOf(bundledCourse.labs.find(({ name }) => name === 'raft')!.lab)
+  const lab = toRunnableLab(bundledCourse.labs.find(({ name }) => name === 'raft')!.lab)
   const commands = parseScript('k@1 p@1000 b@2000 r@3000 w@3100', lab.names)
   trial.send({
     type: 'sweep-progress',
@@ -231,20 +231,20 @@ test('* looks for the nearest run with a finding, which takes the place of the o
   expect(trial.rows.join('\n')).toContain('1,234 states so far')
   trial.send({ type: 'finding-search-progress', soFar: { kind: 'found', run: { seed: 7 } } })
   expect(backgroundWork(trial.model)).toBeUndefined()
-  expect(trial.sandbox.running.session.seed).toBe(7)
+  expect(trial.sandbox.run.session.seed).toBe(7)
   trial.press('* 2 escape')
   expect(backgroundWork(trial.model)).toBeUndefined()
 })
 
 test('* goes to the moment of a finding that the run on the screen shows already', () => {
   const trial = new Trial(bundledCourse).press('escape').choose('sandbox').choose('database').press('w b space').play()
-  const { session } = trial.sandbox.running
+  const { session } = trial.sandbox.run
   expect(trial.rows.join('\n')).toContain("Alice's change is overwritten unseen")
   trial.press('left left * 6')
   expect(backgroundWork(trial.model)).toBeUndefined()
   expect(trial.rows.join('\n')).toContain('It happens in this run, at 0.30 s.')
   expect(trial.rows.join('\n')).toContain("▸ 0.30 ◆ Alice's change is overwritten unseen")
-  expect(trial.sandbox.running.session.commands).toEqual(session.commands)
+  expect(trial.sandbox.run.session.commands).toEqual(session.commands)
 })
 
 test('* also sees what comes later in the run on the screen', () => {
@@ -259,10 +259,10 @@ test('* stands at the bottom of a wide screen, also when something was done', ()
 
 test('u brings back the run that a found one has replaced, after what was done to the found one', () => {
   const trial = atRaft().press('p w')
-  const { session } = trial.sandbox.running
+  const { session } = trial.sandbox.run
   trial.press('* 1').send({ type: 'finding-search-progress', soFar: { kind: 'found', run: { seed: 7 } } })
   trial.press('w u')
-  expect(trial.sandbox.running.session.seed).toBe(7)
-  expect(trial.press('u').sandbox.running.session).toBe(session)
-  expect(trial.press('u').sandbox.running.session.commands).toHaveLength(1)
+  expect(trial.sandbox.run.session.seed).toBe(7)
+  expect(trial.press('u').sandbox.run.session).toBe(session)
+  expect(trial.press('u').sandbox.run.session.commands).toHaveLength(1)
 })

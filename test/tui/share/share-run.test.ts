@@ -7,8 +7,8 @@ import { findLab } from '../../../src/course/labs/labs.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { formatRunCode, parseRunCode } from '../../../src/lab/session/run-code.ts'
 import { update } from '../../../src/tui/app/update.ts'
-import { exportRun } from '../../../src/tui/share/share-run.ts'
-import { saveRun } from '../../../src/tutor/save-run.ts'
+import { formatRunForExport } from '../../../src/tui/share/share-run.ts'
+import { exportRunToFile } from '../../../src/tutor/export-run-to-file.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { painted } from '../../support/painted.ts'
 import { Trial } from '../app/trial.ts'
@@ -17,7 +17,7 @@ const lab = findLab(bundledCourse, 'start/one-click')
 const run = { seed: 1, settings: {}, commands: parseScript('d@100 w@200', lab.names), endUs: null }
 
 it('the picture moves, and shows the finding where nothing may move', () => {
-  const svg = exportRun({ ...lab, title: '<b> & \x1b[31m' }, run, 'svg')
+  const svg = formatRunForExport({ ...lab, title: '<b> & \x1b[31m' }, run, 'svg')
   expect(() => new Resvg(svg, { font: { loadSystemFonts: false } })).not.toThrow()
   expect(svg).toContain('@keyframes')
   expect(
@@ -29,7 +29,7 @@ it('the picture moves, and shows the finding where nothing may move', () => {
 })
 
 it('the recording plays in a terminal, and ends with the finding', async () => {
-  const [head, ...outputs] = exportRun(lab, run, 'cast')
+  const [head, ...outputs] = formatRunForExport(lab, run, 'cast')
     .trim()
     .split('\n')
     .map(row => JSON.parse(row))
@@ -49,12 +49,12 @@ it('the recording plays in a terminal, and ends with the finding', async () => {
 })
 
 it('the sequence diagram has the lost answer between the two calls to the bank', () => {
-  const arrows = exportRun(lab, run, 'mermaid').match(/p\d-+(>>|x)p\d/g)
+  const arrows = formatRunForExport(lab, run, 'mermaid').match(/p\d-+(>>|x)p\d/g)
   expect(arrows).toEqual(['p1->>p2', 'p2->>p3', 'p3--xp2', 'p2->>p3', 'p3-->>p2', 'p2-->>p1'])
 })
 
 it('in the log for ShiViz a machine counts its own events, and knows only of events that have happened', () => {
-  const [pattern = '', , ...rows] = exportRun(lab, run, 'shiviz').split('\n')
+  const [pattern = '', , ...rows] = formatRunForExport(lab, run, 'shiviz').split('\n')
   const counts: { [host: string]: number } = {}
   let clock: typeof counts = {}
   for (const [, host = '', json = ''] of rows.join('\n').matchAll(new RegExp(pattern, 'g'))) {
@@ -69,7 +69,7 @@ it('in the log for ShiViz a machine counts its own events, and knows only of eve
 })
 
 it('the short text has the finding and the code of the run', () => {
-  const text = exportRun(lab, run, 'summary')
+  const text = formatRunForExport(lab, run, 'summary')
   expect(text).toContain('Alice paid twice')
   expect(parseRunCode(text.split("'").at(-2) ?? '')).toMatchObject(run)
 })
@@ -85,7 +85,7 @@ it('saving never replaces a file, and says when it fails', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'shared-'))
   const copied: string[] = []
   const save = (place: string) =>
-    saveRun(
+    exportRunToFile(
       { type: 'share', lab, code: formatRunCode(lab, run), format: 'summary' },
       async text => copied.push(text) > 0,
       place,
@@ -100,8 +100,8 @@ it.each(bundledCourse.index.gallery)(
   'the gallery plays $id until it has shown what it is about',
   ({ id, goal, about }) => {
     const trial = new Trial(bundledCourse).choose('gallery').choose(id).play()
-    expect(trial.sandbox.running.playing).toBe(false)
-    expect(trial.sandbox.running.session.goals).toHaveProperty([goal])
+    expect(trial.sandbox.run.playing).toBe(false)
+    expect(trial.sandbox.run.session.goals).toHaveProperty([goal])
     expect(trial.rows.map(row => row.slice(0, 32).trim()).join(' ')).toContain(about)
   },
 )
@@ -109,6 +109,6 @@ it.each(bundledCourse.index.gallery)(
 it("a picture shows the lab's first panel as text, unless the page shows something else", () => {
   const panel = { kind: 'requests', title: '<script>\x1b[31m' } as const
   const withPanel = { ...lab, panels: new Map([['idea', panel]]) }
-  expect(exportRun(withPanel, run, 'svg')).toContain('&lt;script&gt;')
-  expect(exportRun(withPanel, run, 'cast', ['story'])).not.toContain('script')
+  expect(formatRunForExport(withPanel, run, 'svg')).toContain('&lt;script&gt;')
+  expect(formatRunForExport(withPanel, run, 'cast', ['story'])).not.toContain('script')
 })

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
-import { labOf } from '../../../src/course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
 import { parseKnobsAndScript } from '../../../src/lab/language/script-text.ts'
 import { buildMapViewOfRun } from '../../../src/tui/stage/map-of-run.ts'
 import { createStageRun, withSession } from '../../../src/tui/stage/stage-run.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
 it('the queue on the card of a frozen machine grows as calls arrive', () => {
-  const lab = labOf(bundledCourse.lesson('fallacies/reliable').lab)
+  const lab = toRunnableLab(bundledCourse.lesson('fallacies/reliable').lab)
   const start = createStageRun(lab, parseKnobsAndScript('who=crowd x@100', lab.names))
   const queueAt = (us: number): number => {
     const { cards } = buildMapViewOfRun(withSession(start, start.session.advanceTo(us)))

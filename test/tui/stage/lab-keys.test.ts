@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { onLabKey, onRunControlKey } from '../../../src/tui/stage/lab-keys.ts'
+import { applyRunControlAction, onLabKey } from '../../../src/tui/stage/lab-keys.ts'
 import { createStageRun, type StageRun, stepToVisibleEvent } from '../../../src/tui/stage/stage-run.ts'
 import { quietLab, raftLab, registry } from '../../lab/mini-labs.ts'
 
 /** Alice's write, step by step until she has her answer. */
 const answered = (): StageRun => {
-  let lab = onLabKey(withLeader(), 'w').running
+  let lab = onLabKey(withLeader(), 'w').run
   while (lab.session.history[0]?.returnedUs === null) lab = stepToVisibleEvent(lab, 1)
   return lab
 }
@@ -17,7 +17,7 @@ const withLeader = (): StageRun => {
 }
 
 it('does what is pressed after an answer later than that answer', () => {
-  const [alice, bob] = onLabKey(answered(), 'r').running.session.history
+  const [alice, bob] = onLabKey(answered(), 'r').run.session.history
   expect(bob?.invokedUs).toBeGreaterThan(alice?.returnedUs ?? Number.POSITIVE_INFINITY)
 })
 
@@ -32,13 +32,13 @@ it('stays where it is when a step finds nothing more to see', () => {
 })
 
 it('tells in the story what a switch was turned to', () => {
-  expect(onLabKey(withLeader(), 'm').running.story.at(-1)?.text).toBe('Reads: local')
+  expect(onLabKey(withLeader(), 'm').run.story.at(-1)?.text).toBe('Reads: local')
 })
 
 it('tells nothing of a key whose sentence is empty', () => {
   const keys = { x: { do: 'heal', label: 'repair', tells: '' } }
   const lab = createStageRun(resolveLab({ ...quietLab.definition, id: 'test/silent', keys }, registry))
-  expect(onLabKey(lab, 'x').running.story).toEqual(lab.story)
+  expect(onLabKey(lab, 'x').run.story).toEqual(lab.story)
 })
 
 it('starts again with the switches of the learner, and not with those that the run turned by itself', () => {
@@ -47,7 +47,7 @@ it('starts again with the switches of the learner, and not with those that the r
   const lab = createStageRun(
     resolveLab({ ...definition, id: 'test/switches', knobs, script: 'set(hidden=b)@100' }, registry),
   )
-  const later = onLabKey({ ...lab, session: lab.session.advanceTo(200_000) }, 'm').running
+  const later = onLabKey({ ...lab, session: lab.session.advanceTo(200_000) }, 'm').run
   expect(later.session.settings).toEqual({ mine: 'b', hidden: 'b' })
-  expect(onRunControlKey(later, 'restart').running.session.settings).toEqual({ mine: 'b', hidden: 'a' })
+  expect(applyRunControlAction(later, 'restart').run.session.settings).toEqual({ mine: 'b', hidden: 'a' })
 })

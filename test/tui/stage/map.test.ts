@@ -83,7 +83,7 @@ describe.each([3, 5, 7])('a mesh of %i', count => {
 
 test('every link of a mesh shows the letter that selects it', () => {
   const view = viewOf(mesh(5))
-  const selectableLinks = view.workingLinks.map(({ from, to }, index) => ({
+  const selectableLinks = view.uncutLinks.map(({ from, to }, index) => ({
     from,
     to,
     selected: false,
@@ -97,7 +97,7 @@ test('every link of a mesh shows the letter that selects it', () => {
 test.each([2, 5])('among %i machines, the selected link keeps its colour while letters are offered', count => {
   const view = viewOf(mesh(count))
   const accentedText = (selectedIndex: number): string => {
-    const selectableLinks = view.workingLinks.map(({ from, to }, index) => ({
+    const selectableLinks = view.uncutLinks.map(({ from, to }, index) => ({
       from,
       to,
       selected: index === selectedIndex,
@@ -151,7 +151,7 @@ test('routes follow a switch', () => {
   const { lab } = bundledCourse.lesson('challenges/releasing-safely')
   const backendsAt = (ms: number) =>
     viewOf(lab, 'deployed=green live=green l@1000', ms)
-      .workingLinks.filter(({ from }) => from === 'lb')
+      .uncutLinks.filter(({ from }) => from === 'lb')
       .map(({ to }) => to)
   expect([backendsAt(900), backendsAt(2500)]).toEqual([
     ['n3', 'n4'],
@@ -188,8 +188,8 @@ test.each([
   ['fallacies/homogeneous', ['alice tunnel', 'firewall tunnel'], 'alice firewall'],
   ['fallacies/secure', [], 'alice bank'],
 ])('the map of %s links only the nodes that would exchange messages', (id, linked, unlinked) => {
-  const { workingLinks } = viewOf(bundledCourse.lesson(id).lab, '', 0)
-  const pairs = workingLinks.map(({ from, to }) => [from, to].sort().join(' '))
+  const { uncutLinks } = viewOf(bundledCourse.lesson(id).lab, '', 0)
+  const pairs = uncutLinks.map(({ from, to }) => [from, to].sort().join(' '))
   expect(pairs).toEqual(expect.arrayContaining(linked))
   expect(pairs).not.toContain(unlinked)
 })

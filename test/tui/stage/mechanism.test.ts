@@ -45,7 +45,7 @@ test('a partition does not cut through the name of a place', () => {
 })
 
 describe('links', () => {
-  const wiresOf = (running: StageRun) => buildMapViewOfRun(running).workingLinks.map(({ from, to }) => `${from}-${to}`)
+  const wiresOf = (running: StageRun) => buildMapViewOfRun(running).uncutLinks.map(({ from, to }) => `${from}-${to}`)
 
   test('join those who talk, unless they are cut', () => {
     expect(wiresOf(runOf({}, 0))).toEqual(['n1-n2', 'n1-n3', 'n2-n3', 'alice-n1'])

@@ -5,7 +5,7 @@ import { Trial } from '../app/trial.ts'
 const open = (page: string): Trial => new Trial(bundledCourse).openPage('challenges/non-determinism', page)
 
 it('reads and writes are told in the order in which they reach the database', () => {
-  const { story } = open('nothing-broke').lesson.running
+  const { story } = open('nothing-broke').lesson.run
   expect(story.map(({ text }) => text).join('\n')).toMatch(
     /Alice reads 104.*Bob reads 104.*Alice writes 105.*Bob writes 105/s,
   )
@@ -27,6 +27,6 @@ it('the puzzle shows every value that the stock goes through', () => {
 
 it('the office counts every refused write: 19, then 18, and so on', () => {
   const trial = open('the-whole-office').press('1')
-  trial.play(() => trial.lesson.running.session.nowUs > 350_000)
+  trial.play(() => trial.lesson.run.session.nowUs > 350_000)
   expect(trial.rows.join('\n')).toMatch(/tried again +37/)
 })

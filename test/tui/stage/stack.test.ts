@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { line, plainText } from '../../../src/tui/line.ts'
 import type { HeightRange, Panel } from '../../../src/tui/stage/panel.ts'
-import { drawStack, layOutStack } from '../../../src/tui/stage/stack.ts'
+import { drawPanelStack, layOutPanelStack } from '../../../src/tui/stage/stack.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
 const panelOf = (name: string, allocationOrder: number, room: HeightRange): Panel & { name: string } => ({
@@ -15,7 +15,7 @@ const map = panelOf('map', 1, { min: 6, max: 11 })
 const picture = panelOf('picture', 0, { min: 5, max: 12 })
 const story = panelOf('story', 2, { min: 4, ideal: 4, max: Number.POSITIVE_INFINITY })
 const heights = (panels: readonly (typeof map)[], rows: number): string =>
-  layOutStack(panels, 46, rows)
+  layOutPanelStack(panels, 46, rows)
     .map(({ panel, height }) => `${panel.name} ${height}`)
     .join(', ')
 
@@ -39,11 +39,16 @@ test.each([
 })
 
 test('a panel starts at its own row, however little the one above it draws', () => {
-  const rows = drawStack([picture, story], 46, 19, createTheme({ colour: false, unicode: true }))
+  const rows = drawPanelStack([picture, story], 46, 19, createTheme({ colour: false, unicode: true }))
   expect(rows.map(plainText).indexOf('story')).toBe(13)
 })
 
 test('a screen reader hears every panel, whatever the height', () => {
-  const rows = drawStack([picture, story], 46, 1, createTheme({ colour: false, unicode: true, screenReader: true }))
+  const rows = drawPanelStack(
+    [picture, story],
+    46,
+    1,
+    createTheme({ colour: false, unicode: true, screenReader: true }),
+  )
   expect(rows.map(plainText)).toEqual(['the picture', 'the story'])
 })

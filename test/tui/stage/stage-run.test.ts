@@ -17,7 +17,7 @@ const openAtOnce = (): Trial => {
 
 test('a loop of a thousand calls can be followed at first, and is over in fifteen seconds', () => {
   const trial = watch(new Trial(course).openLesson('fallacies/latency').press('r space'), 3)
-  const { session } = trial.lesson.running
+  const { session } = trial.lesson.run
   expect(session.measure({ name: 'calls' })).toBeLessThan(5)
   expect(watch(trial, 12).rows.join('\n')).toMatch(/1,000 round trips.*waited 150 s/s)
 })
@@ -32,10 +32,10 @@ test('the same loop next door is over in a moment', () => {
 
 test('time waits for the learner where nothing more happens by itself', () => {
   const trial = watch(openAtOnce().press('a r space'), 3)
-  const { nowUs } = trial.lesson.running.session
-  expect(watch(trial, 60).lesson.running.session.nowUs).toBe(nowUs)
+  const { nowUs } = trial.lesson.run.session
+  expect(watch(trial, 60).lesson.run.session.nowUs).toBe(nowUs)
   // Whatever is done next lets it go on.
-  expect(watch(trial.press('r'), 1).lesson.running.session.nowUs).toBeGreaterThan(nowUs + 1000)
+  expect(watch(trial.press('r'), 1).lesson.run.session.nowUs).toBeGreaterThan(nowUs + 1000)
 })
 
 test('calls that are sent at once advance side by side', () => {
@@ -61,7 +61,7 @@ test('time waits for the learner while the only client that has asked is frozen'
   const trial = new Trial(course).openLesson('challenges/non-determinism')
   while (trial.lesson.page < 4) trial.press('enter')
   trial.press('a z space').play()
-  expect(trial.lesson.running.session.history).toMatchObject([{ client: 'alice', gaveUpUs: null }])
+  expect(trial.lesson.run.session.history).toMatchObject([{ client: 'alice', gaveUpUs: null }])
   expect(trial.rows.join()).toContain('frozen')
 })
 

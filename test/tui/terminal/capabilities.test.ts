@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
-  capabilitiesOfProcess,
+  capabilitiesOfOwnTerminal,
   detectCapabilities,
   type TerminalCapabilities,
   type TerminalEnvironment,
@@ -69,7 +69,7 @@ describe('Unicode', () => {
     const originals = Object.keys(standIns).map(name => [name, Object.getOwnPropertyDescriptor(process, name)])
     for (const [name, value] of Object.entries(standIns)) Object.defineProperty(process, name, { value })
     try {
-      expect(capabilitiesOfProcess().unicode).toBe(unicode)
+      expect(capabilitiesOfOwnTerminal().unicode).toBe(unicode)
     } finally {
       Object.defineProperties(process, Object.fromEntries(originals))
     }

@@ -94,8 +94,8 @@ describe('in the room', () => {
   })
 
   it('somebody who learns alone needs one key, unless they ask for a vote', () => {
-    expect(at(5, 'alone').press('1').lesson.running.playing).toBe(true)
-    expect(at(5, 'alone').press('V 1').lesson.running.playing).toBe(false)
+    expect(at(5, 'alone').press('1').lesson.run.playing).toBe(true)
+    expect(at(5, 'alone').press('V 1').lesson.run.playing).toBe(false)
   })
 
   it('# shows done, then help, and closing the sign does not turn the page', () => {

@@ -6,14 +6,14 @@ import {
 } from '../../../course/atlas/experiment.ts'
 import {
   ATLAS_HEADINGS,
+  ATLAS_MODEL_CAVEATS,
   type AtlasPreset,
   type AtlasSystem,
-  explainPresetLabels,
-  OVERLAPPING_REQUESTS_NOTE,
+  explainPacelcClasses,
+  OVERLAPPING_REQUESTS_CAVEAT,
   presetsOf,
-  REAL_SERVER_METHOD_NOTE,
+  REAL_SERVER_METHOD_TEXT,
   realServerComparisonHeading,
-  SIMULATION_ASSUMPTIONS_NOTE,
 } from '../../../course/atlas/system.ts'
 import { formatTable } from '../../format-table.ts'
 import { wrapPlainText } from '../../workshop/plain-text.ts'
@@ -28,7 +28,7 @@ const section = (heading: string, ...texts: readonly string[]): readonly string[
 
 const presetLines = (preset: AtlasPreset): readonly string[] => {
   const { lab, label, says } = preset
-  const results = [...runFaultFreeExperiment(preset).results, ...runPartitionExperiment(preset).results]
+  const results = [...runFaultFreeExperiment(preset).rows, ...runPartitionExperiment(preset).rows]
   const rows = results.map((result, index) => [
     result.phase === results[index - 1]?.phase ? '' : result.phase,
     result.request,
@@ -51,18 +51,18 @@ const systemLines = (system: AtlasSystem): readonly string[] => [
   ...section(
     'Two experiments',
     'Both begin with a price of $200. In the first, nothing breaks. In the second, Alice and her machine n1 are cut off from Bob and the other machines. Where there is a leader, it is n1. "Later" means after all timeouts have expired.',
-    OVERLAPPING_REQUESTS_NOTE,
+    OVERLAPPING_REQUESTS_CAVEAT,
     '',
-    explainPresetLabels(system.presets),
+    explainPacelcClasses(system.presets),
   ),
   ...system.presets.flatMap(presetLines),
   ...section(ATLAS_HEADINGS.failure, system.failure.says, `Source: ${system.failure.source}`),
-  ...section(ATLAS_HEADINGS.leftOut, system.leftOut, '', SIMULATION_ASSUMPTIONS_NOTE),
+  ...section(ATLAS_HEADINGS.leftOut, system.leftOut, '', ATLAS_MODEL_CAVEATS),
   ...(system.comparedWith === null
     ? []
     : section(
         realServerComparisonHeading(system, system.comparedWith.version),
-        REAL_SERVER_METHOD_NOTE,
+        REAL_SERVER_METHOD_TEXT,
         '',
         system.comparedWith.says,
       )),
@@ -78,15 +78,15 @@ const systemListLines = (atlas: readonly AtlasSystem[]): readonly string[] => [
     ['left', 'left', 'left'],
   ),
   '',
-  ...wrapIndented(explainPresetLabels(presetsOf(atlas))),
+  ...wrapIndented(explainPacelcClasses(presetsOf(atlas))),
   '',
   '"netsplit atlas etcd" says what one of them does when the network breaks.',
   '',
 ]
 
-const experimentJson = ({ session, results }: AtlasExperiment) => ({
+const experimentJson = ({ session, rows }: AtlasExperiment) => ({
   code: session.runCode(),
-  results: results.map(({ phase, request, responseText, tookMs }) => ({ phase, request, gets: responseText, tookMs })),
+  results: rows.map(({ phase, request, responseText, tookMs }) => ({ phase, request, gets: responseText, tookMs })),
 })
 
 const systemJson = ({ mentionedAs: _, presets, ...system }: AtlasSystem) => ({

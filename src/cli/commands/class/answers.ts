@@ -1,16 +1,12 @@
 import type { ProgressEvent } from '../../../course/learner/progress-event.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { labOf } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
-import {
-  type ResolvedQuestion,
-  resolveQuizQuestion,
-  resolveQuizQuestions,
-} from '../../../tui/quiz/resolved-questions.ts'
+import { type GradableQuestion, toGradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
 
 /** The questions and predictions of some lessons. A key has the form "LESSON-ID QUESTION-ID". */
-export type QuestionIndex = ReadonlyMap<string, ResolvedQuestion>
+export type QuestionIndex = ReadonlyMap<string, GradableQuestion>
 
 /**
  * Indexes the lessons' questions and predictions. A prediction becomes a single-choice question, and its run is
@@ -19,16 +15,16 @@ export type QuestionIndex = ReadonlyMap<string, ResolvedQuestion>
 export const indexQuestions = (lessons: readonly Lesson[]): QuestionIndex =>
   new Map(
     lessons.flatMap(lesson => {
-      const lab = labOf(lesson.lab)
+      const lab = toRunnableLab(lesson.lab)
       const predictions = lab.predictions.map(({ id }) =>
-        resolveQuizQuestion(lesson, lab, {
+        toGradableQuestion(lesson, lab, {
           kind: 'run',
           id: predictionQuestionId(id),
           prediction: id,
           misconceptions: [],
         }),
       )
-      return [...predictions, ...resolveQuizQuestions(lesson, lab)].map(
+      return [...predictions, ...toGradableQuestions(lesson, lab)].map(
         question => [`${lesson.id} ${question.id}`, question] as const,
       )
     }),
@@ -37,7 +33,7 @@ export const indexQuestions = (lessons: readonly Lesson[]): QuestionIndex =>
 /** One answer by one person to a question or prediction. `lesson` is the lesson's id. */
 export interface ParticipantAnswer {
   readonly lesson: string
-  readonly question: ResolvedQuestion
+  readonly question: GradableQuestion
   readonly right: boolean
   /** The indexes of the chosen options. Empty if the answer is not a choice, such as an estimate. */
   readonly choices: readonly number[]
@@ -53,7 +49,7 @@ export const participantAnswersOf = (
   events: readonly ProgressEvent[],
   questions: QuestionIndex,
 ): readonly ParticipantAnswer[] => {
-  const seen = new Set<ResolvedQuestion>()
+  const seen = new Set<GradableQuestion>()
   return events.flatMap((event): ParticipantAnswer | [] => {
     if (!('lesson' in event)) return []
     const { lesson } = event

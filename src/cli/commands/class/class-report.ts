@@ -7,7 +7,7 @@ import { mainPath, questionsOn } from '../../../course/lesson/main-path.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
-import { displayedPageNumber, numberedPages } from '../../../course/workshop/counted-pages.ts'
+import { displayedPageNumber, pagesCountedForNumbering } from '../../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../../course/workshop/page-times.ts'
 import { median, minutesOnPages } from '../../../course/workshop/times.ts'
 import { sum } from '../../../kernel/sum.ts'
@@ -71,7 +71,7 @@ const resultOf = (lesson: string, id: string, group: readonly PersonWithAnswers[
 const reportedProgressIn = (lesson: Lesson, progress: Progress): LessonProgress => {
   const recorded = lessonProgress(progress, lesson.id)
   const page = recorded.page ?? recorded.excerptPage
-  const last = numberedPages(lesson).at(-1)?.id ?? ''
+  const last = pagesCountedForNumbering(lesson).at(-1)?.id ?? ''
   const reachedEnd = lesson.isExcerpt && (recorded.excerptPage === last || recorded.pagesRead.includes(last))
   return {
     ...recorded,

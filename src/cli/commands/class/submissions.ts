@@ -1,6 +1,6 @@
 import { basename, dirname, join, resolve } from 'node:path'
 import type { Exercise } from '../../../course/exercises/exercise.ts'
-import { EXERCISE_FOLDER } from '../../../exercise/judging-setup.ts'
+import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../../exercise/judging-setup.ts'
 import { filesBelow, foldersIn } from '../../../files/list-files.ts'
 import { normalisePersonName } from '../../workshop/names-from-paths.ts'
 import {
@@ -51,13 +51,14 @@ interface StudentsInFolder extends Pick<Submissions, 'unrecognisedFiles'> {
  * - FOLDER/ada-pay-once.ts and FOLDER/ada/pay-once.ts both belong to "ada";
  * - FOLDER/pay-once.ts belongs to a student named after FOLDER.
  *
- * The subfolder that netsplit itself creates (`EXERCISE_FOLDER`) is not a student's, so its files count as top-level.
+ * The subfolder that netsplit itself creates (`DEFAULT_SOLUTIONS_FOLDER_NAME`) is not a student's, so its files count
+ * as top-level.
  */
 const attributeToStudents = (folder: string, submitted: readonly SubmittedFile[]): StudentsInFolder => {
   const submittedBelow = (path: string): readonly SubmittedFile[] =>
     submitted.filter(({ file }) => file.startsWith(join(path, '/')))
   const topLevelFiles = filesBelow(folder, 0)
-  const workspace = join(folder, EXERCISE_FOLDER)
+  const workspace = join(folder, DEFAULT_SOLUTIONS_FOLDER_NAME)
   const topLevelSolutions = submitted.filter(({ file }) => topLevelFiles.includes(file) || dirname(file) === workspace)
   const folders = foldersIn(folder).filter(path => path !== workspace)
   return {

@@ -1,8 +1,8 @@
-import { CODE_ERROR_RULE, type ExerciseSummary } from '../../../course/exercises/exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE, type ExerciseSummary } from '../../../course/exercises/exercise.ts'
 import { incidentOf, isIncidentDate, isIncidentNumber } from '../../../course/incidents/incident.ts'
 import { lessonProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { labOf } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
 
@@ -17,7 +17,7 @@ export const classResultsByPuzzle = (
 ) =>
   lessons.flatMap(({ id, pages, puzzle: file }) => {
     const page = pages.find(({ task, skipped }) => task.kind === 'puzzle' && !skipped)
-    const puzzle = file && labOf(file).puzzle
+    const puzzle = file && toRunnableLab(file).puzzle
     if (!page || !puzzle) return []
     const tried = people.flatMap(({ name, events, progress }) => {
       const { puzzleMoves: moves, tipsOpened } = lessonProgress(progress, id)
@@ -78,7 +78,7 @@ export const classResultsByExercise = (
       title,
       passed: countPeople(tried.filter(({ passed }) => passed)),
       notPassed: countPeople(tried.filter(({ passed }) => !passed)),
-      rules: Object.entries({ ...rules, [CODE_ERROR_RULE]: 'The code compiles and runs without an error' })
+      rules: Object.entries({ ...rules, [CODE_ERROR_PSEUDO_RULE]: 'The code compiles and runs without an error' })
         .map(([rule, description]) => ({
           id: rule,
           say: description,

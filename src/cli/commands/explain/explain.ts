@@ -1,5 +1,5 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
-import { contentFolder } from '../../../course/loading/content-folder.ts'
+import { compiledCourseFolder } from '../../../course/loading/compiled-course-folder.ts'
 import { type Course, openCompiledCourse } from '../../../course/loading/load.ts'
 import { joinWithOr } from '../../../kernel/join-words.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
@@ -36,7 +36,7 @@ const unknownTermError = (query: string, course: Course): UsageError => {
  */
 const coursesToSearch = (course: Course, folder: string | null): readonly CourseToSearch[] => [
   { pages: allPagesOf(course), folder },
-  ...(folder === null ? [] : [{ pages: allPagesOf(openCompiledCourse(contentFolder)), folder: null }]),
+  ...(folder === null ? [] : [{ pages: allPagesOf(openCompiledCourse(compiledCourseFolder)), folder: null }]),
 ]
 
 interface LookupResult extends TermExplanation {

@@ -1,6 +1,6 @@
 import { allDetectors } from '../../../check/findings/detectors.ts'
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
-import { blockTexts } from '../../../course/lesson/prose.ts'
+import { inlinesOfBlock } from '../../../course/lesson/prose.ts'
 import { commandLineForPage } from '../../command-lines.ts'
 import { isSameTerm } from './find-entries.ts'
 import { findTeachingPage, type PageWithLesson } from './teaching-page.ts'
@@ -38,7 +38,7 @@ export interface CourseToSearch {
 /** The page's first paragraph that links to the term. It serves as the example if the glossary gives none. */
 const findUsage = ({ page }: PageWithLesson, id: string): string | undefined =>
   [...page.blocks, ...page.more]
-    .flatMap(blockTexts)
+    .flatMap(inlinesOfBlock)
     .find(inlines => inlines.some(({ term }) => term === id))
     ?.map(({ text }) => text)
     .join('')

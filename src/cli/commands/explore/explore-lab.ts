@@ -6,8 +6,8 @@ import type { Trace } from '../../../kernel/trace.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import type { InterleavingCounts } from '../../../lab/explore/count-interleavings.ts'
 import { countLabInterleavings, explore, shrinkCounterexample } from '../../../lab/explore/explore.ts'
-import { describeMissingRequests } from '../../../lab/explore/missing-requests.ts'
-import { requestsToInterleave, searchStartUs } from '../../../lab/explore/requests.ts'
+import { describeRequestShortage } from '../../../lab/explore/request-shortage.ts'
+import { explorationStartUs, requestsToInterleave } from '../../../lab/explore/requests.ts'
 import { INJECTABLE_FAULTS, type InjectableFault } from '../../../lab/explore/transitions.ts'
 import { formatScript } from '../../../lab/language/script-text.ts'
 import { runLab } from '../../../lab/run/run-lab.ts'
@@ -153,7 +153,7 @@ export const prepareExploration = (
   const search = {
     lab,
     inputs,
-    atUs: searchStartUs(lab),
+    atUs: explorationStartUs(lab),
     finding,
     requests,
     faults,
@@ -162,7 +162,7 @@ export const prepareExploration = (
     limits: { depth: options.maxSteps, states: MAX_STATES },
   }
   const orderCounts = options.countOrders ? (countLabInterleavings(search) ?? 'too-many') : undefined
-  const reason = describeMissingRequests(search)
+  const reason = describeRequestShortage(search)
   if (reason !== null) return finishedWork({ kind: 'impossible', found: null, reason, orderCounts })
   return mapInterruptibleWork(explore(search), ({ found, states, depth, complete, incompleteReason }) => ({
     kind: 'searched',

@@ -20,8 +20,8 @@ const TEMPLATE_FOLDER = fileURLToPath(new URL('../lessons/template/my-lessons/fi
 export const scaffoldLesson = async (folder: string, name: string): Promise<string> => {
   const courseFile = findFile(folder, 'course.yaml')
   const hasCourse = courseFile !== null
-  const { id, text } = addLessonToCourse(hasCourse ? readContentFile(folder, 'course.yaml') : null, name)
-  const lessonFolder = join(folder, id)
+  const { lessonId, courseYaml } = addLessonToCourse(hasCourse ? readContentFile(folder, 'course.yaml') : null, name)
+  const lessonFolder = join(folder, lessonId)
   if (existsSync(lessonFolder)) throw new UsageError(`${quotedPath(lessonFolder)} already exists; choose another name`)
   try {
     // mkdir's `recursive` option is avoided, because Node 20 then loops forever under /proc and similar file systems.
@@ -29,14 +29,14 @@ export const scaffoldLesson = async (folder: string, name: string): Promise<stri
     await mkdir(lessonFolder)
     for (const file of ['lesson.md', 'lab.yaml', 'quiz.yaml']) {
       const { text: contents } = readContentFile(TEMPLATE_FOLDER, file)
-      await writeFileDurably(join(lessonFolder, file), contents.replace(/^id: .*$/m, `id: ${id}`))
+      await writeFileDurably(join(lessonFolder, file), contents.replace(/^id: .*$/m, `id: ${lessonId}`))
     }
-    await writeFileDurably(courseFile ?? join(folder, 'course.yaml'), text, hasCourse)
+    await writeFileDurably(courseFile ?? join(folder, 'course.yaml'), courseYaml, hasCourse)
   } catch (error) {
     await rm(lessonFolder, { recursive: true, force: true })
     const code = systemErrorCode(error)
     if (code === '') throw error
     throw new UsageError(`the lesson cannot be written to ${quotedPath(lessonFolder)} (${code}); choose another folder`)
   }
-  return id
+  return lessonId
 }

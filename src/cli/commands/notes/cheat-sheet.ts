@@ -1,12 +1,12 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { type Block, type Inline, paragraphBlock, proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
+import { type InlineText, type ProseBlock, paragraphBlock, proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
 import { isSummaryPage } from '../../../course/lesson/summary-page.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 
 /** The blocks of the lesson's "To remember" page or, if it has none, its `recap` sentence. */
-const summaryOf = ({ pages, recap }: Lesson): readonly Block[] => {
+const summaryOf = ({ pages, recap }: Lesson): readonly ProseBlock[] => {
   const blocks = pages.filter(isSummaryPage).flatMap(page => page.blocks)
   return blocks.length > 0 ? blocks : [paragraphBlock(recap)]
 }
@@ -14,7 +14,7 @@ const summaryOf = ({ pages, recap }: Lesson): readonly Block[] => {
 const termsOf = ({ pages }: Lesson, glossary: readonly GlossaryEntry[]): readonly string[] => {
   const items = proseLinkTargetsOf(pages.flatMap(({ blocks, more }) => [...blocks, ...more]))
     .flatMap(id => glossary.find(entry => entry.id === id) ?? [])
-    .map(({ term, says }): Inline[] => [{ text: term, style: 'strong' }, { text: `: ${says}` }])
+    .map(({ term, says }): InlineText[] => [{ text: term, style: 'strong' }, { text: `: ${says}` }])
   return items.length === 0
     ? []
     : [renderMarkdownHeading(3, 'Terms'), renderMarkdown([{ kind: 'list', ordered: false, items }])]

@@ -1,5 +1,5 @@
 import type { Page } from '../../../course/lesson/page.ts'
-import { blockTexts } from '../../../course/lesson/prose.ts'
+import { inlinesOfBlock } from '../../../course/lesson/prose.ts'
 import { joinWithAnd } from '../../../kernel/join-words.ts'
 import { formatUsAsSeconds } from '../../../kernel/time.ts'
 import type { Goal, Lab } from '../../../lab/definition/lab.ts'
@@ -10,11 +10,11 @@ import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { onLabKey } from '../../../tui/stage/lab-keys.ts'
 import {
   createStageRun,
-  pauseLab,
-  playLab,
-  restartLab,
+  pauseStageRun,
+  playStageRun,
+  restartStageRun,
   type StageRun,
-  tickLab,
+  tickStageRun,
   withSession,
 } from '../../../tui/stage/stage-run.ts'
 
@@ -35,10 +35,10 @@ const FRAME_MS = 200
 const MAX_PLAYBACK_MS = 30_000
 
 const playUntil = (from: StageRun, untilUs: number): StageRun => {
-  let run: StageRun = playLab(from)
+  let run: StageRun = playStageRun(from)
   for (let ms = 0; ms < MAX_PLAYBACK_MS && run.playing && run.session.nowUs < untilUs; ms += FRAME_MS)
-    run = tickLab(run, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
-  return pauseLab(run)
+    run = tickStageRun(run, FRAME_MS, ({ nowUs }) => nowUs >= untilUs)
+  return pauseStageRun(run)
 }
 
 interface KeyPress {
@@ -104,7 +104,7 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
  * "u" (undo) or one of the page's `keys`. A key followed by "twice" is listed twice.
  */
 const keysNamedBy = ({ blocks, offeredKeys }: Page): readonly string[] =>
-  blocks.flatMap(blockTexts).flatMap(inlines =>
+  blocks.flatMap(inlinesOfBlock).flatMap(inlines =>
     inlines.flatMap(({ text, style }, index) => {
       const key = text === 'Space' ? 'space' : text
       if (style !== 'strong' || ![...offeredKeys, 'space', 'u'].includes(key)) return []
@@ -139,7 +139,7 @@ const playKeys = (keys: readonly string[], from: StageRun): DemoRun => {
     const { lab, nowUs, settings } = run.session
     // Space plays only half of the remaining time, to leave some for the keys that follow.
     if (key === 'space') run = playUntil(run, (nowUs + lab.untilUs) / 2)
-    else run = key === 'u' ? restartLab(run, settings) : onLabKey(run, key).running
+    else run = key === 'u' ? restartStageRun(run, settings) : onLabKey(run, key).run
     presses.push({ letter: key, atUs: nowUs })
   }
   run = playUntil(run, Number.POSITIVE_INFINITY)

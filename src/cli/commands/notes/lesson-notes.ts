@@ -1,10 +1,10 @@
 import { foldProgress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ShowEntry } from '../../../course/lesson/page.ts'
-import { type Block, type Inline, paragraphBlock } from '../../../course/lesson/prose.ts'
-import { shownNames } from '../../../course/lesson/show-list.ts'
+import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
+import { namesInShowList } from '../../../course/lesson/show-list.ts'
 import { takesWholeWidth } from '../../../course/lesson/summary-page.ts'
-import { labOf } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
 import {
@@ -13,8 +13,8 @@ import {
   type LessonState,
   openPage,
   pageAt,
+  predictionCommandsAfterSetup,
   type TaskState,
-  upcomingPredictionCommands,
 } from '../../../tui/lesson/lesson-state.ts'
 import { showsRun } from '../../../tui/stage/requested-sections.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
@@ -48,7 +48,7 @@ interface PageContext extends LessonPrintOptions {
   readonly printedPanels: Map<string, string>
 }
 
-const commandFor = ({ state, folder }: PageContext): Inline =>
+const commandFor = ({ state, folder }: PageContext): InlineText =>
   inlineCode(commandLineForPage(state.lesson.id, currentPageOf(state).id, folder))
 
 /** Removes the time ("1.5 s") from a panel's heading, so that a panel is not reprinted just for a new time. */
@@ -62,31 +62,34 @@ const pictureBlocks = (
   { run, actionPhrases }: DemoRun,
   { state, theme, printedPanels }: PageContext,
   showList = currentPageOf(state).showList,
-): readonly Block[] => {
+): readonly ProseBlock[] => {
   const panels = renderPanelsAsText(run, showList, theme)
   const newPanels = panels.filter(text => !printedPanels.has(withoutTimeInHeading(text)))
   const earlierTitle = newPanels.length > 0 ? undefined : printedPanels.get(withoutTimeInHeading(panels[0] ?? ''))
   for (const text of newPanels) printedPanels.set(withoutTimeInHeading(text), currentPageOf(state).title)
   const reference = earlierTitle === undefined ? '' : ` The picture is the same as under "${earlierTitle}".`
   const caption = paragraphBlock({ text: `Here we ${actionPhrases.join(', then ')}.${reference}`, style: 'emphasis' })
-  const picture: Block = { kind: 'code', language: 'text', lines: newPanels.join('\n\n').split('\n') }
+  const picture: ProseBlock = { kind: 'code', language: 'text', lines: newPanels.join('\n\n').split('\n') }
   return [...(actionPhrases.length > 0 ? [caption] : []), ...(newPanels.length > 0 ? [picture] : [])]
 }
 
-const initialPictureBlocks = (context: PageContext, showList?: readonly ShowEntry[]): readonly Block[] =>
-  pictureBlocks({ run: context.state.running, actionPhrases: [] }, context, showList)
+const initialPictureBlocks = (context: PageContext, showList?: readonly ShowEntry[]): readonly ProseBlock[] =>
+  pictureBlocks({ run: context.state.run, actionPhrases: [] }, context, showList)
 
 /**
  * The blocks for a prediction's options, and for the stage as the page opens. If nothing has run by then, the panels
  * that show the run are empty, so only static diagrams are included.
  */
-const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context: PageContext): readonly Block[] => {
+const predictionBlocks = (
+  task: Extract<TaskState, { kind: 'predict' }>,
+  context: PageContext,
+): readonly ProseBlock[] => {
   const { showList } = currentPageOf(context.state)
   const { prediction } = task
   // The learner answers a page with the `logs` view from those logs, so it opens with the finished run.
   const hasFinishedRun = showList.includes('logs')
   const hasRunSomeCommands =
-    upcomingPredictionCommands(context.state.lab, prediction).length < prediction.run.commands.length
+    predictionCommandsAfterSetup(context.state.lab, prediction).length < prediction.run.commands.length
   const fixedDiagrams = showList.filter(view => view.startsWith('panel=') && !showsRun([view], context.state.lab))
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
@@ -96,14 +99,14 @@ const predictionBlocks = (task: Extract<TaskState, { kind: 'predict' }>, context
 }
 
 const runsToShow = (state: LessonState): readonly DemoRun[] => {
-  const { task, running, lab } = state
-  if (task.kind === 'goal') return task.goals.map(goal => playGoalSolution(goal, currentPageOf(state), lab, running))
+  const { task, run, lab } = state
+  if (task.kind === 'goal') return task.goals.map(goal => playGoalSolution(goal, currentPageOf(state), lab, run))
   const isWatched = task.kind === 'read' || task.kind === 'answer'
-  return isWatched && !takesWholeWidth(currentPageOf(state)) ? playKeysNamedOnPage(currentPageOf(state), running) : []
+  return isWatched && !takesWholeWidth(currentPageOf(state)) ? playKeysNamedOnPage(currentPageOf(state), run) : []
 }
 
 /** Everything between a page's title and its "More" section (its further reading). */
-const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[] => {
+const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly ProseBlock[] => {
   const { task } = context.state
   const { blocks, offeredKeys } = currentPageOf(context.state)
   const pictures = runs.map(demo => pictureBlocks(demo, context))
@@ -125,7 +128,7 @@ const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly Block[
         ]),
       )
     case 'questions': {
-      const questions = task.quiz?.items.flatMap(questionBlocks) ?? []
+      const questions = task.quiz?.questions.flatMap(questionBlocks) ?? []
       return [...blocks, ...questions, paragraphBlock('Check your answers with ', commandFor(context), '.')]
     }
     case 'puzzle':
@@ -157,7 +160,7 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
   const shownPanels = lesson.pages
     .slice(index, end < 0 ? undefined : end)
-    .flatMap(({ showList }) => shownNames(showList, 'panel'))
+    .flatMap(({ showList }) => namesInShowList(showList, 'panel'))
   const panels = new Map([...lab.panels].filter(([name]) => shownPanels.includes(name)))
   // A prediction page needs the goals too, because `describeRelevantKnobs` reads the knob settings of their solutions.
   const needsGoals = ['goal', 'predict'].includes(pageAt(lesson, index).task.kind)
@@ -165,13 +168,13 @@ const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
 }
 
 const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string[] => {
-  const [lab, progress, printedPanels] = [labOf(lesson.lab), foldProgress([]), new Map<string, string>()]
+  const [lab, progress, printedPanels] = [toRunnableLab(lesson.lab), foldProgress([]), new Map<string, string>()]
   const theme = createTheme({ colour: false, unicode: options.unicode })
   let previousRun: StageRun | null = null
   return lesson.pages.flatMap((page, index) => {
     const state = openPage(lesson, trimLabForPage(lesson, index, lab), index, progress, previousRun)
     const runs = runsToShow(state)
-    previousRun = runs.at(-1)?.run ?? state.running
+    previousRun = runs.at(-1)?.run ?? state.run
     return [
       renderMarkdownHeading(3, titleOf(page)),
       renderMarkdown(bodyOf({ ...options, state, theme, printedPanels }, runs)),
@@ -182,7 +185,7 @@ const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string
 
 /** A whole lesson as Markdown, with pictures from its runs but without the answers to its questions and puzzle. */
 export const renderLessonNotes = (lesson: Lesson, options: LessonPrintOptions): string => {
-  const sources = lesson.sources.map(({ cite, says }): readonly Inline[] => [
+  const sources = lesson.sources.map(({ cite, says }): readonly InlineText[] => [
     { text: withFullStop(cite) },
     ...(says === undefined ? [] : [{ text: ' ' }, { text: `(${says})`, style: 'emphasis' as const }]),
   ])

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { parentPort, Worker, workerData } from 'node:worker_threads'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { memoizeOnDisk } from '../../../course/loading/read-lessons.ts'
-import { defaultPoolOptions } from '../../../tutor/parallel-sweep.ts'
+import { defaultWorkerPoolOptions } from '../../../tutor/parallel-sweep.ts'
 import { type LessonPrintOptions, renderLessonNotes } from './lesson-notes.ts'
 
 /** Returns `renderLessonNotes` with a cache on disk, because a lesson's runs take a second or two. */
@@ -29,7 +29,7 @@ export async function* renderNotesInParallel(
   lessons: readonly Lesson[],
   options: LessonPrintOptions,
 ): AsyncGenerator<string> {
-  const { threads, program } = defaultPoolOptions()
+  const { threads, program } = defaultWorkerPoolOptions()
   const workerCount = Math.min(threads, lessons.length)
   if (workerCount < 2) {
     const render = createCachedRenderer(options)

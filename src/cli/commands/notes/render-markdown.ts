@@ -1,4 +1,4 @@
-import type { Block, Inline } from '../../../course/lesson/prose.ts'
+import type { InlineText, ProseBlock } from '../../../course/lesson/prose.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
 
@@ -20,7 +20,7 @@ const renderSpan = (text: string, mark: string): string => {
   return [fence, text, fence].join(fence.length > 1 ? ' ' : '')
 }
 
-const renderInlines = (inlines: readonly Inline[]): string => {
+const renderInlines = (inlines: readonly InlineText[]): string => {
   // Adjacent spans with the same mark are merged, because `**a****b**` does not render as two bold words.
   const spans: { text: string; readonly mark: string }[] = []
   for (const { text, style } of inlines) {
@@ -32,7 +32,7 @@ const renderInlines = (inlines: readonly Inline[]): string => {
   return rendered.join('').trim().replace(BLOCK_MARKUP, '\\$&')
 }
 
-const linesOf = (block: Block): readonly string[] => {
+const linesOf = (block: ProseBlock): readonly string[] => {
   switch (block.kind) {
     case 'paragraph':
       return [renderInlines(block.text)]
@@ -55,7 +55,7 @@ const linesOf = (block: Block): readonly string[] => {
 }
 
 /** Renders blocks as GitHub-flavoured Markdown, escaping any text that could be taken for markup. */
-export const renderMarkdown = (blocks: readonly Block[]): string =>
+export const renderMarkdown = (blocks: readonly ProseBlock[]): string =>
   blocks
     .map(block => {
       // A margin is the indentation or quotation bar before each line. It is capped at three spaces in a row, because

@@ -1,30 +1,33 @@
-import { type Block, type Inline, paragraphBlock } from '../../../course/lesson/prose.ts'
+import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
 import type { Goal } from '../../../lab/definition/lab.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
-import type { PuzzleTask } from '../../../tui/lesson/puzzle-state.ts'
+import type { PuzzleTaskState } from '../../../tui/lesson/puzzle-state.ts'
+import type { GradableQuestion } from '../../../tui/quiz/gradable-question.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
-import type { ResolvedQuestion } from '../../../tui/quiz/resolved-questions.ts'
 
-export const inlineCode = (text: string): Inline => ({ text, style: 'code' })
+export const inlineCode = (text: string): InlineText => ({ text, style: 'code' })
 
 /** A paragraph that starts with a bold label, such as "Goal:". */
-export const labelledParagraph = (label: string, ...text: readonly (Inline | string)[]): Block =>
+export const labelledParagraph = (label: string, ...text: readonly (InlineText | string)[]): ProseBlock =>
   paragraphBlock({ text: label, style: 'strong' }, ' ', ...text)
 
-export const listBlockUnlessEmpty = (items: readonly string[], ordered = false): readonly Block[] =>
+export const listBlockUnlessEmpty = (items: readonly string[], ordered = false): readonly ProseBlock[] =>
   items.length === 0 ? [] : [{ kind: 'list', ordered, items: items.map(text => [{ text }]) }]
 
 /** Adds a full stop, unless the text already ends like a sentence. */
 export const withFullStop = (text: string): string => (/[.!?]"?$/.test(text) ? text : `${text}.`)
 
 /** A goal and its parts as blocks for the printed notes, without its tips or solution. */
-export const goalBlocks = ({ description, parts }: Goal): readonly Block[] => [
+export const goalBlocks = ({ description, parts }: Goal): readonly ProseBlock[] => [
   labelledParagraph('Goal:', withFullStop(description)),
   ...listBlockUnlessEmpty(parts.map(part => part.description)),
 ]
 
 /** Blocks for a puzzle's goal, the scenarios in which it must hold, and the allowed keys, without tips or solution. */
-export const puzzleBlocks = ({ lab, puzzle }: PuzzleTask, keyLetters: readonly string[]): readonly Block[] => {
+export const puzzleBlocks = (
+  { lab, puzzle }: PuzzleTaskState,
+  keyLetters: readonly string[],
+): readonly ProseBlock[] => {
   const scenarios = puzzle.scenarios.map(({ description }) => description)
   const keyDescriptions = labKeyHints(lab, keyLetters, {}).map(
     ({ key, label, values }) => `${label} (${key})${values ? `: ${values.join(' / ')}` : ''}`,
@@ -40,7 +43,7 @@ export const puzzleBlocks = ({ lab, puzzle }: PuzzleTask, keyLetters: readonly s
   ]
 }
 
-const codeOf = (question: ResolvedQuestion): readonly Block[] => {
+const codeOf = (question: GradableQuestion): readonly ProseBlock[] => {
   if (!('code' in question) || question.code === undefined) return []
   const lines = question.code.trimEnd().split('\n')
   if (question.kind !== 'line') return [{ kind: 'code', language: '', lines }]
@@ -49,7 +52,7 @@ const codeOf = (question: ResolvedQuestion): readonly Block[] => {
 }
 
 /** A question's options, shuffled as on the screen, because their order in the file can give the answer away. */
-const choicesOf = (question: ResolvedQuestion): readonly Block[] => {
+const choicesOf = (question: GradableQuestion): readonly ProseBlock[] => {
   if (question.kind === 'estimate') return []
   if (question.kind === 'line')
     return [
@@ -63,7 +66,7 @@ const choicesOf = (question: ResolvedQuestion): readonly Block[] => {
   return listBlockUnlessEmpty(optionOrderOf(question).flatMap(index => options[index]?.say ?? []))
 }
 
-const instructionOf = (question: ResolvedQuestion): string => {
+const instructionOf = (question: GradableQuestion): string => {
   if (question.kind === 'estimate')
     return question.unit === '' ? '(Give a number.)' : `(Give a number: ${question.unit}.)`
   if (question.kind === 'multiple') return '(Choose all that apply.)'
@@ -71,7 +74,7 @@ const instructionOf = (question: ResolvedQuestion): string => {
 }
 
 /** A quiz question as blocks for the printed notes, without its answer. It is numbered `index + 1`. */
-export const questionBlocks = (question: ResolvedQuestion, index: number): readonly Block[] => [
+export const questionBlocks = (question: GradableQuestion, index: number): readonly ProseBlock[] => [
   labelledParagraph(`Question ${index + 1}.`, `${question.stem} ${instructionOf(question)}`),
   ...codeOf(question),
   ...choicesOf(question),

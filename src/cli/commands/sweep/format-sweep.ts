@@ -1,12 +1,12 @@
 import { formatWithCommas } from '../../../kernel/format-number.ts'
-import type { PublishedLatencyName } from '../../../lab/staleness/published-latencies.ts'
+import type { LatencyProfileName } from '../../../lab/staleness/latency-profiles.ts'
 import type { StalenessReport } from '../../../lab/staleness/trials.ts'
 import { FINDING_PHRASES } from '../../../lab/story/default-sentences.ts'
 import type {
   FindingProportion,
   LatencyPercentiles,
   NonLinearizableProportion,
-  RunProportion,
+  ProportionOfRuns,
 } from '../../../lab/sweep/lab-runs.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
@@ -43,7 +43,7 @@ export interface LabSweepReport {
  * The quorum store that `netsplit sweep staleness` models. It has `n` replicas, a read quorum of `r` and a write quorum
  * of `w`. `latency` names a set of published latency measurements.
  */
-export type StalenessSweepOptions = Readonly<{ latency: PublishedLatencyName; n: number; r: number; w: number }>
+export type StalenessSweepOptions = Readonly<{ latency: LatencyProfileName; n: number; r: number; w: number }>
 
 const BAR_COLUMNS = 20
 
@@ -76,7 +76,7 @@ const formatLinearizability = ({ runs, undecided }: NonLinearizableProportion, t
   `Not linearizable: ${formatWithCommas(runs)} of ${formatWithCommas(trials)}.${undecided > 0 ? ` The checker could not decide ${formatWithCommas(undecided)}.` : ''}`
 
 const findingLines = ({ findings, notLinearizable, trials }: LabSweepReport, unicode: boolean): readonly string[] => {
-  const row = (share: RunProportion, name: string, description: string): readonly string[] => [
+  const row = (share: ProportionOfRuns, name: string, description: string): readonly string[] => [
     formatEstimate(share.p, 1),
     bar(share.p, unicode),
     name,
@@ -171,7 +171,7 @@ export const formatStalenessReport = (
 
 /**
  * Formats a sweep as CSV, with a row for each finding. The columns have the names of the JSON fields, which
- * `LabSweepReport` and `RunProportion` describe.
+ * `LabSweepReport` and `ProportionOfRuns` describe.
  */
 export const formatLabSweepCsv = ({ trials, findings }: LabSweepReport): string =>
   formatCsv([

@@ -1,6 +1,6 @@
-import { warsModelOfProfile } from '../../../lab/staleness/published-latencies.ts'
+import { warsModelOfProfile } from '../../../lab/staleness/latency-profiles.ts'
 import { stalenessReport } from '../../../lab/staleness/trials.ts'
-import { findingProportions, latencyPercentilesOf, nonLinearizableProportion } from '../../../lab/sweep/lab-runs.ts'
+import { latencyPercentilesOf, nonLinearizableProportion, proportionsOfFindings } from '../../../lab/sweep/lab-runs.ts'
 import { sweepLabInParallel, sweepStalenessInParallel } from '../../../tutor/parallel-sweep.ts'
 import type { CommandContext } from '../../context.ts'
 import type { Io } from '../../io.ts'
@@ -92,7 +92,7 @@ export const runLabSweep = async (
     lab: lab.id,
     seed,
     trials: last.count,
-    findings: findingProportions(last),
+    findings: proportionsOfFindings(last),
     readMs: latencyPercentilesOf(last.readMs),
     writeMs: latencyPercentilesOf(last.writeMs),
     skipped: Object.entries(last.skippedCommands)

@@ -1,7 +1,7 @@
 import { corePageCandidates } from '../../../course/lesson/core-pages.ts'
-import { labOf } from '../../../course/loading/lab-validator.ts'
-import { type Activity, incidentsIn, type PagesActivity } from '../../../course/workshop/activities.ts'
-import { EXERCISE_FOLDER } from '../../../exercise/judging-setup.ts'
+import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
+import { type Activity, incidentsIn, type LessonOrPuzzleActivity } from '../../../course/workshop/activities.ts'
+import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../../exercise/judging-setup.ts'
 import { formatTable } from '../../format-table.ts'
 import { version } from '../../version.ts'
 import { underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
@@ -41,21 +41,21 @@ const checkbox = (text: string): string => wrapParagraph(text, '  [ ] ')
 const INCIDENT_TASK = 'Find the cause in the evidence, and get the shop working again.'
 
 /** The lesson's description. It is left out for a shortened lesson, because it would promise pages that are missing. */
-const aboutLesson = ({ lesson, pages }: PagesActivity): readonly string[] =>
+const aboutLesson = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] =>
   pages.length < corePageCandidates(lesson.pages).length ? [] : [wrapParagraph(lesson.about)]
 
-const lessonTasks = ({ lesson, number, pages }: PagesActivity): readonly string[] =>
+const lessonTasks = ({ lesson, number, pages }: LessonOrPuzzleActivity): readonly string[] =>
   pages.flatMap(({ page: { task, title }, displayedNumber }) => {
     const place = `${number}.${displayedNumber}`
     if (task.kind === 'predict') return checkbox(`${place} Vote: ${title} (first __, second __)`)
     if (task.kind !== 'goal') return []
-    return labOf(lesson.lab).goals.flatMap(({ id, description }) =>
+    return toRunnableLab(lesson.lab).goals.flatMap(({ id, description }) =>
       task.goals.includes(id) ? checkbox(`${place} ${description}`) : [],
     )
   })
 
-const puzzleTasks = ({ lesson, pages }: PagesActivity): readonly string[] => {
-  const { parts = [], scenarios = [] } = (lesson.puzzle && labOf(lesson.puzzle).puzzle) || {}
+const puzzleTasks = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string[] => {
+  const { parts = [], scenarios = [] } = (lesson.puzzle && toRunnableLab(lesson.puzzle).puzzle) || {}
   return [
     ...pages.flatMap(({ page }) => plainParagraphsOf(page.blocks).map(text => wrapParagraph(text))),
     ...scenarios.map(({ description }, index) => wrapParagraph(description, `  Day ${index + 1}: `)),
@@ -91,7 +91,7 @@ const tasksOf = (activity: Exclude<Activity, { kind: 'break' }>, workshop: Works
           .map(text => (text.startsWith('- ') ? wrapParagraph(text.slice(2), '- ') : wrapParagraph(text))),
         '',
         wrapParagraph(
-          `The screen names your file in ${EXERCISE_FOLDER}. Open it in any editor. Every save is judged by these rules:`,
+          `The screen names your file in ${DEFAULT_SOLUTIONS_FOLDER_NAME}. Open it in any editor. Every save is judged by these rules:`,
         ),
         ...Object.values(activity.exercise.rules).map(checkbox),
       ]

@@ -1,5 +1,5 @@
-import { labOf } from '../../../course/loading/lab-validator.ts'
-import { type PagesActivity, totalMinutes } from '../../../course/workshop/activities.ts'
+import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
+import { type LessonOrPuzzleActivity, totalMinutes } from '../../../course/workshop/activities.ts'
 import type { ScheduledActivity } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
 import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
@@ -51,7 +51,7 @@ const ACTIVITY_BY_TASK = {
 const formatNote = ([label, text]: readonly [string, string]): string => wrapParagraph(text, `  ${label.padEnd(10)}`)
 
 const notesOnPages = (
-  { lesson, number, pages, at }: PagesActivity & ScheduledActivity,
+  { lesson, number, pages, at }: LessonOrPuzzleActivity & ScheduledActivity,
   { misconceptions }: WorkshopContext,
 ): readonly string[] =>
   pages.map(({ page, displayedNumber, minutes }, index) =>
@@ -68,7 +68,7 @@ const notesOnPages = (
             ]),
           ]
         : []),
-      ...instructorNotesForPage(lesson, labOf(lesson.lab), page, misconceptions).map(formatNote),
+      ...instructorNotesForPage(lesson, toRunnableLab(lesson.lab), page, misconceptions).map(formatNote),
     ].join('\n'),
   )
 

@@ -6,7 +6,7 @@ import { adviceForGoal } from '../../../lab/tasks/advice.ts'
 import { runWithEarlierGoalsSolved } from '../../../tui/lesson/expected-run.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { openPage } from '../../../tui/lesson/lesson-state.ts'
-import { onLabKey, onRunControlKey } from '../../../tui/stage/lab-keys.ts'
+import { applyRunControlAction, onLabKey } from '../../../tui/stage/lab-keys.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 
 /** The iteration limit for the loops that simulate key presses, in case a loop's exit condition is never met. */
@@ -16,7 +16,7 @@ const stepUntil = (from: StageRun, storyText: string): StageRun => {
   const hasAppeared = ({ session }: StageRun): boolean =>
     session.story.some(({ index, text }) => index >= from.session.eventCount && text === storyText)
   let run = from
-  for (let step = 0; step < MAX_STEPS && !hasAppeared(run); step++) run = onRunControlKey(run, 'right').running
+  for (let step = 0; step < MAX_STEPS && !hasAppeared(run); step++) run = applyRunControlAction(run, 'right').run
   return run
 }
 
@@ -27,13 +27,7 @@ const stepUntil = (from: StageRun, storyText: string): StageRun => {
  */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const pageIndex = lesson.pages.indexOf(page)
-  let { running: run } = openPage(
-    lesson,
-    lab,
-    pageIndex,
-    foldProgress([]),
-    runWithEarlierGoalsSolved(lesson, lab, pageIndex),
-  )
+  let { run } = openPage(lesson, lab, pageIndex, foldProgress([]), runWithEarlierGoalsSolved(lesson, lab, pageIndex))
   const steps: string[] = []
   for (let step = 0; step < MAX_STEPS; step++) {
     const advice = adviceForGoal(goal, run.session, page.offeredKeys)
@@ -45,7 +39,7 @@ export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: G
       steps.push(`→ until you read "${when.afterLine}"`)
       run = stepUntil(run, when.afterLine)
     }
-    run = onLabKey(run, advice.key).running
+    run = onLabKey(run, advice.key).run
     const value = labKeyHints(lab, [advice.key], run.session.settings)[0]?.current
     if (advice.do === 'press') steps.push(advice.key)
     else if (advice.times === 1) steps.push(`${advice.key} until it says "${value}"`)

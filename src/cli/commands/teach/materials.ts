@@ -2,8 +2,8 @@ import { homedir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { allLessons } from '../../../course/catalogue/course.ts'
 import type { Course } from '../../../course/loading/load.ts'
-import { contentPathOf } from '../../../course/workshop/chosen-course.ts'
-import { splitSelection } from '../../../course/workshop/split-selection.ts'
+import { pathOfCourseArgument } from '../../../course/workshop/chosen-course.ts'
+import { splitOffSelectionSuffix } from '../../../course/workshop/split-selection.ts'
 import { findFile } from '../../../files/list-files.ts'
 
 /** A file or folder that the instructor gives to a workshop's participants. */
@@ -51,8 +51,8 @@ interface MaterialsRequest {
   /** The value of `--lessons`; null for the bundled course. */
   readonly folder: string | null
   /**
-   * What the workshop covers, as a dot-separated list from `formatSelection`. `1c.3-5` is the core pages of lesson 1,
-   * and all of lessons 3 to 5. Undefined if nothing is left out.
+   * What the workshop covers, as a dot-separated list from `formatWorkshopSelection`. `1c.3-5` is the core pages of
+   * lesson 1, and all of lessons 3 to 5. Undefined if nothing is left out.
    */
   readonly selection: string | undefined
   /**
@@ -71,7 +71,7 @@ export const workshopMaterialsOf = (
   { index }: Course,
   toPrintable: (text: string) => string,
 ): WorkshopMaterials => {
-  const { base, selection = plannedSelection } = splitSelection(target)
+  const { base, selection = plannedSelection } = splitOffSelectionSuffix(target)
   const isId = (name: string): boolean =>
     [...index.tracks, ...index.routes, ...allLessons(index)].some(({ id }) => id === name)
   const toPortableName = (name: string): string => toPrintable(name).replace(UNSAFE_IN_FILE_NAME, '_')
@@ -103,7 +103,7 @@ export const workshopMaterialsOf = (
   }
 
   const lessonsArgument = folder === null ? null : quotePortably(handOut(resolve(folder)))
-  const argument = isId(base) ? base : argumentFor(resolve(contentPathOf(base)))
+  const argument = isId(base) ? base : argumentFor(resolve(pathOfCourseArgument(base)))
   return {
     handedOutFiles: [
       ...filesByPath.values(),

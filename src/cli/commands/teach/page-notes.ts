@@ -1,16 +1,16 @@
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { questionsOn } from '../../../course/lesson/main-path.ts'
 import type { Page } from '../../../course/lesson/page.ts'
-import { type Block, blockTexts } from '../../../course/lesson/prose.ts'
-import { labOf } from '../../../course/loading/lab-validator.ts'
+import { inlinesOfBlock, type ProseBlock } from '../../../course/lesson/prose.ts'
+import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
 import { shuffle } from '../../../course/quiz/shuffle.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import type { Goal, Lab, Prediction } from '../../../lab/definition/lab.ts'
 import { trueOptionIndex } from '../../../lab/tasks/prediction.ts'
+import { type GradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
-import { type ResolvedQuestion, resolveQuizQuestions } from '../../../tui/quiz/resolved-questions.ts'
 import { withFullStop } from '../notes/task-blocks.ts'
 import { describeHowToReproduce, describeWrongAttempts } from './describe-attempt.ts'
 import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.ts'
@@ -18,9 +18,9 @@ import { describeKeysToGoal } from './keys-to-goal.ts'
 import { instructorNotesForIncident } from './task-notes.ts'
 
 /** The blocks as plain text: one string for each paragraph, list item, table cell or line of code. */
-export const plainParagraphsOf = (blocks: readonly Block[]): readonly string[] =>
+export const plainParagraphsOf = (blocks: readonly ProseBlock[]): readonly string[] =>
   blocks.flatMap(block =>
-    block.kind === 'code' ? block.lines : blockTexts(block).map(spans => spans.map(({ text }) => text).join('')),
+    block.kind === 'code' ? block.lines : inlinesOfBlock(block).map(spans => spans.map(({ text }) => text).join('')),
   )
 
 const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null): readonly InstructorNote[] => [
@@ -36,12 +36,12 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
 ]
 
 const puzzleNotes = ({ puzzle }: Lesson, page: Page): readonly InstructorNote[] => {
-  const lab = puzzle && labOf(puzzle)
+  const lab = puzzle && toRunnableLab(puzzle)
   if (!lab?.puzzle) return []
-  const { why } = lab.puzzle
+  const { explanation } = lab.puzzle
   return [
     ...goalNotes(lab, page, lab.puzzle, `${describeHowToReproduce(lab, page, lab.puzzle.solution)}, then space.`),
-    ...labelledNotes('Why', why ? [why.works, why.tempting, why.production] : []),
+    ...labelledNotes('Why', explanation ? [explanation.works, explanation.tempting, explanation.production] : []),
   ]
 }
 
@@ -76,7 +76,7 @@ const optionNote = ({ say, why }: { say: string; why: string }, position: number
   `${withFullStop(say)} Why: ${why}`,
 ]
 
-const answerNotes = (question: ResolvedQuestion): readonly InstructorNote[] => {
+const answerNotes = (question: GradableQuestion): readonly InstructorNote[] => {
   if (question.kind === 'estimate')
     return [['Answer', `${`${question.answer} ${question.unit}`.trim()}. Why: ${question.why}`]]
   const order = optionOrderOf(question)
@@ -120,7 +120,7 @@ export const instructorNotesForPage = (
     case 'incidents':
       return [...say, ...task.incidents.flatMap(instructorNotesForIncident)]
     case 'questions':
-      return resolveQuizQuestions(lesson, lab, questionsOn(page, lesson.quiz)).flatMap(
+      return toGradableQuestions(lesson, lab, questionsOn(page, lesson.quiz)).flatMap(
         (question, index): readonly InstructorNote[] => [[`No. ${index + 1}`, question.stem], ...answerNotes(question)],
       )
   }

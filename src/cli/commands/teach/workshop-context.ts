@@ -1,6 +1,6 @@
-import { labOf } from '../../../course/loading/lab-validator.ts'
+import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
-import type { Activity, PagesActivity } from '../../../course/workshop/activities.ts'
+import type { Activity, LessonOrPuzzleActivity } from '../../../course/workshop/activities.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
 import type { WorkshopMaterials } from './materials.ts'
 
@@ -45,7 +45,9 @@ export const activityGoToInput = (activity: Activity): string =>
  * as in "lesson 2, page 5".
  */
 export const exampleGoToInput = ({ schedule }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
-  const lesson = schedule.find((activity): activity is PagesActivity & ScheduledActivity => 'pages' in activity)
+  const lesson = schedule.find(
+    (activity): activity is LessonOrPuzzleActivity & ScheduledActivity => 'pages' in activity,
+  )
   if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }
   const page = lesson.pages.slice(0, 5).at(-1)?.displayedNumber
   return { place: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }
@@ -60,7 +62,7 @@ export const activityTitle = (activity: Activity): string => {
       return activity.isPartialLesson ? `${activity.lesson.title}, ${pages}` : activity.lesson.title
     }
     case 'puzzle':
-      return `Puzzle: ${activity.lesson.puzzle && labOf(activity.lesson.puzzle).puzzle?.description}`
+      return `Puzzle: ${activity.lesson.puzzle && toRunnableLab(activity.lesson.puzzle).puzzle?.description}`
     case 'exercise':
       return `Exercise: ${activity.exercise.title}`
     case 'incident':

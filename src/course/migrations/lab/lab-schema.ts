@@ -74,8 +74,8 @@ export const legacyLabSchema = labSchema
   })
 
 /** A parsed lab file in the legacy format, that of netsplit's first release. */
-export type LegacyLab = z.infer<typeof legacyLabSchema>
+export type LegacyLabDefinition = z.infer<typeof legacyLabSchema>
 /** The overrides that a legacy lab applies while a knob has a certain value. */
-export type LegacyPatch = z.infer<typeof knobOverrides>
+export type LegacyKnobOverrides = z.infer<typeof knobOverrides>
 /** How a legacy lab file describes a run, such as a goal's solution: knob settings and a script (`do`). */
 export type LegacyRun = z.infer<typeof run>

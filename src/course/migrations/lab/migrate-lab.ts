@@ -1,18 +1,18 @@
 import { validateYaml, type YamlFile } from '../../loading/yaml-file.ts'
 import { mapValues } from '../map-values.ts'
 import { MigrationLog, type MigrationNotice } from '../migration-log.ts'
-import { type LegacyLab, legacyLabSchema } from './lab-schema.ts'
+import { type LegacyLabDefinition, legacyLabSchema } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
 import { expandNodePatterns, legacyNodesOf, migratedRoleName, migrateNodesAndControls } from './nodes-and-controls.ts'
 import { type DroppedTaskReasons, migrateTasks } from './tasks.ts'
-import type { UnsupportedInputs } from './unsupported-inputs.ts'
+import type { DroppedKnobValuesAndKeys } from './unsupported-inputs.ts'
 
 /**
  * What was lost or changed when a lab was migrated from the legacy format. `lessons/first-labs/` stores such reports.
  */
 export interface MigrationReport {
   /** The knob values and key bindings that were dropped. */
-  readonly unsupportedInputs: UnsupportedInputs
+  readonly unsupportedInputs: DroppedKnobValuesAndKeys
   readonly notes: readonly MigrationNotice[]
 }
 
@@ -30,7 +30,7 @@ export interface UnvalidatedLab {
  */
 export interface MigratedLab extends UnvalidatedLab {
   readonly migration: MigrationReport
-  readonly legacyLab: LegacyLab
+  readonly legacyLab: LegacyLabDefinition
   /** The goals, predictions and claims that were dropped because they need a removed feature, each with the reason. */
   readonly droppedTasks: DroppedTaskReasons
 }
@@ -39,7 +39,7 @@ export interface MigratedLab extends UnvalidatedLab {
  * Migrates the `network` section of a legacy lab file. Its `places` (named sets of nodes) become `groups`. Each
  * `between` entry, which links two places, becomes a `links` entry that lists the nodes of both.
  */
-const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
+const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => {
   const { places, between = {}, links = {}, ...network } = lab.network ?? {}
   if (places === undefined) return {}
   const nodesByPlace = mapValues(places, expandNodePatterns)
@@ -72,7 +72,7 @@ const migrateNetwork = (lab: LegacyLab, log: MigrationLog): object => {
  * A legacy card hid a line whose value was missing. To do the same, the lab's text replacements (`words`) get an entry
  * from "no x" to '' for every key and fact `x`.
  */
-const migrateCards = (lab: LegacyLab): object => {
+const migrateCards = (lab: LegacyLabDefinition): object => {
   const scripts = [
     lab.script ?? '',
     ...Object.values(lab.keys ?? {}).map(key => (typeof key === 'string' ? key : key.do)),
@@ -99,7 +99,7 @@ const meterBars = (measure: string, max: unknown): readonly object[] => [
 ]
 
 /** Migrates the charts of a legacy lab file. Its `meter`, `gauges` and `series` charts all become bar charts. */
-const migrateCharts = (lab: LegacyLab, log: MigrationLog): readonly object[] =>
+const migrateCharts = (lab: LegacyLabDefinition, log: MigrationLog): readonly object[] =>
   log.migrateList(['charts'], lab.charts, ({ scale, meter, most, series, gauges, ...chart }, path): object[] => {
     if (scale === 'log' || series)
       log.addNotice('display-changed', path, `the chart "${chart.title}" is drawn as plain bars`)
@@ -113,7 +113,7 @@ const migrateCharts = (lab: LegacyLab, log: MigrationLog): readonly object[] =>
     return [series ? { ...chart, bars: [{ say: 'so far', measure: series }] } : chart]
   })
 
-const migratePrices = ({ prices }: LegacyLab, log: MigrationLog): object | undefined => {
+const migratePrices = ({ prices }: LegacyLabDefinition, log: MigrationLog): object | undefined => {
   if (prices === undefined) return undefined
   log.recordMove(['prices', 'of'], ['prices'])
   const list = Object.values(prices.of).map(({ say, usd, per }) => `${say}, USD ${usd} per ${per}`)

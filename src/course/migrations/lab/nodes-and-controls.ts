@@ -3,10 +3,10 @@ import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
 import { expandNodeRange } from '../../../lab/language/node-set.ts'
 import { mapValues } from '../map-values.ts'
 import type { MigrationLog, YamlPath } from '../migration-log.ts'
-import type { LegacyLab, LegacyPatch } from './lab-schema.ts'
+import type { LegacyKnobOverrides, LegacyLabDefinition } from './lab-schema.ts'
 import { migrateScript, parseLegacyScript } from './language.ts'
 import { migrateOption, REMOVED_PROTOCOLS, withJoinedApiFields } from './options.ts'
-import { removedFeatureMessage, type UnsupportedInputs } from './unsupported-inputs.ts'
+import { type DroppedKnobValuesAndKeys, removedFeatureMessage } from './unsupported-inputs.ts'
 
 /**
  * The stand-in for a removed protocol. A node that ran a removed protocol has to stay in the lab, because commands may
@@ -15,7 +15,7 @@ import { removedFeatureMessage, type UnsupportedInputs } from './unsupported-inp
 const IDLE_PROTOCOL = 'name-registry'
 
 interface Context {
-  readonly lab: LegacyLab
+  readonly lab: LegacyLabDefinition
   readonly log: MigrationLog
   /**
    * Called when the YAML at `path` needs a removed feature. It throws if the lab cannot start without the feature. If
@@ -29,7 +29,9 @@ export const expandNodePatterns = (patterns: readonly string[]): readonly string
   patterns.flatMap(pattern => pattern.split(/\s*,\s*/)).flatMap(name => expandNodeRange(name) ?? name)
 
 /** The nodes of a legacy lab, with ranges such as `n1..n3` expanded. */
-export const legacyNodesOf = (lab: LegacyLab): readonly (LegacyLab['nodes'][string] & { readonly id: string })[] =>
+export const legacyNodesOf = (
+  lab: LegacyLabDefinition,
+): readonly (LegacyLabDefinition['nodes'][string] & { readonly id: string })[] =>
   Object.entries(lab.nodes).flatMap(([pattern, node]) => expandNodePatterns([pattern]).map(id => ({ ...node, id })))
 
 /**
@@ -37,13 +39,13 @@ export const legacyNodesOf = (lab: LegacyLab): readonly (LegacyLab['nodes'][stri
  * same name as a node gets the suffix `-role`. Otherwise `NAME.option` under a knob's `set` could mean either the role
  * or the node.
  */
-export const migratedRoleName = (lab: LegacyLab, role: string): string =>
+export const migratedRoleName = (lab: LegacyLabDefinition, role: string): string =>
   Object.hasOwn(lab.roles, role) && legacyNodesOf(lab).some(({ id }) => id === role) ? `${role}-role` : role
 
-const knobOverridesOf = (lab: LegacyLab): readonly LegacyPatch[] =>
+const knobOverridesOf = (lab: LegacyLabDefinition): readonly LegacyKnobOverrides[] =>
   Object.values(lab.knobs).flatMap(knob => Object.values(knob.values))
 
-const protocolsOf = (lab: LegacyLab, role: string): readonly string[] =>
+const protocolsOf = (lab: LegacyLabDefinition, role: string): readonly string[] =>
   [lab, ...knobOverridesOf(lab)].flatMap(({ roles }) => roles?.[role]?.protocol ?? [])
 
 const migrateConfig = (
@@ -73,21 +75,22 @@ const migrateConfig = (
  * Nodes that run `resolver` are left out. That protocol matters only if another node queries it, and `migrateConfig`
  * reports that case.
  */
-const nodesWithRemovedProtocol = (lab: LegacyLab): readonly { id: string; role: string; feature: string }[] =>
+const nodesWithRemovedProtocol = (lab: LegacyLabDefinition): readonly { id: string; role: string; feature: string }[] =>
   legacyNodesOf(lab).flatMap(({ id, role }) => {
     const protocol = lab.roles[role]?.protocol ?? ''
     const isRemoved = REMOVED_PROTOCOLS.includes(protocol) && protocol !== 'resolver'
     return isRemoved ? { id, role, feature: `the protocol ${protocol}` } : []
   })
 
-const leavesOut = (overrides: LegacyPatch | undefined, id: string): boolean =>
+const leavesOut = (overrides: LegacyKnobOverrides | undefined, id: string): boolean =>
   expandNodePatterns(overrides?.without ?? []).includes(id)
 
-const initialOf = (knob: LegacyLab['knobs'][string]): string => knob.initial ?? Object.keys(knob.values)[0] ?? ''
+const initialOf = (knob: LegacyLabDefinition['knobs'][string]): string =>
+  knob.initial ?? Object.keys(knob.values)[0] ?? ''
 
 const migrateKnobOverrides = (
   context: Context,
-  { roles = {}, nodes = {}, ...rest }: LegacyPatch,
+  { roles = {}, nodes = {}, ...rest }: LegacyKnobOverrides,
   path: YamlPath,
 ): object => {
   const { lab, log, onRemovedFeature } = context
@@ -174,9 +177,9 @@ const migrateRoles = (context: Context): object =>
  * ContentError if the lab cannot even start without a removed feature.
  */
 export const migrateNodesAndControls = (
-  lab: LegacyLab,
+  lab: LegacyLabDefinition,
   log: MigrationLog,
-): { fields: object; unsupportedInputs: UnsupportedInputs } => {
+): { fields: object; unsupportedInputs: DroppedKnobValuesAndKeys } => {
   const onRemovedFeature: Context['onRemovedFeature'] = (path, feature) => {
     throw log.error(
       path,

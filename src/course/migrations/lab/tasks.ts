@@ -2,9 +2,9 @@ import type { Json } from '../../../kernel/json.ts'
 import { migrateMisconceptions } from '../lesson/misconceptions.ts'
 import { mapValues } from '../map-values.ts'
 import type { MigrationLog, YamlPath } from '../migration-log.ts'
-import type { LegacyLab, LegacyRun } from './lab-schema.ts'
+import type { LegacyLabDefinition, LegacyRun } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
-import { type UnsupportedInputs, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
+import { type DroppedKnobValuesAndKeys, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
 
 /** Why the migration dropped each goal, prediction or claim, keyed by kind and id, as in `prediction who-wins`. */
 export type DroppedTaskReasons = Map<string, string>
@@ -19,9 +19,9 @@ const optionalCondition = (condition: Json | undefined): string | undefined =>
  * that use an unsupported knob value or key binding are dropped, and listed in `droppedTasks`.
  */
 export const migrateTasks = (
-  lab: LegacyLab,
+  lab: LegacyLabDefinition,
   log: MigrationLog,
-  unsupportedInputs: UnsupportedInputs,
+  unsupportedInputs: DroppedKnobValuesAndKeys,
 ): { fields: object; droppedTasks: DroppedTaskReasons } => {
   const droppedTasks: DroppedTaskReasons = new Map()
   const dropIfUnsupported = (

@@ -13,7 +13,7 @@ export interface OriginalKnob {
  * What the migration dropped from a legacy lab because it needs a removed feature. `lessons/first-labs/` stores these
  * fields, in whose names an "input" is a knob value or a key binding.
  */
-export interface UnsupportedInputs {
+export interface DroppedKnobValuesAndKeys {
   /**
    * The removed feature that each unsupported knob value or key binding relied on. A knob value is keyed as
    * `knob=value`, such as `pool=kept`, and a key binding by its letter, such as `k`.
@@ -39,7 +39,7 @@ const timeOf = ({ when }: ScheduledCommand): number =>
  * naming it.
  */
 export const whyLegacyRunIsUnsupported = (
-  { removedFeatureByInput, originalKnobs }: UnsupportedInputs,
+  { removedFeatureByInput, originalKnobs }: DroppedKnobValuesAndKeys,
   settings: KnobSettings,
   commands: readonly ScheduledCommand[],
 ): string | undefined => {

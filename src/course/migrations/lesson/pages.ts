@@ -1,9 +1,9 @@
 import { sum } from '../../../kernel/sum.ts'
 import { parseMarkdown } from '../../lesson/markdown.ts'
 import type { Page, PageTask, ShowEntry } from '../../lesson/page.ts'
-import { type Block, paragraphBlock } from '../../lesson/prose.ts'
+import { type ProseBlock, paragraphBlock } from '../../lesson/prose.ts'
 import { ContentError } from '../../loading/content-error.ts'
-import type { LegacyLab } from '../lab/lab-schema.ts'
+import type { LegacyLabDefinition } from '../lab/lab-schema.ts'
 import { migrateScript, parseLegacyScript } from '../lab/language.ts'
 import type { MigratedLab } from '../lab/migrate-lab.ts'
 import { whyLegacyRunIsUnsupported } from '../lab/unsupported-inputs.ts'
@@ -69,7 +69,7 @@ const setupOf = (knobs: object = {}): string =>
 interface MigratedTask {
   readonly task: PageTask
   /** Paragraphs to append to the page's prose. */
-  readonly blocks?: readonly Block[]
+  readonly blocks?: readonly ProseBlock[]
   /**
    * How many screen rows the goals or the prediction's options take up. If the page has to be split, these rows are
    * reserved on the part that carries the task.
@@ -126,8 +126,8 @@ const migratePredictionTask = (
 }
 
 const keyboardKeyCandidatesOf = (
-  { solution, tips = [] }: LegacyLab['goals'][number],
-  { knobs }: LegacyLab,
+  { solution, tips = [] }: LegacyLabDefinition['goals'][number],
+  { knobs }: LegacyLabDefinition,
 ): readonly string[] => {
   const run = typeof solution === 'string' ? { do: solution } : solution
   return [
@@ -182,10 +182,12 @@ const keyboardKeysToOffer = (
   return wanted.length === 0 && GOAL_PAGE_KINDS.includes(page.kind) ? letters.slice(0, 5) : wanted
 }
 
-const showListOf = ({ views, charts }: LegacyLab, { legacyView = views?.[0] }: MigratedTask): readonly ShowEntry[] =>
-  legacyView === 'numbers' && charts.length > 0 ? ['map', 'bars'] : ['map', 'story']
+const showListOf = (
+  { views, charts }: LegacyLabDefinition,
+  { legacyView = views?.[0] }: MigratedTask,
+): readonly ShowEntry[] => (legacyView === 'numbers' && charts.length > 0 ? ['map', 'bars'] : ['map', 'story'])
 
-const isWide = (block: Block): boolean =>
+const isWide = (block: ProseBlock): boolean =>
   block.kind === 'code' && block.lines.some(line => line.length > PROSE_PANE_COLUMNS)
 
 const migratePage = (page: LegacyPage, lab: MigratedLab): readonly Omit<Page, 'number'>[] => {

@@ -1,5 +1,5 @@
 import { sum } from '../../../kernel/sum.ts'
-import type { Block, Inline } from '../../lesson/prose.ts'
+import type { InlineText, ProseBlock } from '../../lesson/prose.ts'
 
 /**
  * The width of the prose pane in an 80x24 terminal. Legacy pages were written for the full width, so they must be split
@@ -14,10 +14,10 @@ export const wrappedRowCount = (text: string, indent = 0): number =>
   text.match(new RegExp(`\\S.{0,${PROSE_PANE_COLUMNS - indent - 1}}(?=\\s|$)|\\S{${PROSE_PANE_COLUMNS - indent}}`, 'g'))
     ?.length ?? 1
 
-const plainText = (inlines: readonly Inline[]): string => inlines.map(({ text }) => text).join('')
+const plainText = (inlines: readonly InlineText[]): string => inlines.map(({ text }) => text).join('')
 
 /** The rows that a block takes, including the blank row above it. */
-const rowsOf = (block: Block): number => {
+const rowsOf = (block: ProseBlock): number => {
   if (block.kind === 'code') return 1 + sum(block.lines.map(line => wrappedRowCount(line, 2)))
   if (block.kind === 'list') return 1 + sum(block.items.map(item => wrappedRowCount(plainText(item), 3)))
   if (block.kind === 'table') return 2 + sum(block.rows.flat().map(cell => wrappedRowCount(plainText(cell))))
@@ -27,8 +27,8 @@ const rowsOf = (block: Block): number => {
 const halves = <T>(list: readonly T[]): readonly (readonly T[])[] =>
   list.length < 2 ? [list] : [list.slice(0, list.length >> 1), list.slice(list.length >> 1)]
 
-const sentencesOf = (inlines: readonly Inline[]): readonly (readonly Inline[])[] => {
-  const sentences: Inline[][] = [[]]
+const sentencesOf = (inlines: readonly InlineText[]): readonly (readonly InlineText[])[] => {
+  const sentences: InlineText[][] = [[]]
   for (const inline of inlines)
     for (const text of inline.text.split(/(?<=[.?!;] )/)) {
       sentences.at(-1)?.push({ ...inline, text })
@@ -37,7 +37,7 @@ const sentencesOf = (inlines: readonly Inline[]): readonly (readonly Inline[])[]
   return sentences
 }
 
-const splitInHalf = (block: Block): readonly Block[] => {
+const splitInHalf = (block: ProseBlock): readonly ProseBlock[] => {
   if (block.kind === 'code') return halves(block.lines).map(lines => ({ ...block, lines }))
   if (block.kind === 'table') return [block]
   if (block.kind !== 'list') return halves(sentencesOf(block.text)).map(half => ({ ...block, text: half.flat() }))
@@ -45,7 +45,7 @@ const splitInHalf = (block: Block): readonly Block[] => {
   return halves(all).map((items, half) => ({ ...block, items, start: start + half * (all.length >> 1) }))
 }
 
-const splitToFit = (block: Block, rows: number): readonly Block[] => {
+const splitToFit = (block: ProseBlock, rows: number): readonly ProseBlock[] => {
   const parts = rowsOf(block) > rows ? splitInHalf(block) : [block]
   return parts.length < 2 ? parts : parts.flatMap(part => splitToFit(part, rows))
 }
@@ -57,13 +57,13 @@ const splitToFit = (block: Block, rows: number): readonly Block[] => {
  * that page, so that the task shares it with as much of the adjoining text as fits.
  */
 export const paginateBlocks = (
-  blocks: readonly Block[],
+  blocks: readonly ProseBlock[],
   rows: number,
   taskRows: number,
   taskOn: 'first' | 'last',
-): readonly (readonly Block[])[] => {
+): readonly (readonly ProseBlock[])[] => {
   const inFillOrder = <T>(list: readonly T[]): readonly T[] => (taskOn === 'first' ? list : list.toReversed())
-  const pages: Block[][] = [[]]
+  const pages: ProseBlock[][] = [[]]
   let used = taskRows
   for (const block of inFillOrder(blocks.flatMap(original => splitToFit(original, rows)))) {
     if (used > 0 && used + rowsOf(block) > rows) {

@@ -1,7 +1,7 @@
 import type { ProgressEvent } from '../../learner/progress-event.ts'
 import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
-import { OLD_PAGE_REDIRECTS } from './old-pages.ts'
-import { CHANGED_QUESTIONS } from './old-questions.ts'
+import { CHANGED_QUESTIONS } from './changed-questions.ts'
+import { LEGACY_PAGES_BY_CURRENT_PAGE } from './legacy-pages.ts'
 
 // This file migrates progress events in the legacy format, which refer to lessons that have since been rewritten. The
 // events are migrated when they are read, never on disk, so it does not matter whether they come from a progress.json,
@@ -50,9 +50,11 @@ export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
  * `migrateEvent` leaves legacy page ids alone, so that the time spent reading an old page is not attributed to its
  * replacement.
  */
-export const pageToReopen = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
+export const currentPageIdOf = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page
   const matches = (prefix: string): boolean => `${event.page}-`.startsWith(`${prefix}-`)
-  const found = Object.entries(OLD_PAGE_REDIRECTS[event.lesson] ?? {}).find(([, old]) => old.split(' ').some(matches))
+  const found = Object.entries(LEGACY_PAGES_BY_CURRENT_PAGE[event.lesson] ?? {}).find(([, old]) =>
+    old.split(' ').some(matches),
+  )
   return found?.[0] ?? event.page
 }

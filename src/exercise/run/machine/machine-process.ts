@@ -1,4 +1,4 @@
-import { LEARNER_PROGRAM } from '../../../course/exercises/exercise.ts'
+import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
 import type { Outbox } from '../../../kernel/protocol.ts'
 import { type CodeLocation, sanitizeAndTruncate } from '../../code/code-error.ts'
 import { findJsonProblem } from '../../code/json-problem.ts'
@@ -43,7 +43,7 @@ export class MachineProcess {
   ) {
     this.id = id
     this.realm = compiled.realm
-    this.isSolution = compiled.exercise.machines[id]?.runs === LEARNER_PROGRAM
+    this.isSolution = compiled.exercise.machines[id]?.runs === LEARNER_CODE_KEYWORD
     this.module = this.isSolution ? compiled.solution : compiled.machines
     this.#simulation = simulation
     this.#quota = quota

@@ -1,7 +1,7 @@
 import type { Label } from '../label.ts'
 
 /** One row of a `PoolShape`. `status` says what the worker is doing, such as `free` or `waits for db`. */
-export interface PoolWorker {
+export interface PoolWorkerRow {
   /** The sender of the request being handled, as an index into `PoolShape.callers`. Undefined if the worker is free. */
   readonly callerIndex?: number | undefined
   /** The progress of the worker's outgoing call towards its timeout, from 0 to 1. */
@@ -15,7 +15,7 @@ export interface PoolWorker {
 export interface PoolShape {
   readonly kind: 'pool'
   readonly callers: readonly Label[]
-  readonly workers: readonly PoolWorker[]
+  readonly workers: readonly PoolWorkerRow[]
   /** The label of the vertical line that a worker's bar reaches when its call times out. */
   readonly timeoutLabel: string
   /**

@@ -19,7 +19,7 @@ export interface StateArrow {
 }
 
 /** The diagram of a state machine, with its current state and the transition that led there. */
-export interface StatesShape {
+export interface StateMachineShape {
   readonly kind: 'states'
   readonly states: readonly StateBox[]
   readonly transitions: readonly StateArrow[]

@@ -2,7 +2,7 @@ import type { Lab } from '../../definition/lab.ts'
 import type { DefinitionPath } from '../../definition/lab-error.ts'
 import type { ChartUnit } from '../../definition/numbers-schema.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
@@ -121,7 +121,7 @@ export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningT
   const rows = definition.gauges.flatMap((gauge, index) => {
     const gaugePath = [...path, 'gauges', index]
     const nodes =
-      gauge.each === undefined ? [undefined] : parseFixedNodeSet(gauge.each, lab.names, [...gaugePath, 'each'])
+      gauge.each === undefined ? [undefined] : parseStaticNodes(gauge.each, lab.names, [...gaugePath, 'each'])
     return nodes.map(node => ({
       node,
       read: compileGauge(gauge, lab, { names: lab.names, wildcardNode: node, addRunningTotal }, gaugePath),

@@ -3,7 +3,7 @@ import { lookup } from '../../../kernel/lookup.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
 import type { PanelDataSourceFactory } from '../data-source.ts'
@@ -99,7 +99,7 @@ export const createGossipDataSource: PanelDataSourceFactory<PanelDefinitionOf<'g
   path,
 ) => {
   const conditions = new Map(
-    parseFixedNodeSet(nodes, lab.names, [...path, 'nodes']).map(node => [
+    parseStaticNodes(nodes, lab.names, [...path, 'nodes']).map(node => [
       node,
       withLabErrorPath([...path, 'knows'], () => parseCondition(knows.replaceAll('*', node), lab.names)),
     ]),

@@ -1,10 +1,10 @@
-import type { LogDetails, LogEntryDetails } from '../../../kernel/details.ts'
+import type { LogEntryDetails, ReplicatedLogDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { CATEGORICAL_COLOURS, type Label, type Tint } from '../label.ts'
 import type { GridCell, GridShape } from '../shapes/grid.ts'
 
 /** A node's Raft log, with what the logs panel shows about the node. */
-export interface NodeLog extends LogDetails {
+export interface NodeLog extends ReplicatedLogDetails {
   readonly node: NodeId
   /** The node's Raft role, such as `leader`. A node that is not running has its status here instead, such as `down`. */
   readonly role: string
@@ -56,21 +56,22 @@ const MAX_TERMS = 64
 const MAX_COLUMNS = 16
 const TERM_COLOURS: readonly Tint[] = [...CATEGORICAL_COLOURS, 'plain']
 
-const entryAt = (log: LogDetails, index: number): LogEntryDetails | undefined => log.entries[index - log.firstIndex]
-const lastIndex = (log: LogDetails): number => log.firstIndex + log.entries.length - 1
+const entryAt = (log: ReplicatedLogDetails, index: number): LogEntryDetails | undefined =>
+  log.entries[index - log.firstIndex]
+const lastIndex = (log: ReplicatedLogDetails): number => log.firstIndex + log.entries.length - 1
 const lastCommitted = (commits: readonly Commit[]): number => commits.at(-1)?.index ?? 0
 /**
  * Whether the log lacks the given entry at `index`. Entries are compared by term. An index inside the log's snapshot
  * counts as present, because its term is no longer known.
  */
-const lacksEntry = (log: LogDetails, index: number, { term }: LogEntryDetails): boolean =>
+const lacksEntry = (log: ReplicatedLogDetails, index: number, { term }: LogEntryDetails): boolean =>
   index >= log.firstIndex && entryAt(log, index)?.term !== term
 
 /**
  * Returns `commits`, the entries that any node has committed so far, extended by the later entries that `log` has
  * committed. Keeps only the last `MAX_COMMITS`. Returns the same array if nothing is new.
  */
-export const withNewCommits = (commits: readonly Commit[], log: LogDetails): readonly Commit[] => {
+export const withNewCommits = (commits: readonly Commit[], log: ReplicatedLogDetails): readonly Commit[] => {
   const from = Math.max(lastCommitted(commits) + 1, log.firstIndex)
   if (log.commitIndex < from) return commits
   const entries = log.entries.slice(from - log.firstIndex, log.commitIndex - log.firstIndex + 1)
@@ -83,7 +84,10 @@ export const withNewCommits = (commits: readonly Commit[], log: LogDetails): rea
  * Returns `termColours`, extended by a colour for the term of the log's last entry. A term without entries thus uses up
  * no colour. Returns the same array unless that term is higher than all the terms that have a colour.
  */
-export const withNewTermColour = (termColours: readonly TermColour[], log: LogDetails): readonly TermColour[] => {
+export const withNewTermColour = (
+  termColours: readonly TermColour[],
+  log: ReplicatedLogDetails,
+): readonly TermColour[] => {
   const [term = 0, last] = [log.entries.at(-1)?.term, termColours.at(-1)]
   if (term <= (last?.term ?? 0)) return termColours
   const next = last === undefined ? 0 : TERM_COLOURS.indexOf(last.tint) + 1

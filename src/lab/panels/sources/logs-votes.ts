@@ -1,4 +1,4 @@
-import type { LogDetails, LogEntryDetails } from '../../../kernel/details.ts'
+import type { LogEntryDetails, ReplicatedLogDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
@@ -34,7 +34,7 @@ const NO_VOTE: Shape = { kind: 'text', lines: [[{ text: 'Nobody has voted yet.' 
  * The end of a node's log as it was when the vote was cast. Entries of the node's current term are left out, because a
  * candidate that wins with this vote has already appended its no-op by the time the event is observed.
  */
-const tailOf = (node: NodeId, { term, firstIndex, entries }: LogDetails): Tail => {
+const tailOf = (node: NodeId, { term, firstIndex, entries }: ReplicatedLogDetails): Tail => {
   const length = entries.findLastIndex(entry => entry.term < term) + 1
   return { node, lastIndex: firstIndex + length - 1, entries: entries.slice(Math.max(0, length - MAX_ENTRIES), length) }
 }

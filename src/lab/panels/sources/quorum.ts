@@ -2,7 +2,7 @@ import { toDisplayName } from '../../../check/format.ts'
 import type { QuorumDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../../kernel/json.ts'
-import { isOpen, isRead } from '../../../kernel/operation.ts'
+import { isAwaitingReply, isRead } from '../../../kernel/operation.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -181,7 +181,7 @@ const resultOf = (context: QuorumContext, operation: QuorumOperation | undefined
   const client = toDisplayName(request.client)
   if (request.outcome === 'fail') return [{ text: `${client} is refused`, tint: 'bad' }]
   if (request.returnedUs === null)
-    return [{ text: `${client} ${isOpen(request) ? 'is still waiting' : 'gets no answer'}` }]
+    return [{ text: `${client} ${isAwaitingReply(request) ? 'is still waiting' : 'gets no answer'}` }]
   const took: Label = { text: ` (${formatQuantity((request.returnedUs - request.invokedUs) / 1000, 'ms')})` }
   if (!isRead(request)) return [{ text: `${client} gets an OK` }, took]
   return [{ text: `${client} gets ` }, valueLabel(context, request.output), took, verdictOf(context, operation)]

@@ -1,11 +1,11 @@
 import { findExampleOrder } from '../../../check/example-order.ts'
 import { casInput } from '../../../check/model.ts'
 import { lookup } from '../../../kernel/lookup.ts'
-import { type History, isOpen, isRead, type Operation } from '../../../kernel/operation.ts'
+import { type History, isAwaitingReply, isRead, type Operation } from '../../../kernel/operation.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
 import { objectModelOfLab } from '../../run/history-check.ts'
 import type { RunView } from '../../run/run-view.ts'
 import { outcomeNameOf } from '../../story/default-sentences.ts'
@@ -61,7 +61,7 @@ const labelOf = (op: Operation, { definition: { labels = {} }, run, colourOf }: 
 }
 
 const outcomeOf = (op: Operation): Label | undefined => {
-  if (isOpen(op)) return { text: isRead(op) ? 'waiting' : 'still writing', tint: 'dim' }
+  if (isAwaitingReply(op)) return { text: isRead(op) ? 'waiting' : 'still writing', tint: 'dim' }
   if (op.outcome === 'unknown') return { text: 'no answer', tint: 'bad' }
   return outcomeNameOf(op) === 'refused' ? { text: 'refused', tint: 'bad' } : undefined
 }
@@ -112,7 +112,7 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
       ...labelOf(op, context),
       fromUs: op.invokedUs,
       toUs: endUs(op, run),
-      isOpen: isOpen(op),
+      isOpen: isAwaitingReply(op),
       isPinned: [culprit, witness, ops.at(-1)].includes(op),
       note: name
         ? { text: `✗ ${fillTemplate(labels[name] ?? REQUEST_FINDING_LABELS[name], op, run)}`, tint: 'bad' }
@@ -245,7 +245,7 @@ export const createRequestsDataSource: PanelDataSourceFactory<Definition> = (def
   const chosen =
     definition.clients === undefined
       ? allClients
-      : parseFixedNodeSet(definition.clients, lab.names, [...path, 'clients'])
+      : parseStaticNodes(definition.clients, lab.names, [...path, 'clients'])
   requireClients(chosen, lab, [...path, 'clients'])
   for (const [name, template = ''] of Object.entries(definition.labels ?? {})) {
     const unknown = placeholdersIn(template).find(placeholder => placeholder !== 'key' && placeholder !== 'value')

@@ -4,7 +4,7 @@ import type { TraceEffect, TraceEvent } from '../../../kernel/trace.ts'
 import type { Lab } from '../../definition/lab.ts'
 import { type DefinitionPath, withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
 import type { Condition } from '../../language/condition.ts'
 import { parseCondition } from '../../language/condition-text.ts'
 import { conditionHolds } from '../../run/condition-holds.ts'
@@ -121,7 +121,7 @@ const compileRows = (
   lab: Lab,
   path: DefinitionPath,
 ): readonly Row[] =>
-  (nodes === undefined ? [undefined] : parseFixedNodeSet(nodes, lab.names, [...path, 'for'])).map(node => ({
+  (nodes === undefined ? [undefined] : parseStaticNodes(nodes, lab.names, [...path, 'for'])).map(node => ({
     node,
     isThin: thin,
     label: compileLiveLabel(label, lab, [...path, 'label'], node),

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../kernel/ids.ts'
-import { isOpen, type Operation } from '../../../kernel/operation.ts'
+import { isAwaitingReply, type Operation } from '../../../kernel/operation.ts'
 import { withLabErrorPath } from '../../definition/lab-error.ts'
 import type { PanelDefinitionOf } from '../../definition/panels/panel-schema.ts'
-import { parseFixedNodeSet } from '../../definition/resolve-nodes.ts'
+import { parseStaticNodes } from '../../definition/resolve-nodes.ts'
 import { matchesOperation, scanOperationSelector } from '../../language/operation-selector.ts'
 import { Scanner } from '../../language/scanner.ts'
 import type { RunView } from '../../run/run-view.ts'
@@ -137,16 +137,22 @@ const isMostlyTravel = (request: TracedRequest, nowUs: number): boolean =>
 const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageContext): readonly SpanRow[] => {
   const { operation, endUs, client, omittedCallCount, firstOmittedCallUs } = request
   const { invokedUs, outcome } = operation
-  const hasFailed = outcome !== 'ok' && !isOpen(operation)
+  const hasFailed = outcome !== 'ok' && !isAwaitingReply(operation)
   const verb = hasFailed
     ? outcome === 'fail'
       ? 'refused after'
       : 'gives up after'
-    : isOpen(operation)
+    : isAwaitingReply(operation)
       ? 'waits'
       : 'waited'
   const isStale = run.findingsOf('stale-read').some(({ ops }) => ops[0] === operation.id)
-  const requestBar = { ...WAITING_STYLE, fromUs: invokedUs, toUs: endUs, isOpen: isOpen(operation), isPinned: true }
+  const requestBar = {
+    ...WAITING_STYLE,
+    fromUs: invokedUs,
+    toUs: endUs,
+    isOpen: isAwaitingReply(operation),
+    isPinned: true,
+  }
   const text = `${verb} ${formatDuration(endUs - invokedUs)}${isStale ? ', stale answer' : ''}`
   const rows: SpanRow[] = [
     {
@@ -249,7 +255,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
 ) => {
   const { title, of, requests = 1, maxCalls = 10, axisMs = 0, limit } = definition
   const { requestNames = [], callNames = [], processing = 'processing' } = definition
-  const clients = parseFixedNodeSet(clientsPartOf(of), lab.names, [...path, 'of'])
+  const clients = parseStaticNodes(clientsPartOf(of), lab.names, [...path, 'of'])
   requireClients(clients, lab, [...path, 'of'])
   const selector = withLabErrorPath([...path, 'of'], () => scanOperationSelector(new Scanner(of)))
   const notes = (definition.notes ?? []).map((note, index) => compileLiveLabel(note, lab, [...path, 'notes', index]))

@@ -6,7 +6,7 @@ import { displayNameOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { requireServiceNode } from '../require-service-node.ts'
-import type { PoolShape, PoolWorker } from '../shapes/pool.ts'
+import type { PoolShape, PoolWorkerRow } from '../shapes/pool.ts'
 
 const poolShape = (pool: WorkerPoolDetails, node: NodeId, run: RunView, { colourOf }: PanelPageContext): PoolShape => {
   const { workers, bulkhead, timeoutUs, targets, queue } = pool
@@ -22,7 +22,7 @@ const poolShape = (pool: WorkerPoolDetails, node: NodeId, run: RunView, { colour
   return {
     kind: 'pool',
     callers: callers.map(text => ({ text, tint: colourOf(text) })),
-    workers: rows.map(({ job }): PoolWorker => {
+    workers: rows.map(({ job }): PoolWorkerRow => {
       const wait = job?.wait
       const dueUs = wait && run.world.nodes[node]?.timers.find(({ name }) => name === wait.timer)?.firesUs
       const text = wait ? `waits for ${wait.target}` : job ? 'busy' : 'free'

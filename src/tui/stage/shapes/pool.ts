@@ -1,5 +1,5 @@
 import { formatPercent } from '../../../kernel/format-number.ts'
-import type { PoolShape, PoolWorker } from '../../../lab/panels/shapes/pool.ts'
+import type { PoolShape, PoolWorkerRow } from '../../../lab/panels/shapes/pool.ts'
 import { fitToWidth, type Line, line, lineWidth, type TextSpan, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
 import type { Panel } from '../panel.ts'
@@ -23,7 +23,7 @@ const callerGlyph = ({ callers }: PoolShape, caller: number, { unicode }: Theme)
   style: callers[caller]?.tint ?? 'plain',
 })
 
-const workerLine = (shape: PoolShape, worker: PoolWorker, index: number, barWidth: number, theme: Theme): Line => {
+const workerLine = (shape: PoolShape, worker: PoolWorkerRow, index: number, barWidth: number, theme: Theme): Line => {
   const { callerIndex, elapsedTimeoutFraction, status } = worker
   const marker = callerIndex === undefined ? { text: ' ' } : callerGlyph(shape, callerIndex, theme)
   const filled = callerIndex === undefined ? 0 : Math.min(barWidth, Math.ceil(elapsedTimeoutFraction * barWidth))

@@ -1,4 +1,4 @@
-import type { StateArrow, StateBox, StatesShape } from '../../../lab/panels/shapes/states.ts'
+import type { StateArrow, StateBox, StateMachineShape } from '../../../lab/panels/shapes/states.ts'
 import { Canvas } from '../../canvas.ts'
 import type { Line } from '../../line.ts'
 import { sanitizeLine } from '../../sanitize.ts'
@@ -33,7 +33,7 @@ const areaBetween = ([x0, y0]: PointTuple, [x1, y1]: PointTuple): Area => ({
   bottom: Math.max(y0, y1),
 })
 
-const placeBoxes = ({ states, transitions }: StatesShape, width: number): readonly Box[] => {
+const placeBoxes = ({ states, transitions }: StateMachineShape, width: number): readonly Box[] => {
   const sizes = (axis: 'row' | 'column', size: (state: StateBox) => number): readonly number[] =>
     Array.from({ length: Math.max(0, ...states.map(state => state[axis] + 1)) }, (_, index) =>
       Math.max(0, ...states.filter(state => state[axis] === index).map(size)),
@@ -98,7 +98,7 @@ const areasOf = ({ cells, labelAt: [x, y], transition }: Arrow): readonly Area[]
  * Places the boxes and arrows. Returns null if something would be covered or cut off, or if a transition names an
  * unknown state.
  */
-const layOut = (shape: StatesShape, width: number): Diagram | null => {
+const layOut = (shape: StateMachineShape, width: number): Diagram | null => {
   const boxes = placeBoxes(shape, width)
   if (boxes.some(({ right }) => right >= width)) return null
   const taken: Area[] = [...boxes]
@@ -146,7 +146,7 @@ const drawArrow = (canvas: Canvas, { transition, cells, head, labelAt }: Arrow):
 const describeState = ({ name, notes }: StateBox): string =>
   [name, ...notes.flatMap(({ text }) => (/[\p{L}\p{N}]/u.test(text) ? text.trim() : []))].join(', ')
 
-const outline = ({ states, transitions }: StatesShape): readonly Line[] =>
+const outline = ({ states, transitions }: StateMachineShape): readonly Line[] =>
   states
     .toSorted((a, b) => Number(b.isCurrent) - Number(a.isCurrent))
     .flatMap(state => [
@@ -165,7 +165,7 @@ const outline = ({ states, transitions }: StatesShape): readonly Line[] =>
     ])
 
 /** Draws a state machine as boxes and arrows, or as a text outline if they do not fit. */
-export const stateDiagramPanel = (shape: StatesShape): Panel => ({
+export const stateDiagramPanel = (shape: StateMachineShape): Panel => ({
   heightRange: width => {
     const rows = layOut(shape, width)?.height ?? outline(shape).length
     return { min: rows, max: rows }

@@ -4,15 +4,15 @@ import {
   playReplayWithAddedFault,
   progressEventsOfAttempt,
   startExercise,
-  withAttempt,
+  withJudgedVersion,
 } from '../exercise/exercise-state.ts'
-import { onLessonEventsRecorded } from '../lesson/lesson-keys.ts'
+import { onLessonProgressSaved } from '../lesson/lesson-keys.ts'
 import { type LessonState, withReloadedLesson } from '../lesson/lesson-state.ts'
-import { onQuizProgressRecorded } from '../quiz/quiz-keys.ts'
+import { onQuizProgressSaved } from '../quiz/quiz-keys.ts'
 import { resumeLessonQuiz } from '../quiz/resume.ts'
 import { withLoadedQuestion } from '../quiz/topic-quiz.ts'
-import { RUN_MODE, showFoundRun } from '../sandbox/sandbox-state.ts'
-import type { AppMessageOf, UpdateResult } from './app-message.ts'
+import { NORMAL_SANDBOX_MODE, showFoundRun } from '../sandbox/sandbox-state.ts'
+import type { AppMessageOf, AppUpdateResult } from './app-message.ts'
 import {
   type AppModel,
   type AppScreen,
@@ -40,10 +40,10 @@ const updateScreen = <Kind extends keyof StateByScreen>(
  * Updates the model after progress events have been saved. An open lesson or quiz is told too, because it may be
  * waiting for the save before it reveals an answer.
  */
-export const onEventsRecorded = (model: AppModel, { events, progress, notice }: AppMessageOf<'recorded'>): AppModel => {
-  const next = updateScreen(model, 'lesson', state => onLessonEventsRecorded(state, events))
+export const onProgressSaved = (model: AppModel, { events, progress, notice }: AppMessageOf<'recorded'>): AppModel => {
+  const next = updateScreen(model, 'lesson', state => onLessonProgressSaved(state, events))
   return {
-    ...updateScreen(next, 'quiz', state => onQuizProgressRecorded(state, events)),
+    ...updateScreen(next, 'quiz', state => onQuizProgressSaved(state, events)),
     progress,
     notice: notice ?? model.notice,
   }
@@ -51,7 +51,7 @@ export const onEventsRecorded = (model: AppModel, { events, progress, notice }: 
 
 export const onQuizQuestionLoaded = (
   model: AppModel,
-  { source: questionRef, item: question }: AppMessageOf<'question-loaded'>,
+  { questionRef, question }: AppMessageOf<'question-loaded'>,
 ): AppModel => updateScreen(model, 'quiz', state => withLoadedQuestion(state, questionRef, question, model.progress))
 
 /** Shows the latest results of the sandbox's seed sweep, unless the learner has closed the sweep. */
@@ -66,7 +66,10 @@ export const onSweepProgress = (model: AppModel, { runs }: AppMessageOf<'sweep-p
  * Handles a progress report from the sandbox's search for a run with a chosen finding. If the search succeeds, its
  * result replaces the run on the stage. If it fails, the notice says why.
  */
-export const onSearchProgress = (model: AppModel, { soFar }: AppMessageOf<'finding-search-progress'>): AppModel => {
+export const onFindingSearchProgress = (
+  model: AppModel,
+  { soFar }: AppMessageOf<'finding-search-progress'>,
+): AppModel => {
   const notice =
     soFar.kind === 'found'
       ? 'Found. Press space to watch it, or u to go back to your run.'
@@ -78,7 +81,7 @@ export const onSearchProgress = (model: AppModel, { soFar }: AppMessageOf<'findi
     if (soFar.kind === 'found') return showFoundRun(state, soFar.run)
     return editState(state, draft => {
       if (soFar.kind === 'searching' && draft.mode.kind === 'searching') draft.mode.status = soFar.status
-      else draft.mode = RUN_MODE
+      else draft.mode = NORMAL_SANDBOX_MODE
     })
   })
 }
@@ -104,10 +107,10 @@ export const onCourseChanged = (
 }
 
 /** Opens an exercise, or shows a result from its judge. A verdict may also be saved as progress. */
-export const onExerciseMessage = (
+export const onExerciseAppMessage = (
   model: AppModel,
   message: AppMessageOf<'existing-solution-found' | 'exercise-opened' | 'judging-progress' | 'exercise-replayed'>,
-): UpdateResult => {
+): AppUpdateResult => {
   if (message.type === 'existing-solution-found')
     return [pushScreen(model, { kind: 'existing-solution', state: message.state }), []]
   if (message.type === 'exercise-opened') {
@@ -123,6 +126,6 @@ export const onExerciseMessage = (
   if (message.type === 'exercise-replayed')
     return [updateScreen(model, 'exercise', state => playReplayWithAddedFault(state, message.text, message.replay)), []]
   const events = progressEventsOfAttempt(message.judgingSetup, message.attempt, model.progress)
-  const next = updateScreen(model, 'exercise', state => withAttempt(state, message.attempt))
+  const next = updateScreen(model, 'exercise', state => withJudgedVersion(state, message.attempt))
   return [next, events.length === 0 ? [] : [{ type: 'record', events }]]
 }

@@ -8,7 +8,7 @@ import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
  * A quiz question whose right answer is known, so that it can be graded. A question of the kind `run` ("what happens in
  * this run?") has become a single-choice question, whose right option was found by simulation.
  */
-export type ResolvedQuestion = SelfContainedQuestion & {
+export type GradableQuestion = SelfContainedQuestion & {
   readonly figure?: QuestionFigure
   readonly isGenerated?: boolean
   /** The prediction that this question was made from. Both have their options in the same order. */
@@ -21,7 +21,7 @@ export type ResolvedQuestion = SelfContainedQuestion & {
  * Turns a question about a run into a single-choice question, whose right option is found by simulating the run. Other
  * questions already state their answers, and are returned unchanged.
  */
-export const resolveQuizQuestion = (lesson: Lesson, lab: Lab, question: QuizQuestion): ResolvedQuestion => {
+export const toGradableQuestion = (lesson: Lesson, lab: Lab, question: QuizQuestion): GradableQuestion => {
   if (question.kind !== 'run') return question
   const prediction = lab.predictions.find(candidate => candidate.id === question.prediction)
   if (!prediction) throw new Error(`${lesson.id} quizzes on ${question.prediction}, which the lab does not have`)
@@ -43,5 +43,5 @@ export const resolveQuizQuestion = (lesson: Lesson, lab: Lab, question: QuizQues
 /**
  * Makes `questions` (default: the lesson's whole quiz) ready for grading, by simulating every run that they ask about.
  */
-export const resolveQuizQuestions = (lesson: Lesson, lab: Lab, questions = lesson.quiz): readonly ResolvedQuestion[] =>
-  questions.map(question => resolveQuizQuestion(lesson, lab, question))
+export const toGradableQuestions = (lesson: Lesson, lab: Lab, questions = lesson.quiz): readonly GradableQuestion[] =>
+  questions.map(question => toGradableQuestion(lesson, lab, question))

@@ -7,8 +7,8 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox, ProtocolState } from '../../kernel/protocol.ts'
 import type { Call } from '../shared/call.ts'
 import type { UnreplicatedStore } from '../shared/unreplicated-store.ts'
+import type { AdminDomainConfig } from './admin-domain-config.ts'
 import type { CaRotationProgress, TlsRootsByPeer } from './certificate-rotation.ts'
-import type { AdminDomainConfig } from './company-service-config.ts'
 import type { InterCompanyMessage } from './messages.ts'
 
 /**

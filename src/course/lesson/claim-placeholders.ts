@@ -5,16 +5,16 @@ const OPENING = /\{\{([a-z0-9-]+)\./.source
  * (`lost`) is the id of a claim, which is a statement that the build verifies by simulation. The second (`percent`) is
  * the name of a statistic.
  */
-export const CLAIM_REFERENCE = new RegExp(OPENING + /([a-z]+(?::[^}]+)?)\}\}/.source, 'g')
+export const CLAIM_PLACEHOLDER = new RegExp(OPENING + /([a-z]+(?::[^}]+)?)\}\}/.source, 'g')
 
 /**
  * Matches the start of a placeholder that quotes how often a claim's runs met its condition: `hits`, `percent`, or the
  * bounds `low` and `high` of the percentage's confidence interval. It captures the claim's id and the statistic.
  */
-export const CLAIM_COUNT_REFERENCE = new RegExp(OPENING + /(hits|percent|low|high)\b/.source, 'g')
+export const CLAIM_FREQUENCY_PLACEHOLDER = new RegExp(OPENING + /(hits|percent|low|high)\b/.source, 'g')
 
 /**
- * Like `CLAIM_REFERENCE`, but also matches mistyped placeholders, such as `{{ Lost.percent }`, so that they can be
+ * Like `CLAIM_PLACEHOLDER`, but also matches mistyped placeholders, such as `{{ Lost.percent }`, so that they can be
  * reported.
  */
-export const LOOSE_CLAIM_REFERENCE = /\{\{\s*([\w-]+)[^{}]*\}\}?/g
+export const LOOSE_CLAIM_PLACEHOLDER = /\{\{\s*([\w-]+)[^{}]*\}\}?/g

@@ -3,9 +3,9 @@ import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { RoleDefinition } from '../../lab/definition/lab-schema.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
-import { runForQuestion } from './run-for-question.ts'
+import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
 
 /** A replication scheme, with the texts for a question about whether it accepts a write during a partition. */
@@ -125,7 +125,7 @@ const chooseSides = (random: SeededRandom, nodes: readonly string[]): readonly (
  * The setup of the question "Can this side accept the write?" The side in question is `coordinatorSide`, where Alice
  * writes.
  */
-export interface WhoAcceptsSetup {
+export interface PartitionedWriteSetup {
   readonly nodes: readonly string[]
   readonly sides: readonly (readonly string[])[]
   /** The node at which Alice writes. */
@@ -135,7 +135,7 @@ export interface WhoAcceptsSetup {
 }
 
 /** A random setup with three to six nodes that use Raft, a leaderless quorum or primary-backup. */
-export const generateWhoAcceptsSetup = (seed: number): WhoAcceptsSetup => {
+export const generatePartitionedWriteSetup = (seed: number): PartitionedWriteSetup => {
   const random = new SeededRandom(seed, 'who accepts')
   const count = random.between(3, 6)
   const nodes = Array.from({ length: count }, (_, k) => `n${k + 1}`)
@@ -149,8 +149,11 @@ const CUT_MS = 1000
 const WRITE_MS = 3000
 
 /** The cluster is partitioned, and Alice writes two seconds later. */
-export const simulateWhoAccepts = ({ nodes, sides, coordinator, scheme }: WhoAcceptsSetup, seed: number): RunView => {
-  const lab = labOf({
+export const simulatePartitionedWrite = (
+  { nodes, sides, coordinator, scheme }: PartitionedWriteSetup,
+  seed: number,
+): RunView => {
+  const lab = toRunnableLab({
     id: 'generated/who-accepts',
     title: 'A cut',
     nodes: { [`n1..n${nodes.length}`]: { role: 'store' }, alice: { role: 'client', at: coordinator } },
@@ -160,12 +163,12 @@ export const simulateWhoAccepts = ({ nodes, sides, coordinator, scheme }: WhoAcc
     deadlineMs: 2400,
   })
   const cut = sides.map(side => side.join(',')).join('|')
-  return runForQuestion(lab, `cut(${cut})@${CUT_MS} write(alice x)@${WRITE_MS}`, seed)
+  return runQuestionScript(lab, `cut(${cut})@${CUT_MS} write(alice x)@${WRITE_MS}`, seed)
 }
 
 const formatNodeList = (names: readonly string[]): string => (names.length === 0 ? 'no node' : joinWithAnd(names))
 
-const describeWrite = (run: RunView, write: Operation, setup: WhoAcceptsSetup): string => {
+const describeWrite = (run: RunView, write: Operation, setup: PartitionedWriteSetup): string => {
   const holders = run.servers.filter(node => run.view(node).values.x?.op === write.id)
   const side = `Her side has ${setup.coordinatorSide.length} of ${setup.nodes.length} nodes`
   return write.outcome === 'ok' && write.returnedUs !== null
@@ -174,9 +177,9 @@ const describeWrite = (run: RunView, write: Operation, setup: WhoAcceptsSetup): 
 }
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const setup = generateWhoAcceptsSetup(seed)
+  const setup = generatePartitionedWriteSetup(seed)
   const { nodes, sides, coordinator, scheme } = setup
-  const run = simulateWhoAccepts(setup, seed)
+  const run = simulatePartitionedWrite(setup, seed)
   const write = run.history[0]
   if (write === undefined) throw new Error(`the question ${seed} has no write`)
   const ok = write.outcome === 'ok'
@@ -208,4 +211,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "Can this side accept the write?", about a partitioned cluster. The simulator supplies the answer. */
-export const whoAcceptsQuestionGenerator: QuestionGenerator = { name: 'who-accepts', generate: generateQuestion }
+export const partitionedWriteQuestionGenerator: QuestionGenerator = { name: 'who-accepts', generate: generateQuestion }

@@ -1,19 +1,19 @@
 import { pageToResume, routeToContinue } from '../../course/route/route-progress.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
-import type { UpdateResult } from './app-message.ts'
+import type { AppUpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
-import { openRoutePageEffect } from './route-transitions.ts'
+import { effectToOpenRoutePage } from './route-transitions.ts'
 
 /**
  * Requests the page that "Continue" leads to, at start-up. The home screen previews that page, except that a first-time
  * user is taken straight to it.
  */
-export const loadContinuePage = (model: AppModel): UpdateResult => {
+export const loadPageToResume = (model: AppModel): AppUpdateResult => {
   const { course, progress } = model
   const route = routeToContinue(course, progress)
   if (route !== undefined) {
     const page = pageToResume(route, progress)
-    return [model, page === null ? [] : [{ ...openRoutePageEffect(route, page), shouldShow: false }]]
+    return [model, page === null ? [] : [{ ...effectToOpenRoutePage(route, page), shouldShow: false }]]
   }
   const next = lessonToContinue(course, progress)
   const isFirstTimeUser = progress.lessons.size + progress.exercises.size === 0

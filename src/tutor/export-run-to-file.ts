@@ -4,18 +4,18 @@ import { parseRunCode } from '../lab/session/run-code.ts'
 import { writeFileDurably } from '../progress/write-file-durably.ts'
 import type { AppEffect } from '../tui/screen/effect.ts'
 import { noticeAfterCopy } from '../tui/share/copy-notice.ts'
-import { exportRun } from '../tui/share/share-run.ts'
+import { formatRunForExport } from '../tui/share/share-run.ts'
 
 /**
  * Exports the run that the run code `code` describes to a new, numbered file in `folder`. Returns a notice that gives
  * the file's name, or says why it failed. The `summary` format is also put on the clipboard with `copy`.
  */
-export const saveRun = async (
-  { lab, code, format, views }: Extract<AppEffect, { readonly type: 'share' }>,
+export const exportRunToFile = async (
+  { lab, code, format, showList }: Extract<AppEffect, { readonly type: 'share' }>,
   copy: (text: string) => Promise<boolean>,
   folder = '.',
 ): Promise<string> => {
-  const text = exportRun(lab, parseRunCode(code), format, views)
+  const text = formatRunForExport(lab, parseRunCode(code), format, showList)
   const isText = format === 'summary'
   const copying = isText ? copy(text) : null
   for (let number = 1; ; number++) {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { QUESTIONS_PER_ROUND } from '../../course/quiz/quiz-topic.ts'
-import { teachingLessonOf } from '../../course/quiz/scores.ts'
+import { whereQuestionIsTaught } from '../../course/quiz/scores.ts'
 import { describeReviewStatus } from '../../course/review/due.ts'
 import { drawLessonStage } from '../lesson/lesson-screen.tsx'
 import { currentPageOf } from '../lesson/lesson-state.ts'
@@ -13,36 +13,36 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import {
   drawQuestionStage,
+  keyHintsForSubmitting,
   QuestionProse,
-  questionColumns,
   questionKeyHints,
-  submitKeyHints,
+  questionProseWidth,
 } from './question-screen.tsx'
 import { QUIZ_RETRY_KEY, QUIZ_ROUND_KEY } from './quiz-keys.ts'
-import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuiz } from './topic-quiz.ts'
+import { canStartQuizRound, firstTryResults, mistakesOf, type TopicQuizState } from './topic-quiz.ts'
 import { drawTopicQuizResult, paginateWeakLessons } from './topic-result.ts'
 
 /**
  * The screen's title. A lesson's title often gives away the answers, so a quiz on one lesson is titled "Quiz" until the
  * result screen.
  */
-const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuiz): string => {
+const titleOf = ({ topic, currentRef, resultsBeforeRetry }: TopicQuizState): string => {
   if (currentRef !== null && resultsBeforeRetry !== undefined) return 'Your mistakes again'
   return currentRef !== null && topic.handWrittenSets.length === 1 ? 'Quiz' : topic.title
 }
 
 /** Names the lesson that teaches the current question, if any. Null until the question is answered. */
 const describeTeachingLesson = (
-  { currentRef, currentQuestion }: TopicQuiz,
+  { currentRef, currentQuestion }: TopicQuizState,
   { course }: ScreenContext,
 ): string | null => {
   if (currentRef === null || !currentQuestion?.feedback) return null
-  const { title, page } = teachingLessonOf(course, currentRef)
+  const { title, page } = whereQuestionIsTaught(course, currentRef)
   // If no page teaches the question, `title` only names the lesson or track whose quiz holds it.
   return page === undefined ? null : `From the lesson "${sanitizeLine(title)}"`
 }
 
-const resultKeyHints = (state: TopicQuiz, context: ScreenContext): readonly KeyHint[] => {
+const resultKeyHints = (state: TopicQuizState, context: ScreenContext): readonly KeyHint[] => {
   const { pages, current } = paginateWeakLessons(state, context)
   const last = (pages[current] ?? []).findLastIndex(({ page }) => page !== undefined) + 1
   return [
@@ -52,24 +52,24 @@ const resultKeyHints = (state: TopicQuiz, context: ScreenContext): readonly KeyH
   ]
 }
 
-const commonKeyHintsOf = (state: TopicQuiz): readonly KeyHint[] => {
+const commonKeyHintsOf = (state: TopicQuizState): readonly KeyHint[] => {
   const { currentQuestion, currentRef, predictionPage } = state
   const round = canStartQuizRound(state) ? [{ key: QUIZ_ROUND_KEY, label: roundLabel(state) }] : []
   if (currentRef === null) return [...round, { key: 'enter', label: 'leave the quiz' }]
   const stop = { key: 'esc', label: 'stop for now' }
   if (currentQuestion === null) return [stop]
   return currentQuestion.feedback === null
-    ? [...submitKeyHints(currentQuestion), ...round, stop]
+    ? [...keyHintsForSubmitting(currentQuestion), ...round, stop]
     : [{ key: 'enter', label: predictionPage ? 'explain' : 'next' }, stop]
 }
 
-const roundLabel = (state: TopicQuiz): string => {
+const roundLabel = (state: TopicQuizState): string => {
   if (state.id === state.topic.id) return `just ${QUESTIONS_PER_ROUND} questions`
   return firstTryResults(state).length < QUESTIONS_PER_ROUND ? 'continue the round' : 'another round'
 }
 
 /** The screen of a stand-alone quiz or of the spaced-repetition review: the current question or the final result. */
-export const QuizScreen = ({ context, state }: ScreenComponentProps<TopicQuiz>): ReactNode => {
+export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQuizState>): ReactNode => {
   const { currentQuestion, currentRef, questionRefs, topic, predictionPage, questionIndex } = state
   const { size, theme } = context
   const layout = layoutOf(size)
@@ -104,7 +104,7 @@ export const QuizScreen = ({ context, state }: ScreenComponentProps<TopicQuiz>):
           isRunOnStage={predictionPage !== undefined}
         />
       }
-      proseColumns={predictionPage ? layout.proseColumns : questionColumns(currentQuestion, layout)}
+      proseColumns={predictionPage ? layout.proseColumns : questionProseWidth(currentQuestion, layout)}
       aside={
         predictionPage?.task.kind === 'predict'
           ? predictionPage.task.knobSummary

@@ -1,15 +1,15 @@
 import type { Json } from '../../kernel/json.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
-import { runForQuestion } from './run-for-question.ts'
+import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
 
 /**
  * The setup of the question "Which write survives the merge?" Alice writes x at n1, and Bob writes x at n2. A partition
  * separates the two nodes for a while.
  */
-export interface WhatSurvivesSetup {
+export interface ConflictingWritesSetup {
   /**
    * How conflicting writes are resolved. With version vectors, a write replaces only the values that its writer had
    * read, and the others survive as siblings.
@@ -33,13 +33,17 @@ const HEAL_MS = 6000
  */
 const MIN_WRITE_GAP_MS = 200
 
-const stampsOf = ({ clockOffsetsMs, aliceWritesAtMs, bobWritesAtMs }: WhatSurvivesSetup): readonly [number, number] => [
+const stampsOf = ({
+  clockOffsetsMs,
+  aliceWritesAtMs,
+  bobWritesAtMs,
+}: ConflictingWritesSetup): readonly [number, number] => [
   aliceWritesAtMs + clockOffsetsMs[0],
   bobWritesAtMs + clockOffsetsMs[1],
 ]
 
 /** Calculates, without simulating, which of the two written values remain once the conflict has been resolved. */
-export const expectedSurvivingValues = (setup: WhatSurvivesSetup): readonly string[] => {
+export const expectedSurvivingValues = (setup: ConflictingWritesSetup): readonly string[] => {
   const [alice, bob] = setup.values
   const [first, second] = stampsOf(setup)
   if (setup.resolution === 'last-writer-wins') return [first > second ? alice : bob]
@@ -55,7 +59,7 @@ const VALUE_PAIRS = [
 ] as const
 
 /** A random setup. About half resolve the conflict by last-writer-wins, and the rest use version vectors. */
-export const generateWhatSurvivesSetup = (seed: number): WhatSurvivesSetup => {
+export const generateConflictingWritesSetup = (seed: number): ConflictingWritesSetup => {
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what survives ${round}`)
     const between = (min: number, max: number): number => 100 * random.between(min / 100, max / 100)
@@ -99,8 +103,8 @@ export const generateWhatSurvivesSetup = (seed: number): WhatSurvivesSetup => {
 }
 
 /** Simulates until the partition has healed and the two nodes have merged their values. */
-export const simulateWhatSurvives = (setup: WhatSurvivesSetup, seed: number): RunView => {
-  const lab = labOf({
+export const simulateConflictingWrites = (setup: ConflictingWritesSetup, seed: number): RunView => {
+  const lab = toRunnableLab({
     id: 'generated/what-survives',
     title: 'Two writes meet',
     nodes: {
@@ -128,7 +132,7 @@ export const simulateWhatSurvives = (setup: WhatSurvivesSetup, seed: number): Ru
   const read = setup.bobReadsAtMs === null ? '' : `read(bob x)@${setup.bobReadsAtMs}`
   const [alice, bob] = setup.values
   const writes = `write(alice x ${JSON.stringify(alice)})@${setup.aliceWritesAtMs} ${read} write(bob x ${JSON.stringify(bob)})@${setup.bobWritesAtMs}`
-  return runForQuestion(lab, `cut(n1|n2)@${setup.partitionAtMs} ${writes} heal@${HEAL_MS}`, seed)
+  return runQuestionScript(lab, `cut(n1|n2)@${setup.partitionAtMs} ${writes} heal@${HEAL_MS}`, seed)
 }
 
 /** The values of x that every node holds at the end of the run. Throws if the nodes disagree. */
@@ -147,7 +151,7 @@ const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 const clockLine = (node: string, aheadMs: number): string =>
   aheadMs === 0 ? `${node}'s clock is right.` : `${node}'s clock is ${aheadMs / 1000} s ahead.`
 
-const linesOf = (setup: WhatSurvivesSetup): readonly string[] => {
+const linesOf = (setup: ConflictingWritesSetup): readonly string[] => {
   const events: readonly (readonly [number | null, string])[] = [
     [setup.partitionAtMs, 'n1 and n2 are cut off from each other'],
     [setup.aliceWritesAtMs, `Alice writes ${setup.values[0]} at n1`],
@@ -168,7 +172,7 @@ const linesOf = (setup: WhatSurvivesSetup): readonly string[] => {
 
 type Options = GeneratedQuestion['options']
 
-const lastWriterWinsOptions = (setup: WhatSurvivesSetup, survivors: readonly Json[]): Options => {
+const lastWriterWinsOptions = (setup: ConflictingWritesSetup, survivors: readonly Json[]): Options => {
   const [alice, bob] = setup.values
   const [first, second] = stampsOf(setup).map(formatSeconds) as [string, string]
   const option = (value: string, stamp: string, otherStamp: string, isLast: boolean) => {
@@ -190,7 +194,7 @@ const lastWriterWinsOptions = (setup: WhatSurvivesSetup, survivors: readonly Jso
   ]
 }
 
-const versionVectorOptions = (setup: WhatSurvivesSetup, survivors: readonly Json[]): Options => {
+const versionVectorOptions = (setup: ConflictingWritesSetup, survivors: readonly Json[]): Options => {
   const [alice, bob] = setup.values
   const replaced = survivors.length === 1
   const whyBothSurvive =
@@ -224,8 +228,8 @@ const versionVectorOptions = (setup: WhatSurvivesSetup, survivors: readonly Json
 }
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const setup = generateWhatSurvivesSetup(seed)
-  const survivors = survivingValuesOf(simulateWhatSurvives(setup, seed))
+  const setup = generateConflictingWritesSetup(seed)
+  const survivors = survivingValuesOf(simulateConflictingWrites(setup, seed))
   const isLastWriterWins = setup.resolution === 'last-writer-wins'
   return {
     id: `what-survives-${seed}`,
@@ -241,4 +245,7 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "Which write survives the merge?" The simulator supplies the answer. */
-export const whatSurvivesQuestionGenerator: QuestionGenerator = { name: 'what-survives', generate: generateQuestion }
+export const conflictingWritesQuestionGenerator: QuestionGenerator = {
+  name: 'what-survives',
+  generate: generateQuestion,
+}

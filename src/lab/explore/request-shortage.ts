@@ -26,7 +26,7 @@ const describeShortage = (verb: 'read' | 'write', needed: number, { length }: re
  * a reason such as "nobody reads". Returns null if no shortage is apparent, which does not prove that the finding can
  * occur.
  */
-export const describeMissingRequests = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
+export const describeRequestShortage = ({ lab, inputs, finding, requests }: ExploreOptions): string | null => {
   const needs = MIN_REQUESTS[finding]
   if (needs === undefined) return null
   const scripted = lab.script.flatMap(command => expandKeyPress(lab, command.do)).map(part => part.do)

@@ -7,7 +7,7 @@ import { fileNamesIn, isFolder, listFolder } from './list-files.ts'
  * files with these extensions. Patterns (`*` and `?`) are expanded here because cmd.exe and PowerShell leave that to
  * the program.
  */
-export const expandPath = (path: string, extensions: readonly string[]): readonly string[] | null => {
+export const expandFolderOrGlob = (path: string, extensions: readonly string[]): readonly string[] | null => {
   if (!isFolder(path) && !isGlobPattern(path)) return null
   return matchesOf(path)
     .flatMap(match => (isFolder(match) ? fileNamesIn(match, extensions).map(name => join(match, name)) : match))

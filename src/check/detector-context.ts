@@ -11,7 +11,7 @@ export interface MinimumSumInvariant {
 }
 
 /** The run as a detector sees it just after an event. */
-export interface RunContext {
+export interface DetectorContext {
   readonly nowUs: number
   readonly servers: readonly NodeId[]
   readonly clients: readonly NodeId[]

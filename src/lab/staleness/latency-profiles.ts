@@ -1,11 +1,16 @@
-import type { Distribution } from '../../sim/spec.ts'
+import type { DurationDistributionMs } from '../../sim/spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
 /**
  * The fit that Bailis et al. (see `LATENCY_PROFILES`) give for the latencies measured at LinkedIn and Yammer: a
  * Pareto distribution for the body, mixed with an exponential one for the tail. `scale` is in ms, and `rate` is per ms.
  */
-const paretoWithExponentialTail = (paretoWeight: number, scale: number, shape: number, rate: number): Distribution => ({
+const paretoWithExponentialTail = (
+  paretoWeight: number,
+  scale: number,
+  shape: number,
+  rate: number,
+): DurationDistributionMs => ({
   mixture: [
     { weight: paretoWeight, of: { pareto: { scale, shape } } },
     { weight: 1 - paretoWeight, of: { exponential: { mean: 1 / rate } } },
@@ -13,7 +18,7 @@ const paretoWithExponentialTail = (paretoWeight: number, scale: number, shape: n
 })
 
 /** Latencies for the WARS model (see wars.ts) in which all messages but the write share one distribution. */
-const warsLatencies = (write: Distribution, others: Distribution): WarsLatencies => ({
+const warsLatencies = (write: DurationDistributionMs, others: DurationDistributionMs): WarsLatencies => ({
   write,
   acknowledgement: others,
   read: others,
@@ -40,13 +45,13 @@ const LATENCY_PROFILES = {
 } as const
 
 /** The name of a latency profile from the paper on probabilistically bounded staleness, such as `lnkd-ssd`. */
-export type PublishedLatencyName = keyof typeof LATENCY_PROFILES
+export type LatencyProfileName = keyof typeof LATENCY_PROFILES
 
 /**
  * A quorum store of `n` replicas with the latencies of a profile, in the WARS model (write, acknowledgement, read,
  * response) of Bailis et al., "Probabilistically Bounded Staleness". A read waits for `r` replicas and a write for `w`.
  */
-export const warsModelOfProfile = (profile: PublishedLatencyName, n: number, r: number, w: number): WarsModel => {
+export const warsModelOfProfile = (profile: LatencyProfileName, n: number, r: number, w: number): WarsModel => {
   const { latencies, remoteMs } = LATENCY_PROFILES[profile]
   return { replicas: new Array<WarsLatencies>(n).fill(latencies), r, w, remoteMs }
 }

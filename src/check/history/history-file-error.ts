@@ -4,9 +4,9 @@ import { replaceUnprintable } from '../format.ts'
  * A history file that cannot be parsed or checked. The message is `file:line: reason`, or `file: reason` without a
  * line.
  */
-export class BadHistory extends Error {
+export class HistoryFileError extends Error {
   /** `cli/run-cli.ts` recognises the error by this name. */
-  override readonly name = 'BadHistory'
+  override readonly name = 'HistoryFileError'
   readonly file: string
   /** The offending line, counted from 1; undefined if the problem is with the whole file. */
   readonly line: number | undefined

@@ -1,9 +1,9 @@
 import { secondsFormat } from '../../check/format.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
-import { labOf } from '../loading/lab-validator.ts'
+import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
-import { runForQuestion } from './run-for-question.ts'
+import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
 
 const WRITE_MS = 1000
@@ -18,7 +18,7 @@ const MIN_ARRIVAL_GAP_MS = 12
  * The setup of the question "What will this read return?" Three replicas have fixed, symmetric one-way latencies. Alice
  * writes at n1 with W = 1, and then Bob reads at `coordinator` with R = `r`.
  */
-export interface WhatReadsSetup {
+export interface QuorumReadSetup {
   readonly n1ToN2Ms: number
   readonly n1ToN3Ms: number
   readonly n2ToN3Ms: number
@@ -33,7 +33,7 @@ export interface WhatReadsSetup {
  * the fastest `r` replies wins. Returns null if two arrivals whose order could decide the answer are less than
  * `MIN_ARRIVAL_GAP_MS` apart.
  */
-export const expectedReadValue = (setup: WhatReadsSetup): 1 | 2 | null => {
+export const expectedReadValue = (setup: QuorumReadSetup): 1 | 2 | null => {
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
   const toOtherReplicaMs = setup.coordinator === 'n2' ? setup.n1ToN3Ms : setup.n1ToN2Ms
   // The entries are for Bob's coordinator, n1 (where Alice writes) and the third replica. `writeLeadMs` is positive if
@@ -57,12 +57,12 @@ export const expectedReadValue = (setup: WhatReadsSetup): 1 | 2 | null => {
  * A random setup whose timing gives a clear answer. The seed first decides whether the read should return the old value
  * 1 or the new value 2, so that both answers are common.
  */
-export const generateWhatReadsSetup = (seed: number): WhatReadsSetup => {
+export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
   const wantedValue = new SeededRandom(seed, 'what reads').next() < 0.5 ? 1 : 2
   for (let round = 0; ; round++) {
     const random = new SeededRandom(seed, `what reads ${round}`)
     const ms = (): number => random.choose([20, 40, 60, 90, 120, 160, 200, 250])
-    const setup: WhatReadsSetup = {
+    const setup: QuorumReadSetup = {
       n1ToN2Ms: ms(),
       n1ToN3Ms: ms(),
       n2ToN3Ms: ms(),
@@ -77,8 +77,8 @@ export const generateWhatReadsSetup = (seed: number): WhatReadsSetup => {
 }
 
 /** x is 1 everywhere, Alice writes 2 at n1, and then Bob reads. */
-export const simulateWhatReads = (setup: WhatReadsSetup, seed: number): RunView => {
-  const lab = labOf({
+export const simulateQuorumRead = (setup: QuorumReadSetup, seed: number): RunView => {
+  const lab = toRunnableLab({
     id: 'generated/what-reads',
     title: 'Three copies at distances',
     nodes: {
@@ -103,7 +103,7 @@ export const simulateWhatReads = (setup: WhatReadsSetup, seed: number): RunView 
     },
     untilMs: 3000,
   })
-  return runForQuestion(
+  return runQuestionScript(
     lab,
     `write(alice x 1)@100 write(alice x 2)@${WRITE_MS} read(bob x)@${WRITE_MS + setup.readAfterWriteMs}`,
     seed,
@@ -111,7 +111,7 @@ export const simulateWhatReads = (setup: WhatReadsSetup, seed: number): RunView 
 }
 
 /** The value that Bob read in the run, and an explanation with the time of the read and the write's travel time. */
-const describeRead = (run: RunView, setup: WhatReadsSetup): { readonly value: Json; readonly reason: string } => {
+const describeRead = (run: RunView, setup: QuorumReadSetup): { readonly value: Json; readonly reason: string } => {
   const read = run.history.find(op => op.client === 'bob')
   if (read?.outcome !== 'ok' || read.returnedUs === null) throw new Error('the read of a question was not answered')
   const toCoordinatorMs = setup.coordinator === 'n2' ? setup.n1ToN2Ms : setup.n1ToN3Ms
@@ -121,14 +121,14 @@ const describeRead = (run: RunView, setup: WhatReadsSetup): { readonly value: Js
   return { value: read.output, reason }
 }
 
-const describeReadQuorum = (setup: WhatReadsSetup): string =>
+const describeReadQuorum = (setup: QuorumReadSetup): string =>
   setup.r === 1
     ? `${setup.coordinator} answers from its own copy`
     : `${setup.coordinator} takes the newest of the first ${setup.r === 2 ? 'two' : 'three'} answers, including its own`
 
 const generateQuestion = (seed: number): GeneratedQuestion => {
-  const setup = generateWhatReadsSetup(seed)
-  const { value, reason } = describeRead(simulateWhatReads(setup, seed), setup)
+  const setup = generateQuorumReadSetup(seed)
+  const { value, reason } = describeRead(simulateQuorumRead(setup, seed), setup)
   const fresh = value === 2
   const explanation = `${reason} With R = ${setup.r}, ${describeReadQuorum(setup)}.`
   return {
@@ -175,4 +175,4 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
 }
 
 /** Generates "What will this read return?" The simulator supplies the answer. */
-export const whatReadsQuestionGenerator: QuestionGenerator = { name: 'what-reads', generate: generateQuestion }
+export const quorumReadQuestionGenerator: QuestionGenerator = { name: 'what-reads', generate: generateQuestion }

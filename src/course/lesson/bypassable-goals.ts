@@ -3,7 +3,7 @@ import { LabError } from '../../lab/definition/lab-error.ts'
 import { completeKnobSettings } from '../../lab/definition/lab-spec.ts'
 import { valueCombinations } from '../../lab/definition/resolve-tasks.ts'
 import { formatScript, parseKnobsAndScript } from '../../lab/language/script-text.ts'
-import { settingsAfterPressingEachKnob, settingsAtLastValues } from '../../lab/tasks/knob-settings.ts'
+import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from '../../lab/tasks/knob-settings.ts'
 import { type PuzzleMoves, toStaggeredCommands } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal } from '../../lab/tasks/unreachable-goal.ts'
 import { shuffle } from '../quiz/shuffle.ts'
@@ -132,7 +132,7 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
   if (!goal.mustResistShortcuts) return []
   const bruteForceRuns = {
     'setting every switch to its last value':
-      offeredKnobs.length === 0 ? [] : [solutionWith(page, settingsAtLastValues(offeredKnobs))],
+      offeredKnobs.length === 0 ? [] : [solutionWith(page, settingsAtLastListedValues(offeredKnobs))],
     'pressing each key once': WAIT_FRACTIONS.map(wait =>
       runWithKeyPresses(page, labKeys, wait, settingsAfterPressingEachKnob(offeredKnobs, initialInputs.settings)),
     ),
@@ -154,7 +154,7 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
  * - `goals[].tradeoff`: the goal must force the learner to weigh costs, so turning everything on must not reach it. Two
  *   ways are tried: setting every knob to its last value, and pressing every offered keyboard key once.
  */
-export const goalShortcutErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
+export const bypassableGoalErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
   pages.flatMap(({ task, offeredKeys: letters }, index) => {
     if (task.kind !== 'goal') return []
     const initialInputs = initialInputsOfLastPage(pages.slice(0, index + 1), lab)

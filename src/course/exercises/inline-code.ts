@@ -13,10 +13,10 @@ const MAX_UNWRAPPED_CODE_LENGTH = 40
 export const splitInlineCode = (text: string): readonly string[] => text.split(INLINE_CODE)
 
 /** Replaces the spaces in short inline code with a placeholder, so that wrapping keeps the code on one line. */
-export const protectCodeSpaces = (text: string): string =>
+export const makeInlineCodeUnbreakable = (text: string): string =>
   text.replace(INLINE_CODE, code =>
     code.length > MAX_UNWRAPPED_CODE_LENGTH ? code : code.replaceAll(' ', SPACE_PLACEHOLDER),
   )
 
 /** Undoes `makeInlineCodeUnbreakable`, once the text has been wrapped. */
-export const restoreCodeSpaces = (text: string): string => text.replaceAll(SPACE_PLACEHOLDER, ' ')
+export const restoreInlineCodeSpaces = (text: string): string => text.replaceAll(SPACE_PLACEHOLDER, ' ')

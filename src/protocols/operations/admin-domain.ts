@@ -25,24 +25,24 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import { numberFact } from '../../kernel/facts.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
-import { callForLocalRequest } from '../shared/call.ts'
+import { clientRequestToCall } from '../shared/call.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
-import { afterUs, timerSuffix } from '../shared/timer.ts'
-import {
-  type CaRotationPhase,
-  caRotationPhases,
-  dueCaRotationPhase,
-  isInMaintenanceWindow,
-} from './certificate-rotation.ts'
-import { executeOrForwardCall, onDownstreamTimeout, receiveAtAdminDomain } from './company-service-calls.ts'
-import { type AdminDomainConfig, companyServiceOptions } from './company-service-config.ts'
+import { afterUs, timerSubject } from '../shared/timer.ts'
+import { executeOrForwardCall, onDownstreamTimeout, receiveAtAdminDomain } from './admin-domain-calls.ts'
+import { type AdminDomainConfig, adminDomainOptions } from './admin-domain-config.ts'
 import type {
   AdminDomainDisk,
   AdminDomainMemory,
   AdminDomainOutbox,
   AdminDomainState,
   AdminDomainTimer,
-} from './company-service-state.ts'
+} from './admin-domain-state.ts'
+import {
+  type CaRotationPhase,
+  caRotationPhases,
+  dueCaRotationPhase,
+  isInMaintenanceWindow,
+} from './certificate-rotation.ts'
 import { fictionalHoursSinceStart, formatLocalTime, isLocalHourBetween, US_PER_FICTIONAL_HOUR } from './local-time.ts'
 import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
 
@@ -105,14 +105,14 @@ const on = (
     case 'request':
       executeOrForwardCall(
         state,
-        { from: memory.self, handshakeNumber: null, call: callForLocalRequest(event.request), isSentDownstream: false },
+        { from: memory.self, handshakeNumber: null, call: clientRequestToCall(event.request), isSentDownstream: false },
         now,
         out,
       )
       break
     case 'timer':
       if (event.timer !== 'hour') {
-        onDownstreamTimeout(state, Number(timerSuffix(event.timer)), now, out)
+        onDownstreamTimeout(state, Number(timerSubject(event.timer)), now, out)
         break
       }
       memory.results = memory.results.filter(({ atUs }) => atUs > now - DASHBOARD_WINDOW_US)
@@ -121,7 +121,7 @@ const on = (
       scheduleNextHour(now, out)
       break
     case 'configured':
-      memory.config = companyServiceOptions.withDefaults(event.config)
+      memory.config = adminDomainOptions.withDefaults(event.config)
       scheduleNextHour(now, out)
       break
     case 'synced':
@@ -160,7 +160,7 @@ const view = ({ disk, memory }: AdminDomainState): NodeView => {
  * An administrative domain (`domain` in lab files): one service in a chain of services that different companies run. It
  * forwards calls over mutual TLS, rotates its root CA on its own schedule, and resolves support tickets.
  */
-export const companyService: Protocol<
+export const adminDomain: Protocol<
   AdminDomainDisk,
   AdminDomainMemory,
   InterCompanyMessage,
@@ -173,7 +173,7 @@ export const companyService: Protocol<
     disk: disk ?? { rotation: { phase: 'old', enteredUs: null }, lastHandshakeNumber: 0, values: {}, applied: 0 },
     memory: {
       self,
-      config: companyServiceOptions.withDefaults(config),
+      config: adminDomainOptions.withDefaults(config),
       nowUs: 0,
       pendingCalls: {},
       inboundHandshakes: {},

@@ -6,7 +6,7 @@
  * A legacy page redirects to the current page with the same task or subject. A page without such a match redirects to
  * wherever its predecessor does. Redirects to the start of a lesson are not listed.
  */
-export const OLD_PAGE_REDIRECTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+export const LEGACY_PAGES_BY_CURRENT_PAGE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'cap/availability': {
     'who-notices': 'predict-two',
     '99-8-and-a-closed-shop':

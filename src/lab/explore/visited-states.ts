@@ -3,7 +3,7 @@
  * led to it. The vectors lie end to end in one array, indexed by an open-addressing hash table. So a state costs little
  * more than its integers, and a hash collision never merges two different states.
  */
-export class StateTable {
+export class VisitedStates {
   #cells = new Int32Array(1 << 16)
   #starts = new Int32Array(1 << 12)
   #parents = new Int32Array(1 << 12)
