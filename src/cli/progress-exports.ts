@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import type { StoredEvent } from '../course/learner/progress-event.ts'
-import { parseProgressFile, undiscardedEvents } from '../progress/journal.ts'
+import { parseProgressFile, retainedEvents } from '../progress/journal.ts'
 import { RESET_BACKUP_PREFIX } from '../progress/read-progress.ts'
 import type { Io } from './io.ts'
 import { describeInput, expandFolderOrGlobArgument, readInput } from './read-input.ts'
@@ -46,7 +46,7 @@ export const readProgressExports = async (
     try {
       const text = await readInput(file, maxBytes, io)
       const { records, unreportedDamagedLineCount: damagedLineCount } = parseProgressFile(text)
-      const events = undiscardedEvents(records)
+      const events = retainedEvents(records)
       if (events.length > 0) found.push({ file, events, damagedLineCount })
       else if (damagedLineCount === 0)
         skipReasons.push(`${describeInput(file)} is empty; export it again after some progress has been made`)

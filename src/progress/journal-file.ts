@@ -10,7 +10,7 @@ import {
   type Journal,
   MAX_JOURNAL_BYTES,
   parseJournal,
-  undiscardedEvents,
+  retainedEvents,
   withoutDiscardedEvents,
   withWriterId,
   writerIdOf,
@@ -94,7 +94,7 @@ export class JournalFile {
    * Events of other writers survive, such as those imported later from another computer.
    */
   async reset(): Promise<void> {
-    const writerIds = [...new Set(undiscardedEvents(this.records).map(writerIdOf))]
+    const writerIds = [...new Set(retainedEvents(this.records).map(writerIdOf))]
     this.#addRecords([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs: writerIds }])
     await this.append([])
   }

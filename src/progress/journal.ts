@@ -74,7 +74,7 @@ export const withoutDiscardedEvents = (records: readonly StoredEvent[]): readonl
 }
 
 /** The events in `records` that no reset has discarded, and all `unsaved` events, deduplicated by id. */
-export const undiscardedEvents = (
+export const retainedEvents = (
   records: readonly StoredEvent[],
   unsaved: readonly StoredEvent[] = [],
 ): readonly StoredEvent[] => {

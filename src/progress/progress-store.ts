@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { MAX_FUTURE_DATING_MS } from '../course/learner/plausible-times.ts'
 import { foldProgress, type Progress } from '../course/learner/progress.ts'
 import { type NewProgressEvent, PROGRESS_EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
-import { formatJournal, undiscardedEvents } from './journal.ts'
+import { formatJournal, retainedEvents } from './journal.ts'
 import { JournalFile, type JournalFileSystem, randomId } from './journal-file.ts'
 import {
   journalPath,
@@ -69,7 +69,7 @@ export class ProgressStore {
 
   /** The events that no reset has discarded, including those that are not saved yet. */
   get events(): readonly StoredEvent[] {
-    return undiscardedEvents(this.#journal.records, this.#unsaved)
+    return retainedEvents(this.#journal.records, this.#unsaved)
   }
 
   get progress(): Progress {

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { readUserFile, UnreadableFileError } from '../files/read-file.ts'
-import { type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile, undiscardedEvents } from './journal.ts'
+import { type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile, retainedEvents } from './journal.ts'
 
 /** The progress as read from disk, with any warning about its files. */
 export interface StoredProgress extends Journal {
@@ -37,7 +37,7 @@ export const readProgress = (directory: string): StoredProgress => {
   return {
     records,
     unreportedDamagedLineCount: old.unreportedDamagedLineCount + journal.unreportedDamagedLineCount,
-    events: undiscardedEvents(records),
+    events: retainedEvents(records),
     notice: journal.notice ?? old.notice,
     hasLegacyFile: old.exists,
   }

@@ -7,7 +7,7 @@ import {
   type Journal,
   parseJournal,
   parseProgressFile,
-  undiscardedEvents,
+  retainedEvents,
 } from '../../src/progress/journal.ts'
 import { ProgressStore } from '../../src/progress/progress-store.ts'
 import { readProgress } from '../../src/progress/read-progress.ts'
@@ -103,8 +103,8 @@ test('the same lines in any order, and more than once, say the same', () => {
     .chain(lines =>
       fc.tuple(fc.constant(lines), fc.shuffledSubarray([...lines, ...lines], { minLength: 2 * lines.length })),
     )
-  const saidBy = (lines: Parameters<typeof undiscardedEvents>[0]): readonly string[] =>
-    undiscardedEvents(parseJournal(formatJournal(lines)).records)
+  const saidBy = (lines: Parameters<typeof retainedEvents>[0]): readonly string[] =>
+    retainedEvents(parseJournal(formatJournal(lines)).records)
       .map(event => event.id)
       .sort()
   fc.assert(

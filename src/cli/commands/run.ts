@@ -38,7 +38,7 @@ export const runCommand = defineCommand({
       const { inferObjectModel } = await import('../../check/subhistory.ts')
       return stdout.write(formatNetsplitHistory(report.history, inferObjectModel(report.history)?.name ?? 'register'))
     }
-    const { exportRun } = await import('../../tui/share/share-run.ts')
-    stdout.write(await exportRun(run.lab, run, format))
+    const { formatRunForExport } = await import('../../tui/share/share-run.ts')
+    stdout.write(await formatRunForExport(run.lab, run, format))
   },
 })

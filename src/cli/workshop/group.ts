@@ -13,7 +13,7 @@ import {
 } from '../../files/list-files.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { undiscardedEvents } from '../../progress/journal.ts'
+import { retainedEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
 import {
@@ -179,7 +179,7 @@ export const readGroupProgress = async (paths: readonly string[], io: Io): Promi
     paths.length === 1 && paths.every(isFolder) ? 'folder' : 'file',
   )
   return people.map((exports, index) => {
-    const storedEvents = undiscardedEvents(exports.flatMap(({ events }) => events))
+    const storedEvents = retainedEvents(exports.flatMap(({ events }) => events))
     return {
       name: sanitizeLine(names[index] ?? ''),
       events: supportedProgressEventsByTime(storedEvents),
