@@ -95,7 +95,7 @@ test('a wrong prediction is counted on home the next day, and is asked again wit
   const start = textOf(trial)
   expect(textOf(trial.play())).not.toBe(start)
   expect(trial.screen).toMatchObject({
-    state: { predictionPage: { running: { playing: false, session: { ended: true } } } },
+    state: { predictionPage: { run: { playing: false, session: { ended: true } } } },
   })
   expect(textOf(trial.press('space'))).toBe(start)
   expect(textOf(trial.press('enter enter'))).toContain('Nothing is due now.')

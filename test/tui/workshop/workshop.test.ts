@@ -62,7 +62,7 @@ describe('in the room', () => {
   it('the run waits for the second vote, and both votes are stored', () => {
     const trial = at(5).press('enter enter 1 space enter enter right V')
     expect(screen(trial)).toContain('I vote 1')
-    expect(trial.press('enter 2').lesson).toMatchObject({ page: 4, running: { playing: false } })
+    expect(trial.press('enter 2').lesson).toMatchObject({ page: 4, run: { playing: false } })
     expect(trial.events.filter(({ kind }) => kind === 'predicted')).toMatchObject([{ vote: 1 }, { vote: 2 }])
     expect(trial.press('space').play().lesson.task.kind).toBe('answer')
   })
