@@ -11,7 +11,7 @@ interface Committed {
   readonly entryTerm: number
 }
 
-/** Watches the properties of Figure 3 while servers run, one server after each of its events. */
+/** Watches the properties of Figure 3 and the invariant of `FollowerProgress`, on a server after each of its events. */
 export class RaftWatch {
   readonly violations: string[] = []
   readonly leaders = new Map<number, NodeId>()
@@ -37,6 +37,9 @@ export class RaftWatch {
     if (role === 'leader' && this.roles.get(id) !== `leader ${state.disk.currentTerm}`) this.elected(id, state)
     this.roles.set(id, `${role} ${state.disk.currentTerm}`)
     if (state.memory.lastApplied !== this.applied.get(id)) this.advanced(id, state)
+    for (const [peer, { matchIndex, nextIndex }] of Object.entries(state.memory.progress))
+      if (matchIndex >= nextIndex)
+        this.report(`Follower progress: ${id} has matchIndex ${matchIndex} and nextIndex ${nextIndex} for ${peer}`)
   }
 
   private report(text: string): void {
