@@ -113,7 +113,7 @@ const handleRead = (state: RaftState, from: NodeId, call: Call, now: number, out
     return
   }
   memory.pendingReads.push({ call, to: from, round: memory.heartbeatRound + 1, readIndex })
-  serveConfirmedReads(state, now, out)
+  advancePendingReads(state, now, out)
 }
 
 /**
@@ -134,7 +134,7 @@ const replyToRead = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, call: C
  * its `readIndex` is applied. Reads that arrived during a round need another round, which this function starts once the
  * current one is acknowledged.
  */
-export const serveConfirmedReads = (state: RaftState, now: number, out: RaftOutbox): void => {
+export const advancePendingReads = (state: RaftState, now: number, out: RaftOutbox): void => {
   const { memory } = state
   if (memory.pendingReads.length === 0) return
   const confirmed = highestReachedByMajority(memory, memory.heartbeatRound, 'ackedRound')
@@ -154,7 +154,7 @@ export const redirectPendingReads = ({ memory }: RaftState, out: RaftOutbox): vo
   for (const { to, call } of reads) redirectOrForward(memory, memory.leaderId, to, call, out)
 }
 
-/** Lets a new leader handle the calls that it queued while no leader was known, as if they had just arrived. */
-export const handleUnsentCalls = (state: RaftState, now: number, out: RaftOutbox): void => {
+/** Lets a new leader handle the calls that it received while no leader was known, as if they had just arrived. */
+export const handleCallsQueuedForLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   for (const { from, call } of takeUnsentCalls(state.memory)) receiveRaftCall(state, from, call, now, out)
 }

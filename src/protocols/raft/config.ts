@@ -98,7 +98,7 @@ export type RaftConfig = ConfigOf<typeof raftOptions>
 export const minElectionTimeoutUs = (config: RaftConfig): number => msToUs(config.electionTimeoutMs[0])
 
 /**
- * Whether a server that leads or has recently heard from a leader ignores vote requests (dissertation, section 4.2.3).
- * A lease would be unsafe without this rule.
+ * Whether vote requests are ignored by a leader, and by a server that has recently heard from one (dissertation,
+ * section 4.2.3). Lease reads would be unsafe without this rule.
  */
 export const hasLeaderStickiness = ({ checkQuorum, reads }: RaftConfig): boolean => checkQuorum || reads === 'lease'

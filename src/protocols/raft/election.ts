@@ -1,10 +1,10 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { handleUnsentCalls, redirectPendingReads } from './clients.ts'
+import { handleCallsQueuedForLeader, redirectPendingReads } from './clients.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { propose, sendHeartbeats } from './leader.ts'
-import { isCandidateLogUpToDate, lastLogIndex, lastLogTerm, sendAfterSync } from './log.ts'
+import { isCandidateLogUpToDate, lastLogIndex, lastLogTerm, sendRaftWhenDurable } from './log.ts'
 import type { RequestVote, RequestVoteReply } from './messages.ts'
 import { createFollowerProgress } from './progress.ts'
 import { majoritySize, type RaftOutbox, type RaftState } from './state.ts'
@@ -64,7 +64,7 @@ const becomeLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
   out.cancelTimer('election')
   propose(state, null, now, out)
   sendHeartbeats(state, now, out)
-  handleUnsentCalls(state, now, out)
+  handleCallsQueuedForLeader(state, now, out)
 }
 
 /**
@@ -101,7 +101,8 @@ const startElection = (state: RaftState, now: number, out: RaftOutbox): void => 
   memory.votes = [memory.self]
   armElectionTimer(state, out)
   out.note('starts an election', { term: disk.currentTerm })
-  for (const peer of memory.peers) sendAfterSync(state, out, peer, createRequestVote(state, disk.currentTerm, false))
+  for (const peer of memory.peers)
+    sendRaftWhenDurable(state, out, peer, createRequestVote(state, disk.currentTerm, false))
   if (majoritySize(memory) === 1) becomeLeader(state, now, out)
 }
 
@@ -166,7 +167,7 @@ export const receiveRequestVote = (
     memory.diskSync.dirty = true
   }
   if (voteGranted && memory.role !== 'leader') armElectionTimer(state, out)
-  sendAfterSync(state, out, from, reply(voteGranted))
+  sendRaftWhenDurable(state, out, from, reply(voteGranted))
 }
 
 /**

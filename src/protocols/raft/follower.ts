@@ -9,8 +9,7 @@ import {
   discardThrough,
   firstIndexOfTerm,
   lastLogIndex,
-  resetBookkeepingFrom,
-  sendAfterSync,
+  sendRaftWhenDurable,
   termAt,
   truncateFrom,
 } from './log.ts'
@@ -37,9 +36,8 @@ const followLeader = (state: RaftState, leaderId: NodeId, now: number, out: Raft
 }
 
 /**
- * The `round` and `sentUs` of a reply to a message from an earlier term. Other replies echo these fields from the
- * request, and the leader uses the echoes to confirm reads and extend its lease. A reply to an outdated message must do
- * neither.
+ * Replaces the echoed `round` and `sentUs` in a reply to a message from an earlier term. The sender may since have
+ * become leader of this server's term, and would otherwise use the echo to confirm reads and extend its lease.
  */
 const zeroRoundAndSendTime = { round: 0, sentUs: 0 } as const
 
@@ -64,8 +62,7 @@ export const receiveAppendEntries = (
     round,
     sentUs,
   }
-  // Figure 2, step 1: reply false if term < currentTerm (5.1). The reply carries this server's term. If the sender
-  // leads that term by now, it must not count the reply as an acknowledgement, so the reply echoes nothing.
+  // Figure 2, step 1: reply false if term < currentTerm (5.1).
   if (m.term < disk.currentTerm) {
     out.send(from, { ...baseReply, ...zeroRoundAndSendTime })
     return
@@ -73,7 +70,7 @@ export const receiveAppendEntries = (
   followLeader(state, m.leaderId, now, out)
   // Figure 2, step 2: reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm (5.3).
   if (prevLogIndex > lastLogIndex(disk)) {
-    sendAfterSync(state, out, from, { ...baseReply, conflictIndex: lastLogIndex(disk) + 1 })
+    sendRaftWhenDurable(state, out, from, { ...baseReply, conflictIndex: lastLogIndex(disk) + 1 })
     return
   }
   const localTerm = termAt(disk, prevLogIndex)
@@ -82,7 +79,7 @@ export const receiveAppendEntries = (
   const isDiscarded = prevLogIndex < disk.lastDiscardedIndex
   if (localTerm !== m.prevLogTerm && !isDiscarded && memory.config.breakRule !== 'skip-prev-check') {
     const conflictIndex = firstIndexOfTerm(disk, prevLogIndex)
-    sendAfterSync(state, out, from, { ...baseReply, conflictTerm: localTerm ?? null, conflictIndex })
+    sendRaftWhenDurable(state, out, from, { ...baseReply, conflictTerm: localTerm ?? null, conflictIndex })
     return
   }
   storeEntries(state, m, out)
@@ -93,7 +90,7 @@ export const receiveAppendEntries = (
     memory.commitIndex = commit
     applyCommitted(state, out)
   }
-  sendAfterSync(state, out, from, { ...baseReply, success: true, index: lastNew })
+  sendRaftWhenDurable(state, out, from, { ...baseReply, success: true, index: lastNew })
 }
 
 const storeEntries = (state: RaftState, { entries, prevLogIndex }: AppendEntries, out: RaftOutbox): void => {
@@ -145,7 +142,7 @@ export const receiveSnapshot = (
     installSnapshot(state, m)
     out.note('installs a snapshot', { index: lastIncludedIndex })
   }
-  sendAfterSync(state, out, from, reply)
+  sendRaftWhenDurable(state, out, from, reply)
 }
 
 const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm, data }: InstallSnapshot): void => {
@@ -156,8 +153,9 @@ const installSnapshot = (state: RaftState, { lastIncludedIndex, lastIncludedTerm
   // entries following it and reply.
   if (termAt(disk, lastIncludedIndex) === lastIncludedTerm) discardThrough(disk, lastIncludedIndex)
   else {
-    // Figure 13, step 7: discard the entire log. The committed entries live on in the snapshot, but the others may not.
-    resetBookkeepingFrom(memory, memory.commitIndex + 1)
+    // Figure 13, step 7: discard the entire log. The snapshot might not contain the uncommitted entries, so those are
+    // first deleted like conflicting ones.
+    truncateFrom(state, memory.commitIndex + 1)
     disk.log = []
     disk.lastDiscardedIndex = lastIncludedIndex
     disk.lastDiscardedTerm = lastIncludedTerm

@@ -4,7 +4,7 @@ import { afterMs } from '../shared/timer.ts'
 import { applyCommitted } from './apply.ts'
 import { minElectionTimeoutUs } from './config.ts'
 import { formatEntries } from './format-log.ts'
-import { appendEntry, durableIndex, entryAt, lastIndexOfTermAtMost, lastLogIndex, termAt } from './log.ts'
+import { appendEntry, durableIndex, entryAt, lastIndexWithTermAtMost, lastLogIndex, termAt } from './log.ts'
 import type { AppendEntriesReply, RaftEntry, ReplicationReply } from './messages.ts'
 import {
   enterProbeState,
@@ -225,7 +225,7 @@ const handleRejection = (
   if (isStaleRejection(progress, reply.index)) return
   let next = reply.conflictIndex
   if (reply.conflictTerm !== null) {
-    const common = lastIndexOfTermAtMost(disk, reply.index, reply.conflictTerm)
+    const common = lastIndexWithTermAtMost(disk, reply.index, reply.conflictTerm)
     if (termAt(disk, common) === reply.conflictTerm) next = common + 1
   }
   enterProbeState(progress, Math.min(next, reply.index))
@@ -235,9 +235,6 @@ const handleRejection = (
 /**
  * Handles a follower's reply, and updates that follower's nextIndex and matchIndex (Raft paper, Figure 2, leaders).
  * Call it only for a reply that carries the current term.
- *
- * Even such a reply may answer a message that this server sent as leader of an earlier term. The follower then sets
- * `round` to 0, which no real heartbeat round has, and the reply is ignored.
  */
 export const receiveFollowerReply = (
   state: RaftState,
@@ -247,7 +244,9 @@ export const receiveFollowerReply = (
   out: RaftOutbox,
 ): void => {
   const progress = state.memory.progress[from]
-  if (progress === undefined || reply.round === 0) return
+  // A follower rejects a delayed message from an earlier term with its own current term and round 0.
+  const answersEarlierTerm = reply.round === 0
+  if (progress === undefined || answersEarlierTerm) return
   recordFollowerContact(progress, reply, now)
   if (reply.t === 'install-snapshot-reply') {
     if (progress.state === 'snapshot') enterProbeState(progress, reply.lastIncludedIndex + 1)

@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { freezeJson } from '../../kernel/json.ts'
 import { sendWhenDurable } from '../shared/disk-sync.ts'
 import type { RaftEntry, RaftMessage, RequestVote } from './messages.ts'
-import type { RaftDisk, RaftMemory, RaftOutbox, RaftState } from './state.ts'
+import type { RaftDisk, RaftOutbox, RaftState } from './state.ts'
 
 // Log indices start at 1 and are not renumbered by compaction: `disk.log[0]` has index `disk.lastDiscardedIndex + 1`.
 
@@ -29,17 +29,9 @@ export const isCandidateLogUpToDate = (candidate: RequestVote, disk: RaftDisk): 
     : candidate.lastLogTerm > localTerm
 }
 
-/** Deletes the entry at `index` and all that follow it. */
+/** Deletes the entry at `index` and all that follow it, and forgets the clients' writes that wait for them. */
 export const truncateFrom = ({ disk, memory }: RaftState, index: number): void => {
   disk.log.length = Math.max(0, index - disk.lastDiscardedIndex - 1)
-  resetBookkeepingFrom(memory, index)
-}
-
-/**
- * Call this when the entries from `index` on are deleted. It stops counting them as durable, and forgets the clients'
- * writes that wait for them.
- */
-export const resetBookkeepingFrom = (memory: RaftMemory, index: number): void => {
   const { diskSync } = memory
   diskSync.dirty = true
   diskSync.durablePosition = Math.min(diskSync.durablePosition, index - 1)
@@ -58,10 +50,10 @@ export const appendEntry = ({ disk, memory }: RaftState, entry: RaftEntry): void
 }
 
 /**
- * `sendWhenDurable`, except that the injected bug `ack-before-sync` skips the wait. Vote requests and replies go
- * through here (Raft paper, Figure 2: persistent state is "updated on stable storage before responding to RPCs").
+ * Raft's wrapper of `sendWhenDurable`, in which the injected bug `ack-before-sync` skips the wait. Raft paper, Figure
+ * 2: persistent state is "updated on stable storage before responding to RPCs".
  */
-export const sendAfterSync = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, message: RaftMessage): void => {
+export const sendRaftWhenDurable = ({ memory }: RaftState, out: RaftOutbox, to: NodeId, message: RaftMessage): void => {
   if (memory.config.breakRule === 'ack-before-sync') out.send(to, message)
   else sendWhenDurable(memory, out, to, message)
 }
@@ -100,7 +92,7 @@ export const firstIndexOfTerm = (disk: RaftDisk, startIndex: number): number => 
  * `lastDiscardedIndex`. If a follower's entry at `startIndex` is from `term`, the two logs cannot match beyond the
  * returned index.
  */
-export const lastIndexOfTermAtMost = (disk: RaftDisk, startIndex: number, term: number): number => {
+export const lastIndexWithTermAtMost = (disk: RaftDisk, startIndex: number, term: number): number => {
   let index = startIndex
   while (index > disk.lastDiscardedIndex && (termAt(disk, index) as number) > term) index -= 1
   return index

@@ -45,7 +45,7 @@ import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { displayedValuesOf } from '../shared/displayed-values.ts'
 import { relayReply } from '../shared/forwarding.ts'
-import { receiveRaftCall, serveConfirmedReads } from './clients.ts'
+import { advancePendingReads, receiveRaftCall } from './clients.ts'
 import { hasLeaderStickiness, type RaftConfig, raftOptions } from './config.ts'
 import {
   armElectionTimer,
@@ -101,7 +101,7 @@ const receive = (state: RaftState, from: NodeId, m: RaftMessage, now: number, ou
       // Ignore stale replies from earlier terms.
       if (memory.role !== 'leader' || m.term < disk.currentTerm) break
       receiveFollowerReply(state, from, m, now, out)
-      serveConfirmedReads(state, now, out)
+      advancePendingReads(state, now, out)
       break
     case 'request-vote':
       receiveRequestVote(state, from, m, now, out)
@@ -131,8 +131,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
   const { memory } = state
   switch (event.type) {
     case 'started':
-      // The server may have acknowledged a leader just before it crashed, and that leader's lease may still be running.
-      // So the restart counts as hearing from a leader (`hasLeaderStickiness`).
+      // A leader's lease may still rely on this server refusing to vote (`hasLeaderStickiness`).
       if (event.restarted) memory.leaderHeardUs = event.now
       armElectionTimer(state, out)
       break
@@ -153,7 +152,7 @@ const handle = (state: RaftState, event: RaftEvent, out: RaftOutbox): void => {
       handleSyncCompleted(memory, out)
       if (memory.role !== 'leader') break
       advanceCommit(state, out)
-      serveConfirmedReads(state, event.now, out)
+      advancePendingReads(state, event.now, out)
       break
     default:
       assertNever(event)
@@ -219,7 +218,10 @@ const view = ({ disk, memory }: RaftState): NodeView => {
   return leaderAuthority === undefined ? common : { authority: leaderAuthority, ...common }
 }
 
-/** An exhaustive search of a lab's states (`lab/explore`) is assumed never to apply this many log entries. */
+/**
+ * The model checker's runs (`lab/explore`) are assumed too short for a server to apply this many entries. With
+ * `compactAfter` at or above this number, they therefore contain no snapshot.
+ */
 const ENTRIES_BEYOND_SEARCH = 1000
 
 const mayTakeSnapshotInSearch = ({ compactAfter }: Partial<RaftConfig>): boolean =>

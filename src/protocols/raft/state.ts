@@ -60,8 +60,9 @@ export type RaftMemory = {
   /** The leader of `currentTerm`, or null if it is unknown. */
   leaderId: NodeId | null
   /**
-   * When this server last heard from a leader, on its own clock, or null if it never has. A restart counts as hearing
-   * from one, because the server may have acknowledged a leader just before it crashed.
+   * When this server last heard from a leader, on its own clock, or null if it never has. A restart sets it too: a
+   * leader's lease may rely on an acknowledgement from just before the crash, which promised not to vote for anyone
+   * else for the minimum election timeout.
    */
   leaderHeardUs: number | null
   commitIndex: number
