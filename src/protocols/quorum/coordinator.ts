@@ -22,7 +22,7 @@ import {
 } from '../shared/versioned-item.ts'
 import { BACKGROUND_REPAIR_ID, type ReplicaReadReply, type ReplicaWriteReply } from './messages.ts'
 import { isRecoveringFromDiskLoss } from './rejoin.ts'
-import { readForReplica, storeForReplica, storeHint } from './replica.ts'
+import { readLocallyWithHint, storeHint, storeLocallyOrAsHint } from './replica.ts'
 import {
   allocateDot,
   isSuspectedDown,
@@ -192,7 +192,7 @@ const sendReplicaWrite = (
     out.send(progress.contactedNode, { t: 'store', id, slot: progress.intendedReplica, key, item, op })
     return
   }
-  storeForReplica(state, progress.intendedReplica, key, item, out)
+  storeLocallyOrAsHint(state, progress.intendedReplica, key, item, out)
   progress.replied = true
   progress.stored = true
 }
@@ -205,7 +205,7 @@ const sendReplicaRead = (
 ): void => {
   const { op, key } = call
   if (progress.contactedNode === state.memory.self) {
-    progress.item = readForReplica(state, progress.intendedReplica, key)
+    progress.item = readLocallyWithHint(state, progress.intendedReplica, key)
     progress.replied = true
   } else out.send(progress.contactedNode, { t: 'fetch', id, slot: progress.intendedReplica, key, op })
 }
@@ -232,8 +232,9 @@ export const receiveReplicaReply = (
 }
 
 /**
- * Counts the request's replicas that have `field` set. As in Riak, a node that stands in for several replicas counts
- * once for each, so even an isolated coordinator reaches a sloppy quorum. `distinctStandIns` turns that off.
+ * Counts the request's replicas that have `field` set. As in Riak, a fallback node counts once for each replica that it
+ * stands in for, unless `distinctStandIns` is on. An isolated coordinator is the fallback for all other replicas, and
+ * so reaches a sloppy quorum alone.
  */
 const countReplies = ({ config }: QuorumMemory, { replicas }: PendingRequest, field: 'stored' | 'replied'): number => {
   const done = replicas.filter(progress => progress[field])
@@ -302,7 +303,7 @@ const finishRequest = (state: QuorumState, pending: PendingRequest, out: QuorumO
   if (newest !== null)
     for (const { intendedReplica, contactedNode, item, replied, stored } of pending.replicas) {
       if (!replied || stored || itemDigest(item) === itemDigest(newest)) continue
-      if (contactedNode === memory.self) storeForReplica(state, intendedReplica, key, newest, out)
+      if (contactedNode === memory.self) storeLocallyOrAsHint(state, intendedReplica, key, newest, out)
       else
         out.send(contactedNode, {
           t: 'store',

@@ -14,10 +14,7 @@ import { describeCallOrReply, messageInfo, scalarTextOrEmpty } from '../shared/c
 import { itemDigest, type VersionedItem, visibleValue } from '../shared/versioned-item.ts'
 
 type ReplicaRequest = {
-  /**
-   * The intended replica: the receiver, unless a fallback node fills its slot in a sloppy quorum. The field keeps its
-   * name because users' traces show it.
-   */
+  /** The replica that the request is meant for. In a sloppy quorum, the receiver may be a fallback node instead. */
   readonly slot: NodeId
   readonly key: string
 }

@@ -59,8 +59,8 @@ import {
   receiveAntiEntropyExchange,
   receiveDigests,
   receiveHandoffAck,
-  receiveReplicaRead,
-  receiveReplicaWrite,
+  receiveReplicaReadRequest,
+  receiveReplicaWriteRequest,
   startAntiEntropyRound,
 } from './replica.ts'
 import {
@@ -82,14 +82,14 @@ const receive = (state: QuorumState, from: NodeId, m: QuorumMessage, now: number
       receiveQuorumCall(state, from, m, now, out)
       break
     case 'store':
-      receiveReplicaWrite(state, from, m, out)
+      receiveReplicaWriteRequest(state, from, m, out)
       break
     case 'stored':
       if (isHandoff(m)) receiveHandoffAck(state, m, out)
       else receiveReplicaReply(state, m, out)
       break
     case 'fetch':
-      if (!isRecoveringFromDiskLoss(state)) receiveReplicaRead(state, from, m, out)
+      if (!isRecoveringFromDiskLoss(state)) receiveReplicaReadRequest(state, from, m, out)
       break
     case 'fetched':
       receiveReplicaReply(state, m, out)
@@ -128,14 +128,12 @@ const handleTimer = (state: QuorumState, timer: QuorumTimer, now: number, out: Q
 
 const handleStart = (state: QuorumState, restarted: boolean, now: number, out: QuorumOutbox): void => {
   const { disk, memory } = state
-  // A crash may have lost the latest write counters, if they were not synced. Reusing a counter would make a new write
-  // look like one that the replicas have already seen. So after a restart, the node numbers its writes under a new
-  // actor id.
-  //
-  // Last write wins compares timestamps instead of counters. With that rule, the id changes only if the whole disk was
-  // lost (`!disk.hasStarted`).
-  if (restarted && (!disk.hasStarted || memory.config.conflict !== 'lww')) disk.actor = `${memory.self}~${now}`
-  if (restarted && !disk.hasStarted) startDiskLossRecovery(state)
+  const hasLostDisk = restarted && !disk.hasStarted
+  // A crash may have lost write counters that were not synced, and a reused dot would make a new write look like one
+  // that the replicas have already seen. So a restarted node takes a new incarnation id (`disk.actor`). Last write wins
+  // merges by timestamp instead of by dot, and takes a new id only after a disk loss.
+  if (hasLostDisk || (restarted && memory.config.conflict !== 'lww')) disk.actor = `${memory.self}~${now}`
+  if (hasLostDisk) startDiskLossRecovery(state)
   disk.hasStarted = true
   out.sync()
   requestStateTransfers(state, out)

@@ -65,54 +65,51 @@ export const storeHint = (
   armHandoff(state, out)
 }
 
-/**
- * Stores versions of a key that are intended for `replica`. If this node is that replica, they become its own data.
- * Otherwise it keeps them as a hint.
- */
-export const storeForReplica = (
+export const storeLocallyOrAsHint = (
   state: QuorumState,
-  replica: NodeId,
+  intendedReplica: NodeId,
   key: string,
   item: VersionedItem,
   out: QuorumOutbox,
 ): void => {
-  if (replica === state.memory.self) storeLocally(state, key, item, out)
-  else storeHint(state, replica, key, item, out)
+  if (intendedReplica === state.memory.self) storeLocally(state, key, item, out)
+  else storeHint(state, intendedReplica, key, item, out)
 }
 
 /** Stores a write and acknowledges it without waiting for the disk, as Cassandra does, so a crash can still lose it. */
-export const receiveReplicaWrite = (
+export const receiveReplicaWriteRequest = (
   state: QuorumState,
   from: NodeId,
   m: ReplicaWriteRequest,
   out: QuorumOutbox,
 ): void => {
   const { id, slot: intendedReplica, key, item, op } = m
-  storeForReplica(state, intendedReplica, key, item, out)
+  storeLocallyOrAsHint(state, intendedReplica, key, item, out)
   if (isHandoff(m)) out.note('handed over', { from, key })
   out.send(from, { t: 'stored', id, slot: intendedReplica, key, op })
 }
 
-/**
- * Reads this node's versions of a key. If this node is standing in for `replica`, the result includes any hint that it
- * holds for that replica.
- */
-export const readForReplica = ({ disk, memory }: QuorumState, replica: NodeId, key: string): VersionedItem | null => {
+/** This node's versions of a key, merged with any hint that it holds as a fallback node for `intendedReplica`. */
+export const readLocallyWithHint = (
+  { disk, memory }: QuorumState,
+  intendedReplica: NodeId,
+  key: string,
+): VersionedItem | null => {
   const hint =
-    replica === memory.self
+    intendedReplica === memory.self
       ? undefined
-      : disk.hints.find(candidate => candidate.replica === replica && candidate.key === key)
+      : disk.hints.find(candidate => candidate.replica === intendedReplica && candidate.key === key)
   return mergeVersionedItems(memory.config.conflict, storedItem(disk, key), hint?.item ?? null)
 }
 
-export const receiveReplicaRead = (
+export const receiveReplicaReadRequest = (
   state: QuorumState,
   from: NodeId,
   m: ReplicaReadRequest,
   out: QuorumOutbox,
 ): void => {
   const { id, slot: intendedReplica, key, op } = m
-  const item = readForReplica(state, intendedReplica, key)
+  const item = readLocallyWithHint(state, intendedReplica, key)
   out.send(from, { t: 'fetched', id, slot: intendedReplica, key, item, op })
 }
 
@@ -136,7 +133,7 @@ export const handOffHints = (state: QuorumState, out: QuorumOutbox): void => {
   armHandoff(state, out)
 }
 
-/** Deletes the hint that a replica has acknowledged, unless it has gained newer versions since it was sent. */
+/** Deletes an acknowledged hint, unless newer versions were merged into the hint after it was sent. */
 export const receiveHandoffAck = (
   { disk }: QuorumState,
   { id, slot: intendedReplica, key }: ReplicaWriteReply,

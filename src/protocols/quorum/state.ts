@@ -18,7 +18,7 @@ export type Hint = { readonly replica: NodeId; readonly key: string; readonly it
 export type QuorumDisk = {
   /**
    * This node's incarnation id. Together with a counter it makes up a dot, the unique id of a write. The incarnation id
-   * changes when the counters may have been lost, so that no dot is issued twice.
+   * changes when the counters may have been lost, so that no dot is issued twice (`handleStart` has an exception).
    */
   actor: string
   /** False on a new disk. If the `started` event reports a restart while this is false, the disk was lost. */
@@ -84,14 +84,14 @@ export type QuorumMemory = {
   isHandoffTimerSet: boolean
 }
 
-/** Starts a round of pings, by which a node learns which peers are down. */
+/** Starts a round of pings, by which a node learns which peers are down. Traces call this timer `probe`. */
 export const PING_TIMER = 'probe'
 
 /** Timers cannot be renamed, because their names appear in traces and seed their random delays. */
 export type QuorumTimer =
-  /** `replicaTimeoutMs` has passed for the request with this id. */
+  /** Suspects the replicas that have not answered the request with this id within `replicaTimeoutMs`. */
   | `late:${string}`
-  /** `requestTimeoutMs` has passed for the request with this id. */
+  /** Gives up on the request with this id after `requestTimeoutMs`. */
   | `forget:${string}`
   | typeof PING_TIMER
   /** Starts a round of anti-entropy. */
@@ -148,7 +148,7 @@ export const replicasOfKey = (memory: Pick<QuorumMemory, 'nodes' | 'config'>, ke
 
 export const isSuspectedDown = (memory: QuorumMemory, node: NodeId): boolean => memory.suspects.includes(node)
 
-/** The unique id of a new write to `key`: this node's incarnation id and the key's next counter. */
+/** Advances the key's write counter, and returns a dot: the unique id of a new write to `key`. */
 export const allocateDot = (disk: QuorumDisk, key: string): Dot => {
   const n = (Object.hasOwn(disk.writeCounters, key) ? (disk.writeCounters[key] ?? 0) : 0) + 1
   disk.writeCounters[key] = n

@@ -33,8 +33,8 @@ export const markAlive = (state: QuorumState, node: NodeId, now: number, out: Qu
 }
 
 /**
- * Schedules the next pings, unless they are scheduled already. Heartbeats are pings to all other nodes. If they are
- * off, the timer runs only while some node is suspected.
+ * Schedules the next round of pings, unless one is scheduled. With `heartbeatMs: 0`, the timer runs only while some
+ * node is suspected.
  */
 export const armPingTimer = ({ memory }: QuorumState, out: QuorumOutbox): void => {
   const { heartbeatMs } = memory.config
