@@ -32,10 +32,10 @@ import {
   type HelloMessage,
   isEncrypted,
   isSigned,
-  type RequestBody,
+  type PlainRequest,
   type SecureMessage,
   type SecureReplyMessage,
-  type SecureRequest,
+  type SecureRequestBody,
   type SecureRequestMessage,
   withoutSignature,
 } from './messages.ts'
@@ -70,7 +70,7 @@ type Interception = {
  */
 type PendingRequest = {
   readonly conn: RequestId
-  readonly request: SecureRequest | Signed<SecureRequest>
+  readonly request: PlainRequest | Signed<PlainRequest>
   readonly nonce: number
 }
 type Memory = {
@@ -79,7 +79,7 @@ type Memory = {
   interceptions: { [conn: string]: Interception }
   pendingRequests: PendingRequest[]
   /** The latest request as it arrived, and its plaintext, which is null if the attacker could not decrypt it. */
-  lastRequest: { readonly message: SecureRequestMessage; readonly contents: RequestBody | null } | null
+  lastRequest: { readonly message: SecureRequestMessage; readonly contents: SecureRequestBody | null } | null
   /**
    * The number that replaces the input of the next intercepted request, such as the sum of money in a payment. Null if
    * that request is to be forwarded unchanged.
@@ -114,7 +114,7 @@ const getOrCreateInterception = ({ interceptions }: Memory, conn: RequestId, cli
 const sendAsClient = (
   memory: Memory,
   conn: RequestId,
-  request: SecureRequest | Signed<SecureRequest>,
+  request: PlainRequest | Signed<PlainRequest>,
   out: Out,
 ): void => {
   const { passTo, encryption } = memory.config
@@ -124,7 +124,7 @@ const sendAsClient = (
     sendToService(memory, { t: 'hello', conn, name: passTo, nonce }, out)
     return
   }
-  const contents: RequestBody = { request, replyTo: memory.self, session: null, record: 1 }
+  const contents: SecureRequestBody = { request, replyTo: memory.self, session: null, record: 1 }
   const body = encryption === 'box' ? out.seal([passTo as NodeId], contents) : contents
   sendToService(memory, { t: 'ask', conn, body }, out)
 }
@@ -140,10 +140,7 @@ const receiveHello = (memory: Memory, client: NodeId, hello: HelloMessage, out: 
  * Returns the request with a different input, such as another sum of money. A signed request keeps its original
  * signature, because only the signer could make a new one.
  */
-const withInput = (
-  request: SecureRequest | Signed<SecureRequest>,
-  input: number,
-): SecureRequest | Signed<SecureRequest> =>
+const withInput = (request: PlainRequest | Signed<PlainRequest>, input: number): PlainRequest | Signed<PlainRequest> =>
   isSigned(request) ? { ...request, payload: { ...request.payload, input } } : { ...request, input }
 
 const receiveRequest = (memory: Memory, client: NodeId, message: SecureRequestMessage, out: Out): void => {
@@ -185,7 +182,7 @@ const receiveCertificate = (memory: Memory, certificate: CertificateMessage, out
     return
   }
   memory.pendingRequests = memory.pendingRequests.filter(candidate => candidate !== pending)
-  const contents: RequestBody = { request: pending.request, replyTo: memory.self, session, record: 1 }
+  const contents: SecureRequestBody = { request: pending.request, replyTo: memory.self, session, record: 1 }
   sendToService(memory, { t: 'ask', conn, body: out.seal([proof.signer], contents) }, out)
 }
 
@@ -199,7 +196,7 @@ const receiveReply = ({ interceptions }: Memory, reply: SecureReplyMessage, out:
 }
 
 /**
- * Resends the latest request `times` times, under the id `op` of the learner's replay command. Normally the attacker
+ * Resends the latest request `times` times, under the id `op` of the learner's replay request. Normally the attacker
  * can only resend the recorded body. But if the service requires a connection and the attacker has the plaintext, each
  * copy is encrypted afresh on a new connection, so that its sequence number is valid.
  */
@@ -219,12 +216,12 @@ const forge = (memory: Memory, op: RequestId, amount: number, now: number, out: 
   memory.counts['made up'] += 1
   const nonce = `${memory.self}:${++memory.lastNonce}`
   const to = { as: victim as NodeId, to: passTo }
-  const request: SecureRequest = { op, kind: 'add', key: account, input: amount, ...to, stampUs: now, nonce }
+  const request: PlainRequest = { op, kind: 'add', key: account, input: amount, ...to, stampUs: now, nonce }
   sendAsClient(memory, op, signs ? out.sign(request) : request, out)
 }
 
-/** Starts an attack on the learner's command. The operation's key names the attack: `change`, `forge` or `replay`. */
-const handleCommand = (memory: Memory, { id, key: attack, input }: ClientRequest, now: number, out: Out): void => {
+/** Starts the attack that the learner has requested. The request's `key` names it: `change`, `forge` or `replay`. */
+const startAttack = (memory: Memory, { id, key: attack, input }: ClientRequest, now: number, out: Out): void => {
   // The input of the changed or forged request, or the number of replays. The learner may give it as text. A missing,
   // zero or invalid number counts as 1.
   const amount = Number(input ?? 1) || 1
@@ -269,7 +266,7 @@ const on = (
       receive(memory, event.from, event.message, out)
       break
     case 'request':
-      handleCommand(memory, event.request, event.now, out)
+      startAttack(memory, event.request, event.now, out)
       break
     case 'configured':
       memory.config = interceptorOptions.withDefaults(event.config)

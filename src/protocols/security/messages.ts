@@ -22,7 +22,7 @@ import type { IdentityProofPayload } from '../shared/service-identity.ts'
 export type SecureMessage =
   | { readonly t: 'hello'; readonly conn: RequestId; readonly name: string; readonly nonce: number }
   | { readonly t: 'certificate'; readonly conn: RequestId; readonly proof: Signed<IdentityProofPayload> }
-  | { readonly t: 'ask'; readonly conn: RequestId; readonly body: RequestBody | Sealed<RequestBody> }
+  | { readonly t: 'ask'; readonly conn: RequestId; readonly body: SecureRequestBody | Sealed<SecureRequestBody> }
   | { readonly t: 'reply'; readonly conn: RequestId; readonly body: ReplyBody | Sealed<Signed<ReplyBody>> }
   | { readonly t: 'token'; readonly conn: RequestId; readonly token: Signed<AccessToken> }
 
@@ -30,7 +30,7 @@ export type SecureMessage =
 export type HelloMessage = Extract<SecureMessage, { t: 'hello' }>
 /** The reply to a hello, with the server's signed proof of its identity. */
 export type CertificateMessage = Extract<SecureMessage, { t: 'certificate' }>
-/** The `ask` message. It holds a `RequestBody`, plain or encrypted, which holds a `SecureRequest`. */
+/** The `ask` message. It holds a `SecureRequestBody`, plain or encrypted, which holds a `PlainRequest`. */
 export type SecureRequestMessage = Extract<SecureMessage, { t: 'ask' }>
 /**
  * The service's reply to a request. If the request was encrypted, the reply is signed and encrypted. A refusal is sent
@@ -45,10 +45,10 @@ export type SecureReplyMessage = Extract<SecureMessage, { t: 'reply' }>
 export type AccessToken = { readonly user: string; readonly to: string; readonly untilUs: number }
 
 /**
- * A client's operation, with the fields that a server needs to authorise it and to detect a replay. It is not protected
- * in itself: the client may sign it, and may encrypt the `RequestBody` around it.
+ * A client's operation, with the fields that a server needs to authorise it and to detect a replay attack. The client
+ * may sign it, and may encrypt the `SecureRequestBody` around it.
  */
-export type SecureRequest = {
+export type PlainRequest = {
   readonly op: RequestId
   readonly kind: OperationKind
   readonly key: string
@@ -66,9 +66,12 @@ export type SecureRequest = {
 }
 
 /** The body of a `SecureRequestMessage`, before any encryption. */
-export type RequestBody = {
-  readonly request: SecureRequest | Signed<SecureRequest>
-  /** The node for which the reply to an encrypted request is encrypted. A sender names itself here. */
+export type SecureRequestBody = {
+  readonly request: PlainRequest | Signed<PlainRequest>
+  /**
+   * If the request is encrypted, the server encrypts its reply for this node. It is the client, or an attacker that has
+   * encrypted the request itself.
+   */
   readonly replyTo: NodeId
   /** The connection's id, which the server assigned in the handshake. Null if the request uses no connection. */
   readonly session: string | null
@@ -79,7 +82,7 @@ export type RequestBody = {
   readonly record: number
 }
 
-/** The server's answer to a `SecureRequest`, before any signing or encryption. A `SecureReplyMessage` carries it. */
+/** The server's answer to a `PlainRequest`, before any signing or encryption. A `SecureReplyMessage` carries it. */
 export type SecureResult =
   | { readonly outcome: 'ok'; readonly output: Json }
   | { readonly outcome: 'fail'; readonly reason: string }
@@ -95,11 +98,11 @@ export const encryptionModes = ['none', 'box', 'connection'] as const
 export const isEncrypted = <B extends object>(body: B): body is Extract<B, { readonly box: string }> => 'box' in body
 
 /** Whether a request carries a signature. The signature is not verified. */
-export const isSigned = (request: SecureRequest | Signed<SecureRequest>): request is Signed<SecureRequest> =>
+export const isSigned = (request: PlainRequest | Signed<PlainRequest>): request is Signed<PlainRequest> =>
   'tag' in request
 
 /** Strips a request's signature, if it has one, without verifying it. */
-export const withoutSignature = (request: SecureRequest | Signed<SecureRequest>): SecureRequest =>
+export const withoutSignature = (request: PlainRequest | Signed<PlainRequest>): PlainRequest =>
   isSigned(request) ? request.payload : request
 
 const describeRequest = ({ conn, body }: SecureRequestMessage): MessageInfo => {

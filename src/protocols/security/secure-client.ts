@@ -43,10 +43,10 @@ import {
   describeSecureMessage,
   encryptionModes,
   isEncrypted,
-  type RequestBody,
+  type PlainRequest,
   type SecureMessage,
   type SecureReplyMessage,
-  type SecureRequest,
+  type SecureRequestBody,
 } from './messages.ts'
 
 export const secureClientOptions = defineOptions({
@@ -114,7 +114,7 @@ const sendRequest = (
   memory: Memory,
   pending: Pending,
   encryptedFor: NodeId | null,
-  session: RequestBody['session'],
+  session: SecureRequestBody['session'],
   out: Out,
 ): void => {
   const { self, config } = memory
@@ -122,8 +122,8 @@ const sendRequest = (
   const { id: op, kind, key, input } = request
   const token = lookup(memory.tokens, key)
   const common = { op, kind, key, input, as: self, to: service, stampUs, nonce: `${self}:${nonce}` }
-  const unsigned: SecureRequest = token === undefined ? common : { ...common, token }
-  const contents: RequestBody = {
+  const unsigned: PlainRequest = token === undefined ? common : { ...common, token }
+  const contents: SecureRequestBody = {
     request: config.signs ? out.sign(unsigned) : unsigned,
     replyTo: self,
     session,

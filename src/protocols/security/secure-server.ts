@@ -47,9 +47,9 @@ import {
   type HelloMessage,
   isEncrypted,
   isSigned,
-  type RequestBody,
+  type PlainRequest,
   type SecureMessage,
-  type SecureRequest,
+  type SecureRequestBody,
   type SecureRequestMessage,
   type SecureResult,
   withoutSignature,
@@ -136,10 +136,10 @@ const openConnection = ({ disk, memory }: Server, from: NodeId, { conn, nonce }:
 }
 
 /**
- * Checks that a request is the next one on an open connection, which a replay is not. If so, advances the connection's
- * expected sequence number and returns true.
+ * Accepts a request's sequence number (`record`) only if it is the next on an open connection (`session`), which
+ * defeats a replay attack. The connection then expects the following number.
  */
-const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record }: RequestBody): boolean => {
+const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record }: SecureRequestBody): boolean => {
   if (session === null || !Object.hasOwn(nextRecordBySession, session) || nextRecordBySession[session] !== record)
     return false
   nextRecordBySession[session] = record + 1
@@ -150,7 +150,7 @@ const acceptSequenceNumber = ({ nextRecordBySession }: Memory, { session, record
  * Returns the plaintext of a request message. Returns a refusal instead if the message cannot be decrypted, is not
  * encrypted as required, or has the wrong sequence number.
  */
-const openRequest = (memory: Memory, { body }: SecureRequestMessage, out: Out): RequestBody | Refusal => {
+const openRequest = (memory: Memory, { body }: SecureRequestMessage, out: Out): SecureRequestBody | Refusal => {
   const { encryption } = memory.config
   const contents = isEncrypted(body) ? out.open(body) : body
   if (contents === undefined) return { kind: 'unreadable', reason: 'cannot be opened' }
@@ -160,7 +160,11 @@ const openRequest = (memory: Memory, { body }: SecureRequestMessage, out: Out): 
   return contents
 }
 
-const signatureError = (memory: Memory, request: SecureRequest | Signed<SecureRequest>, out: Out): string | null => {
+const whySignatureIsRefused = (
+  memory: Memory,
+  request: PlainRequest | Signed<PlainRequest>,
+  out: Out,
+): string | null => {
   if (!isSigned(request)) return 'not signed'
   const { signer, payload } = request
   if (!out.verify(request)) return 'the signature does not fit'
@@ -171,7 +175,7 @@ const signatureError = (memory: Memory, request: SecureRequest | Signed<SecureRe
 }
 
 /** Whether a rule `who:kind` of the policy covers the request's claimed sender (`as`) and its kind. */
-const ruleAllows = (rule: string, { as, kind }: SecureRequest): boolean => {
+const ruleAllows = (rule: string, { as, kind }: PlainRequest): boolean => {
   const [who, allowedKind] = rule.split(':')
   return (who === '*' || who === as) && (allowedKind === '*' || allowedKind === kind)
 }
@@ -180,7 +184,7 @@ const ruleAllows = (rule: string, { as, kind }: SecureRequest): boolean => {
  * Whether the request has an unexpired access token from the login service (`tokensFrom`), issued for this service and
  * for the owner of the requested data. A user's data is stored under the user's name.
  */
-const hasValidToken = (memory: Memory, { key, token }: SecureRequest, now: number, out: Out): boolean =>
+const hasValidToken = (memory: Memory, { key, token }: PlainRequest, now: number, out: Out): boolean =>
   token !== undefined &&
   token.signer === memory.config.tokensFrom &&
   out.verify(token) &&
@@ -189,11 +193,11 @@ const hasValidToken = (memory: Memory, { key, token }: SecureRequest, now: numbe
   now < token.payload.untilUs
 
 /** Checks a request's signature, freshness and authorisation. Returns why it is refused, or null if it passes. */
-const refusalOf = ({ disk, memory }: Server, { request }: RequestBody, now: number, out: Out): Refusal | null => {
+const refusalOf = ({ disk, memory }: Server, { request }: SecureRequestBody, now: number, out: Out): Refusal | null => {
   const { signatures, freshness, windowMs, policy, tokensFrom } = memory.config
   const payload = withoutSignature(request)
   const { as, kind, stampUs, nonce } = payload
-  const badSignature = signatures ? signatureError(memory, request, out) : null
+  const badSignature = signatures ? whySignatureIsRefused(memory, request, out) : null
   if (badSignature !== null) return { kind: 'forged', reason: badSignature }
   if ((freshness === 'window' || freshness === 'both') && Math.abs(now - stampUs) > windowMs * 1000)
     return { kind: 'old', reason: now > stampUs ? 'too old' : 'from the future' }
@@ -224,7 +228,7 @@ const expireNonces = ({ disk, memory }: Server, now: number): void => {
  * Executes a request on the store. If the `issuesFor` option names a service, issues the caller an access token for
  * that service instead.
  */
-const executeRequest = ({ disk, memory }: Server, request: SecureRequest, now: number, out: Out): Json => {
+const executeRequest = ({ disk, memory }: Server, request: PlainRequest, now: number, out: Out): Json => {
   const { issuesFor } = memory.config
   if (issuesFor === '') return executeAndNoteWrites(disk, request, out)
   return out.sign({ user: request.as, to: issuesFor, untilUs: now + TOKEN_LIFETIME_US } satisfies AccessToken)
