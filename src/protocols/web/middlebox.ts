@@ -17,7 +17,7 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeListOption, nodeOption, numberOption } from '../options.ts'
 import { afterUs } from '../shared/timer.ts'
-import { describePacket, type Packet, type PacketPayload, packetBytes } from './packet.ts'
+import { describeIpPacket, type IpPacket, type IpPayload, ipPacketSizeBytes } from './packet.ts'
 import { MIN_MTU_BYTES } from './tcp.ts'
 
 export const middleboxOptions = defineOptions({
@@ -64,12 +64,12 @@ type MiddleboxMemory = {
   dropped: number
 }
 type MiddleboxTimer = 'sweep'
-type Out = Outbox<Packet, MiddleboxTimer>
+type Out = Outbox<IpPacket, MiddleboxTimer>
 
 /** The next node on a packet's path in the given direction, or null at the end of the path. */
 const nextHop = (
   { self }: MiddleboxMemory,
-  { via, client, server }: Packet,
+  { via, client, server }: IpPacket,
   isTowardsServer: boolean,
 ): NodeId | null => {
   const index = via.indexOf(self)
@@ -94,7 +94,7 @@ const expireFlows = (memory: MiddleboxMemory, now: number, out: Out): void => {
   out.setTimer('sweep', afterUs(Math.max(1, Math.round(nextUs - now))))
 }
 
-const sendBack = (memory: MiddleboxMemory, packet: Packet, segment: PacketPayload, out: Out): void => {
+const sendBack = (memory: MiddleboxMemory, packet: IpPacket, segment: IpPayload, out: Out): void => {
   const to = nextHop(memory, packet, !packet.up)
   if (to !== null) out.send(to, { ...packet, via: [...packet.via], up: !packet.up, segment })
 }
@@ -103,15 +103,15 @@ const sendBack = (memory: MiddleboxMemory, packet: Packet, segment: PacketPayloa
  * Forwards a packet to its next hop. Dropping an oversized packet is left to the simulated link, so the middlebox only
  * counts the loss and reports `too-big` to the sender.
  */
-const forward = (memory: MiddleboxMemory, packet: Packet, out: Out): void => {
+const forward = (memory: MiddleboxMemory, packet: IpPacket, out: Out): void => {
   const { narrowTo: smallMtuNeighbour, linkMtu } = memory.config
   const to = nextHop(memory, packet, packet.up)
   if (to === null) return
   const { segment } = packet
   out.send(to, { ...packet, via: [...packet.via], segment: { ...segment } })
-  if (to !== smallMtuNeighbour || packetBytes(segment) <= linkMtu) return
+  if (to !== smallMtuNeighbour || ipPacketSizeBytes(segment) <= linkMtu) return
   memory.dropped += 1
-  out.note('too big', { bytes: packetBytes(segment), mtu: linkMtu })
+  out.note('too big', { bytes: ipPacketSizeBytes(segment), mtu: linkMtu })
   sendBack(memory, packet, { k: 'too-big', mtu: linkMtu }, out)
 }
 
@@ -120,7 +120,7 @@ const forward = (memory: MiddleboxMemory, packet: Packet, out: Out): void => {
  * `server` filled in. Returns null if the packet is not to be forwarded, for example because its flow is unknown. A
  * ping belongs to no connection, so it bypasses the table and simply goes to the first server.
  */
-const routeToServer = (memory: MiddleboxMemory, packet: Packet, now: number, out: Out): Packet | null => {
+const routeToServer = (memory: MiddleboxMemory, packet: IpPacket, now: number, out: Out): IpPacket | null => {
   const { config, flows } = memory
   const { flow, segment } = packet
   if (segment.k === 'echo' || segment.k === 'echo-reply') {
@@ -146,7 +146,7 @@ const routeToServer = (memory: MiddleboxMemory, packet: Packet, now: number, out
   return { ...packet, server: entry.server }
 }
 
-const receive = (memory: MiddleboxMemory, packet: Packet, now: number, out: Out): void => {
+const receive = (memory: MiddleboxMemory, packet: IpPacket, now: number, out: Out): void => {
   const { config } = memory
   if (packet.segment.k === 'too-big' && config.filtersTooBig) {
     memory.dropped += 1
@@ -165,7 +165,7 @@ const receive = (memory: MiddleboxMemory, packet: Packet, now: number, out: Out)
 
 const on = (
   { memory }: ProtocolState<MiddleboxDisk, MiddleboxMemory>,
-  event: NodeEvent<Packet, MiddleboxTimer, Partial<MiddleboxConfig>>,
+  event: NodeEvent<IpPacket, MiddleboxTimer, Partial<MiddleboxConfig>>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -209,7 +209,7 @@ const view = ({ memory }: ProtocolState<MiddleboxDisk, MiddleboxMemory>): NodeVi
  * A router, firewall or balancer that forwards packets between a web client and its servers. `middleboxOptions` has the
  * details.
  */
-export const middlebox: Protocol<MiddleboxDisk, MiddleboxMemory, Packet, MiddleboxTimer, Partial<MiddleboxConfig>> = {
+export const middlebox: Protocol<MiddleboxDisk, MiddleboxMemory, IpPacket, MiddleboxTimer, Partial<MiddleboxConfig>> = {
   name: 'middlebox',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
@@ -225,5 +225,5 @@ export const middlebox: Protocol<MiddleboxDisk, MiddleboxMemory, Packet, Middleb
   }),
   on,
   view,
-  describe: describePacket,
+  describe: describeIpPacket,
 }

@@ -19,7 +19,10 @@ export type HttpRequest = {
    * header, which is deprecated (RFC 9110, section 12.5.2), but simple enough for a lab.
    */
   readonly accepts: readonly TextEncoding[] | null
-  /** Whether the request has the field that only version 2 of the API knows. Lessons present it as gift wrapping. */
+  /**
+   * Whether the request has the field that API version 2 adds. In the lessons, a PUT is an order in a shop, and the
+   * field asks for gift wrapping.
+   */
   readonly newField: boolean
 }
 
@@ -40,11 +43,11 @@ export type HttpResponse = {
   readonly size: number
 }
 
-/** Travels in the `data` segments of packets. To the simulator, only a `Packet` is a message. */
+/** Travels in the `data` segments of packets. To the simulator, only an `IpPacket` is a message. */
 export type HttpMessage = HttpRequest | HttpResponse
 
 /** A TCP segment (RFC 9293) or an ICMP message (RFC 792, 1191). The tag `k` stands for kind. */
-export type PacketPayload =
+export type IpPayload =
   | { readonly k: 'syn'; readonly mss: number }
   | { readonly k: 'syn-ack'; readonly mss: number }
   | {
@@ -76,7 +79,7 @@ export type PacketPayload =
  * middlebox chooses the server, and `server` is null until then. A packet is never fragmented, as if IP's "don't
  * fragment" flag were set.
  */
-export type Packet = {
+export type IpPacket = {
   readonly t: 'packet'
   /** The id of the connection. It stands in for the addresses and ports that identify a real one. */
   readonly flow: string
@@ -85,15 +88,15 @@ export type Packet = {
   readonly server: NodeId | null
   /** The packet's direction: true for upstream, from the client towards the server. */
   readonly up: boolean
-  /** The whole payload, even if it is an ICMP message. */
-  readonly segment: PacketPayload
+  /** A TCP segment or, despite the field's name, an ICMP message. */
+  readonly segment: IpPayload
 }
 
 /** The size of the IP and TCP headers without options. */
 export const PACKET_HEADER_BYTES = 40
 
-/** The size on the wire of a packet with this payload, including headers. */
-export const packetBytes = (payload: PacketPayload): number => {
+/** Includes the headers. */
+export const ipPacketSizeBytes = (payload: IpPayload): number => {
   switch (payload.k) {
     case 'data':
       return PACKET_HEADER_BYTES + payload.length
@@ -123,7 +126,7 @@ const messageLabel = (message: HttpMessage): string =>
     : `${message.status}${message.status === 200 ? '' : ` ${message.reason}`}`
 
 const describePayload = (
-  payload: PacketPayload,
+  payload: IpPayload,
 ): { readonly label: string; readonly purpose: MessagePurpose; readonly op?: RequestId } => {
   switch (payload.k) {
     case 'data': {
@@ -153,8 +156,8 @@ const describePayload = (
 }
 
 /** A packet's label, purpose and size, for the network and the stage. */
-export const describePacket = ({ segment }: Packet): MessageInfo => ({
+export const describeIpPacket = ({ segment }: IpPacket): MessageInfo => ({
   ...describePayload(segment),
-  bytes: packetBytes(segment),
+  bytes: ipPacketSizeBytes(segment),
   costUs: 0,
 })

@@ -13,7 +13,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import { type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { afterMs } from '../shared/timer.ts'
-import { type HttpMessage, PACKET_HEADER_BYTES, type Packet, type PacketPayload } from './packet.ts'
+import { type HttpMessage, type IpPacket, type IpPayload, PACKET_HEADER_BYTES } from './packet.ts'
 
 /**
  * The smallest value of the options `mtu` and `linkMtu`. This limit is the simulation's own, and not that of IPv4 or
@@ -88,7 +88,7 @@ export type TcpConnection = {
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: the timers of whoever uses the transport
-type Out = Outbox<Packet, any>
+type Out = Outbox<IpPacket, any>
 
 type Endpoint = Pick<TcpConnection, 'flow' | 'client' | 'via' | 'server' | 'isClientSide'>
 
@@ -105,12 +105,12 @@ export const createTcpConnection = (endpoint: Endpoint, config: TcpConfig): TcpC
 })
 
 /**
- * Wraps a segment in a packet, and sends it to the next node on the way to the other end. A client's packets go nowhere
- * if `via` is empty, because it takes a middlebox to choose the server.
+ * Wraps a segment in a packet, and sends it to the next node on the way to the other end. A client needs at least one
+ * middlebox in `via`, because a middlebox chooses the server. Without one, nothing is sent.
  */
 export const sendSegment = (
   { flow, client, via, server, isClientSide }: Endpoint,
-  segment: PacketPayload,
+  segment: IpPayload,
   out: Out,
 ): void => {
   const to = isClientSide ? via[0] : (via.at(-1) ?? client)
@@ -182,7 +182,7 @@ const receiveAck = (connection: TcpConnection, messageNumber: number, nextOffset
  */
 const receiveData = (
   connection: TcpConnection,
-  segment: Extract<PacketPayload, { k: 'data' }>,
+  segment: Extract<IpPayload, { k: 'data' }>,
   out: Out,
 ): HttpMessage | null => {
   const { m: messageNumber, from: offset, length, total, message } = segment
@@ -209,13 +209,13 @@ const receiveTooBig = (connection: TcpConnection, mtu: number, out: Out): void =
 }
 
 /**
- * Handles a data segment, an acknowledgement or an ICMP "packet too big". Returns the HTTP message that the segment
- * completes, if any.
+ * Handles a data segment, an acknowledgement or an ICMP "packet too big", and returns the HTTP message that is now
+ * complete, if any. Other payloads, such as the handshake's, are left to the client and the server.
  */
-export const receiveSegment = (connection: TcpConnection, segment: PacketPayload, out: Out): HttpMessage | null => {
-  if (segment.k === 'data') return receiveData(connection, segment, out)
-  if (segment.k === 'ack') receiveAck(connection, segment.m, segment.next, out)
-  else if (segment.k === 'too-big') receiveTooBig(connection, segment.mtu, out)
+export const receivePayload = (connection: TcpConnection, payload: IpPayload, out: Out): HttpMessage | null => {
+  if (payload.k === 'data') return receiveData(connection, payload, out)
+  if (payload.k === 'ack') receiveAck(connection, payload.m, payload.next, out)
+  else if (payload.k === 'too-big') receiveTooBig(connection, payload.mtu, out)
   return null
 }
 

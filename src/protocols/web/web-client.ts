@@ -20,12 +20,12 @@ import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/pr
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeListOption, numberOption } from '../options.ts'
 import { afterMs, timerSubject } from '../shared/timer.ts'
-import { describePacket, type HttpRequest, type HttpResponse, type Packet } from './packet.ts'
+import { describeIpPacket, type HttpRequest, type HttpResponse, type IpPacket } from './packet.ts'
 import {
   createTcpConnection,
   handleRetransmitTimeout,
   maxPayloadBytes,
-  receiveSegment,
+  receivePayload,
   removeConnection,
   sendHttpMessage,
   sendSegment,
@@ -89,7 +89,7 @@ type WebClientMemory = {
 }
 type WebClientTimer = `rto:${string}` | `timeout:${string}`
 type WebClientState = ProtocolState<WebClientDisk, WebClientMemory>
-type Out = Outbox<Packet, WebClientTimer>
+type Out = Outbox<IpPacket, WebClientTimer>
 
 const REQUEST_HEADER_BYTES = 400
 
@@ -242,7 +242,7 @@ const handleSynAck = (state: WebClientState, connection: PooledConnection, mss: 
   if (pending !== undefined) sendRequest(state, connection, pending, out)
 }
 
-const receive = (state: WebClientState, { flow, segment }: Packet, now: number, out: Out): void => {
+const receive = (state: WebClientState, { flow, segment }: IpPacket, now: number, out: Out): void => {
   const { memory } = state
   if (segment.k === 'echo-reply') {
     if (memory.pending[segment.op] !== undefined)
@@ -254,7 +254,7 @@ const receive = (state: WebClientState, { flow, segment }: Packet, now: number, 
   if (segment.k === 'syn-ack') handleSynAck(state, connection, segment.mss, out)
   else if (segment.k === 'rst' || segment.k === 'fin') handleReset(state, connection, now, out)
   else {
-    const message = receiveSegment(connection, segment, out)
+    const message = receivePayload(connection, segment, out)
     if (message?.is === 'response') handleResponse(state, connection, message, now, out)
   }
 }
@@ -282,7 +282,7 @@ const handleTimer = (state: WebClientState, timer: WebClientTimer, now: number, 
 
 const on = (
   state: WebClientState,
-  event: NodeEvent<Packet, WebClientTimer, Partial<WebClientConfig>>,
+  event: NodeEvent<IpPacket, WebClientTimer, Partial<WebClientConfig>>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -326,7 +326,7 @@ const view = ({ disk, memory }: WebClientState): NodeView => {
 }
 
 /** An HTTP client that keeps its connections alive and can negotiate encodings. `webClientOptions` has the details. */
-export const webClient: Protocol<WebClientDisk, WebClientMemory, Packet, WebClientTimer, Partial<WebClientConfig>> = {
+export const webClient: Protocol<WebClientDisk, WebClientMemory, IpPacket, WebClientTimer, Partial<WebClientConfig>> = {
   name: 'web-client',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
@@ -341,5 +341,5 @@ export const webClient: Protocol<WebClientDisk, WebClientMemory, Packet, WebClie
   }),
   on,
   view,
-  describe: describePacket,
+  describe: describeIpPacket,
 }

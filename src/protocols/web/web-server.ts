@@ -19,12 +19,12 @@ import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
 import { timerSubject } from '../shared/timer.ts'
-import { describePacket, type HttpRequest, type HttpResponse, PACKET_HEADER_BYTES, type Packet } from './packet.ts'
+import { describeIpPacket, type HttpRequest, type HttpResponse, type IpPacket, PACKET_HEADER_BYTES } from './packet.ts'
 import {
   createTcpConnection,
   handleRetransmitTimeout,
   maxPayloadBytes,
-  receiveSegment,
+  receivePayload,
   removeConnection,
   sendHttpMessage,
   sendSegment,
@@ -73,7 +73,7 @@ type WebServerDisk = {
   texts: { [key: string]: StoredText }
   /** The number of PUTs stored. */
   puts: number
-  /** How many of those were orders with gift wrapping (`newField`) that the server understood. */
+  /** The number of stored PUTs whose `newField` (gift wrapping) the server understood. */
   gifts: number
 }
 type WebServerMemory = {
@@ -86,7 +86,7 @@ type WebServerMemory = {
 }
 type WebServerTimer = `rto:${string}`
 type WebServerState = ProtocolState<WebServerDisk, WebServerMemory>
-type Out = Outbox<Packet, WebServerTimer>
+type Out = Outbox<IpPacket, WebServerTimer>
 
 const RESPONSE_HEADER_BYTES = 200
 
@@ -158,7 +158,7 @@ const handleRequest = (state: WebServerState, end: TcpConnection, request: HttpR
  * an unknown connection, returns null and replies with a reset (RFC 9293, section 3.10.7.1). A reset, a FIN or an ICMP
  * message gets no such reply.
  */
-const connectionFor = ({ memory }: WebServerState, packet: Packet, out: Out): TcpConnection | null => {
+const connectionFor = ({ memory }: WebServerState, packet: IpPacket, out: Out): TcpConnection | null => {
   const { flow, client, via, segment } = packet
   const known = memory.connections[flow]
   if (known !== undefined) return known
@@ -171,7 +171,7 @@ const connectionFor = ({ memory }: WebServerState, packet: Packet, out: Out): Tc
   return null
 }
 
-const receive = (state: WebServerState, packet: Packet, out: Out): void => {
+const receive = (state: WebServerState, packet: IpPacket, out: Out): void => {
   const { memory } = state
   const { segment, flow, client, via } = packet
   if (segment.k === 'echo') {
@@ -196,7 +196,7 @@ const receive = (state: WebServerState, packet: Packet, out: Out): void => {
       removeConnection(state.memory.connections, flow, out)
       break
     default: {
-      const message = receiveSegment(end, segment, out)
+      const message = receivePayload(end, segment, out)
       if (message?.is === 'request') handleRequest(state, end, message, out)
       memory.latestMssBytes = maxPayloadBytes(end)
     }
@@ -216,7 +216,7 @@ const handleTimer = (state: WebServerState, timer: WebServerTimer, out: Out): vo
 
 const on = (
   state: WebServerState,
-  event: NodeEvent<Packet, WebServerTimer, Partial<WebServerConfig>>,
+  event: NodeEvent<IpPacket, WebServerTimer, Partial<WebServerConfig>>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -263,7 +263,7 @@ const view = ({ disk, memory }: WebServerState): NodeView => {
  * An HTTP server that stores texts by key, such as the orders of a shop. A client may use an API version or a text
  * encoding that the server does not support. `webServerOptions` has the details.
  */
-export const webServer: Protocol<WebServerDisk, WebServerMemory, Packet, WebServerTimer, Partial<WebServerConfig>> = {
+export const webServer: Protocol<WebServerDisk, WebServerMemory, IpPacket, WebServerTimer, Partial<WebServerConfig>> = {
   name: 'web-server',
   revision: 1,
   boot: (self, _peers, disk, config) => ({
@@ -272,5 +272,5 @@ export const webServer: Protocol<WebServerDisk, WebServerMemory, Packet, WebServ
   }),
   on,
   view,
-  describe: describePacket,
+  describe: describeIpPacket,
 }
