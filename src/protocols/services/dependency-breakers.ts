@@ -8,10 +8,10 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import type { Fact } from '../../kernel/view.ts'
 import {
-  countBreakerFailure,
   createRetryState,
   type RetryPolicy,
   type RetryState,
+  recordFailureInBreaker,
   tryAcquireBreakerPermit,
 } from '../shared/retry-policy.ts'
 
@@ -57,8 +57,7 @@ export const recordDependencyOutcome = (
   // An open circuit lets no calls through, so this call was sent before it opened. Ignore the outcome.
   if (previousState === 'open') return
   if (outcome === 'replied') retry.circuit = { is: 'closed', failures: 0 }
-  else if (outcome === 'timed-out' || previousState === 'half-open') countBreakerFailure({ config, retry }, now)
-  // The field `extra` is named after the option `extras`, and keeps that name for users' traces.
+  else if (outcome === 'timed-out' || previousState === 'half-open') recordFailureInBreaker({ config, retry }, now)
   if (retry.circuit.is !== previousState) out.note(`circuit ${retry.circuit.is}`, { extra: dependency })
 }
 
@@ -72,7 +71,7 @@ export const dependencyBreakerFacts = ({ config, dependencyBreakers }: Service):
   }))
 }
 
-/** The story's sentences for the notes that a breaker adds to the trace. `{extra}` is the dependency. */
+/** The story's sentences for a breaker's notes. A note's `extra` is the dependency, one of the option `extras`. */
 export const dependencyBreakerNoteSentences = {
   'circuit open': '{node} stops asking {extra}',
   'circuit closed': '{node} asks {extra} as usual again',

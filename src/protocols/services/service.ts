@@ -220,8 +220,7 @@ const backendForNextAttempt = (
 
 /**
  * Sends the job's next attempt to a backend. The job ends at once if there is no backend, or if the bulkhead or the
- * circuit breaker blocks the attempt. If that happens on the first attempt, the caller gets a refusal. On a retry, the
- * outcome is unknown.
+ * circuit breaker blocks the attempt. The caller then gets a refusal, unless an earlier attempt may have taken effect.
  */
 const callBackend = (memory: ServiceMemory, worker: string, progress: JobInProgress, now: number, out: Out): void => {
   const target = backendForNextAttempt(memory, progress)

@@ -17,7 +17,7 @@ export interface Call {
   readonly kind: OperationKind
   readonly key: string
   readonly input: Json
-  /** Null if the client uses no idempotency keys. The name is from Raft's client sessions. */
+  /** The call's idempotency key, or null if the client uses none. This field is named after Raft's client sessions. */
   readonly session: IdempotencyKey | null
   /**
    * The causal context from the last reply that the client got for this key. The client passes it back unchanged, as in

@@ -26,8 +26,8 @@ export type StoredValue = {
 }
 
 /**
- * The latest responses to one client, so that a retry is answered without being applied twice. A client may have
- * several operations in flight. A command's `session` is the `IdempotencyKey` that finds its response here.
+ * The latest responses to one client, which may have several operations in flight, so that a retry is answered without
+ * being applied twice. An `IdempotencyKey`'s `client` selects the session, and its `seq` the response.
  */
 export type ClientSession = {
   /** The highest `seq` whose response has been evicted to make room, or 0 if none has. */
@@ -80,8 +80,8 @@ export const readValue = (machine: Pick<KvMachineState, 'values'>, key: string):
   storedAt(machine, key)?.value ?? null
 
 /**
- * Returns `repeated` with the cached output, `expired` if that may have been evicted, or undefined if the command is
- * new or has no idempotency key.
+ * Looks up an idempotency key. The result is `repeated` if its output is cached, `expired` if the output may have been
+ * evicted, and undefined if the key is new or null.
  */
 export const findCachedResult = (
   machine: KvMachineState,
@@ -133,10 +133,7 @@ const valueAfterAdd = (old: Json, input: Json): Json => {
   return set.some(element => canonicalJson(element) === text) ? copyJson(old) : copyJson([...set, input])
 }
 
-/**
- * Executes a command without checking for duplicates, and returns its output. `position` is the command's place in the
- * log, which is stored with each value that it writes.
- */
+/** Returns the command's output. `position` is its place in the log, and is stored with each value that it writes. */
 export const executeCommand = (
   machine: Pick<KvMachineState, 'values'>,
   command: Omit<KvCommand, 'session'>,

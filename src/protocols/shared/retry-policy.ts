@@ -98,8 +98,8 @@ export type InFlightAttempt = {
 }
 
 /**
- * `timeout:` fires when an attempt times out, and `pause:` when the backoff before the next one ends. The subject
- * identifies the request.
+ * `timeout:` fires when an attempt times out, and `pause:` when the backoff before the next one ends. The text after
+ * the colon identifies the request.
  */
 export type RetryTimer = `timeout:${string}` | `pause:${string}`
 type Timers = Pick<Outbox<never, RetryTimer>, 'setTimer'>
@@ -144,8 +144,8 @@ export const startAttemptTimer = (
   return { number, to, sentUs: now, timeoutUs }
 }
 
-/** Counts a failure. The circuit breaker opens after `breakerFailures` in a row, or after a failed probe. */
-export const countBreakerFailure = ({ config, retry }: Caller, now: number): void => {
+/** The circuit opens after `breakerFailures` failed calls in a row, or after a failed probe. */
+export const recordFailureInBreaker = ({ config, retry }: Caller, now: number): void => {
   const { circuit } = retry
   // An open circuit lets no calls through, so this call was sent before the circuit opened. Ignore its failure.
   if (config.breakerFailures === 0 || circuit.is === 'open') return
@@ -158,7 +158,7 @@ export const countBreakerFailure = ({ config, retry }: Caller, now: number): voi
 
 /** Counts a timeout as a failure for the circuit breaker, and backs off an adaptive timeout. */
 export const recordAttemptTimeout = (caller: Caller, { timeoutUs }: InFlightAttempt, now: number): void => {
-  countBreakerFailure(caller, now)
+  recordFailureInBreaker(caller, now)
   if (caller.config.timeout === 'adaptive') backOffTimeout(caller.retry.rtt, timeoutUs)
 }
 
@@ -173,7 +173,7 @@ export const recordAttemptReply = (caller: Caller, attempt: InFlightAttempt, rep
     // This is a late reply to an earlier attempt, and it may end the operation. If the attempt in flight is a half-open
     // circuit's probe, its outcome would then never be recorded. So count the probe as failed, or the circuit could
     // stay half-open for ever.
-    if (retry.circuit.is === 'half-open') countBreakerFailure(caller, now)
+    if (retry.circuit.is === 'half-open') recordFailureInBreaker(caller, now)
     return
   }
   retry.circuit = { is: 'closed', failures: 0 }

@@ -8,8 +8,7 @@ import type { Signed } from '../../kernel/signature.ts'
 export type IdentityProofPayload = { readonly name: string; readonly nonce: number; readonly session: string }
 
 /**
- * Checks a server's signed name and nonce against the expected service (RFC 9525). Returns a message that says what is
- * wrong, or null if the proof is valid.
+ * Checks a server's signed name and nonce against the expected service (RFC 9525). Returns null if the proof is valid.
  *
  * `trustedSigners` lists the nodes that may sign for the service, and takes the place of a certificate authority. If it
  * is null, any name and signer pass, as long as the signature and the nonce are valid.
