@@ -27,7 +27,10 @@ export const decodeText = (bytes: Buffer): DecodedText => {
   }
 }
 
-/** A line such as `{"id":"a"}` in raw bytes. It is in UTF-8, because UTF-16 would have zero bytes in the key. */
+/**
+ * Finds UTF-8 journal lines, such as `{"id":"a"}`, in a file of mixed encodings. UTF-16 cannot match, because it would
+ * have zero bytes in the key.
+ */
 const JSON_LINE_IN_UTF8 = /(\{"\w+":[^\0\n\xfe\xff]*\n?)/
 /** The position between a line ending and a byte order mark, where one of several concatenated files begins. */
 const BEFORE_BOM = /(?=\xff\xfe|\xfe\xff|\xef\xbb\xbf)(?<=\n\0?)/
@@ -45,8 +48,8 @@ const fromUtf8 = (bytes: Buffer): DecodedText => ({
 })
 
 /**
- * The end of a line of ASCII words in raw bytes, such as `util - 0 :invoke :read nil`. The lengths are a heuristic: a
- * short run of such bytes can also occur in UTF-16 text in other scripts.
+ * Detects a line of UTF-8 text, such as a Jepsen log line, inside UTF-16 data. The lengths are a heuristic: a few ASCII
+ * bytes in a row also occur by chance in the UTF-16 of non-Latin scripts.
  */
 const WORDS_IN_UTF8 = /[a-z]{3} [\t -~]{12,200}\r?\n/
 
@@ -56,9 +59,8 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   const leftoverBytes = bytes.length % 2
   const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // UTF-16 has two bytes per code unit, so a leftover byte normally means that the file was truncated. A leftover
-  // newline is harmless: netsplit writes one before it appends UTF-8 to a progress journal, even if the journal is in
-  // UTF-16.
+  // A leftover byte means that the file was truncated, unless it is a newline. When netsplit appends UTF-8 to a journal
+  // that PowerShell has saved as UTF-16, it starts with a one-byte newline, which ends up in this part.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === 0x0a
   // Reject UTF-16 that has lines of UTF-8 in it. Those lines would decode without error, but as nonsense.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))

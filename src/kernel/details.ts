@@ -38,8 +38,9 @@ export interface QuorumDetails {
 }
 
 /**
- * Structured data about a node, from which panels are drawn. Each field describes a concept rather than a protocol, so
- * that several protocols can feed the same panel.
+ * Whole structures of a node, such as its log, that particular kinds of panel draw. `NodeView` is the short summary for
+ * cards and detectors. Each field describes a concept rather than a protocol, so that several protocols can feed the
+ * same panel.
  */
 export interface NodeDetails {
   readonly blockchain?: BlockchainDetails

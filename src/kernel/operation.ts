@@ -39,9 +39,8 @@ export interface Operation {
   /** When the reply arrived; null if the outcome is `unknown`. */
   readonly returnedUs: number | null
   /**
-   * When the client gave up waiting for a reply, leaving the outcome `unknown`. A run sets it to null while the client
-   * waits, and removes it when a reply comes. The JSON output shows that difference, but to code, null and absent both
-   * mean that the client has not given up (see `isAwaitingReply`).
+   * When the client gave up waiting for a reply, leaving the outcome `unknown`. Null while the client waits, and absent
+   * after a reply. Only the JSON output distinguishes null from absent; code uses `isAwaitingReply`.
    */
   readonly gaveUpUs?: number | null
   /** The node that replied, if the client's protocol reports it. */

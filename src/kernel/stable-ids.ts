@@ -3,8 +3,8 @@
  * space.
  *
  * An item without an explicit id gets one from its title (`idFromText`), so rewording the title would lose saved
- * progress. To prevent that, an author can write the generated id into the lesson file. The pattern is lenient so that
- * it accepts those ids.
+ * progress. To prevent that, an author can write the generated id into the lesson file. The pattern is lenient because
+ * a generated id may contain non-ASCII letters or punctuation.
  */
 export const STABLE_ID_PATTERN = /^\S+$/
 

@@ -10,7 +10,7 @@ export interface MessageRecord {
   readonly to: NodeId
   readonly info: MessageInfo
   readonly sentUs: number
-  /** The `TraceEvent.index` of the event that sent the message. The JSON output fixes the name. */
+  /** Not a time, but the `TraceEvent.index` of the event that sent the message. Exported traces use this name. */
   readonly sentAt: number
 }
 

@@ -8,12 +8,12 @@ import {
   discardedWriterIds,
   formatJournal,
   type Journal,
+  journalWriterIdOf,
   MAX_JOURNAL_BYTES,
   parseJournal,
   retainedEvents,
   withoutDiscardedEvents,
   withWriterId,
-  writerIdOf,
 } from './journal.ts'
 
 /** The file system calls that write the journal. Tests replace them to simulate a full or read-only disk. */
@@ -90,11 +90,11 @@ export class JournalFile {
   }
 
   /**
-   * Discards the progress that has been read so far, by appending a `reset` record with the writer ids of those events.
-   * Events of other writers survive, such as those imported later from another computer.
+   * Discards the events loaded so far, by appending a `reset` record that lists the processes that wrote them (see
+   * `Journal`). Events of other processes survive, such as those imported later from another computer.
    */
   async reset(): Promise<void> {
-    const writerIds = [...new Set(retainedEvents(this.records).map(writerIdOf))]
+    const writerIds = [...new Set(retainedEvents(this.records).map(journalWriterIdOf))]
     this.#addRecords([{ id: randomId(), at: new Date().toISOString(), kind: 'reset', epochs: writerIds }])
     await this.append([])
   }
@@ -180,7 +180,7 @@ export class JournalFile {
 /** A random id of 12 URL-safe characters, for a journal record or for the process that writes it. */
 export const randomId = (): string => randomBytes(9).toString('base64url')
 
-const recordKeyOf = (record: StoredEvent): string => `${writerIdOf(record)} ${record.id}`
+const recordKeyOf = (record: StoredEvent): string => `${journalWriterIdOf(record)} ${record.id}`
 
 /**
  * Creates a folder and its parents. It avoids mkdir's `recursive` option, because in Node 20 that option loops for ever

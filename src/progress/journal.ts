@@ -15,7 +15,7 @@ export const MAX_JOURNAL_BYTES = 64 * 2 ** 20
 export interface Journal {
   /** The progress events, including those that a reset has discarded, and the `reset` records themselves. */
   readonly records: readonly StoredEvent[]
-  /** Lines above a `damage-known` record are not counted, although they too are skipped. */
+  /** How many damaged lines follow the last `damage-known` record. */
   readonly unreportedDamagedLineCount: number
 }
 
@@ -56,10 +56,8 @@ export const parseProgressFile = (text: string): Journal => {
 export const formatJournal = (records: readonly StoredEvent[]): string =>
   records.map(record => `${JSON.stringify(record)}\n`).join('')
 
-/**
- * The random id of the process that wrote a record (`epoch` in the file format). Empty for an old record without an id.
- */
-export const writerIdOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
+/** The random id of the netsplit process that wrote an event. Empty for an old event without one. */
+export const journalWriterIdOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
 
 export const withWriterId = (event: StoredEvent, writerId: string): StoredEvent => ({ ...event, epoch: writerId })
 
@@ -70,10 +68,13 @@ export const discardedWriterIds = (records: readonly StoredEvent[]): ReadonlySet
 /** Drops the events that a reset has discarded, but keeps the `reset` records themselves. */
 export const withoutDiscardedEvents = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
   const discarded = discardedWriterIds(records)
-  return records.filter(record => record.kind === 'reset' || !discarded.has(writerIdOf(record)))
+  return records.filter(record => record.kind === 'reset' || !discarded.has(journalWriterIdOf(record)))
 }
 
-/** The events in `records` that no reset has discarded, and all `unsaved` events, deduplicated by id. */
+/**
+ * The events that count as progress: those in `records` that no reset has discarded, and all `unsaved` ones. The result
+ * has no `reset` records, and no id twice.
+ */
 export const retainedEvents = (
   records: readonly StoredEvent[],
   unsaved: readonly StoredEvent[] = [],

@@ -7,10 +7,10 @@ import { formatJournal, retainedEvents } from './journal.ts'
 import { JournalFile, type JournalFileSystem, randomId } from './journal-file.ts'
 import {
   journalPath,
+  type LoadedJournal,
   legacyProgressPath,
   RESET_BACKUP_PREFIX,
   readProgress,
-  type StoredProgress,
 } from './read-progress.ts'
 import { describeSaveError, type SaveStatus } from './save-status.ts'
 import { writeFileDurably } from './write-file-durably.ts'
@@ -19,7 +19,7 @@ export interface ProgressStoreOptions {
   /** The config folder, which holds the journal. */
   readonly directory: string
   /** The result of `readProgress`, if it was already called at startup. */
-  readonly stored?: StoredProgress
+  readonly stored?: LoadedJournal
   readonly fileSystem?: JournalFileSystem
   /** How long to wait for a save before the tutor continues without it (default 3000). */
   readonly saveTimeoutMs?: number
@@ -31,8 +31,8 @@ export interface ProgressStoreOptions {
  */
 const TICKS_PER_SAVE_TIMEOUT = 30
 /**
- * A large save gets one extra tick of the timeout's timer (100 ms by default) per this many events. At about 200 bytes
- * an event, that allows for a disk that writes 500 kB a second.
+ * The save timeout grows by one tick for every this many events. With the default tick of 100 ms and about 200 bytes an
+ * event, that allows for a disk that writes 500 kB a second.
  */
 const EVENTS_PER_EXTRA_TICK = 250
 

@@ -4,8 +4,8 @@ import { decodeText } from '../files/decode-text.ts'
 import { readUserFile, UnreadableFileError } from '../files/read-file.ts'
 import { type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile, retainedEvents } from './journal.ts'
 
-/** The progress as read from disk, with any warning about its files. */
-export interface StoredProgress extends Journal {
+/** The journal as read from disk. `foldProgress` turns its `events` into a `Progress`. */
+export interface LoadedJournal extends Journal {
   /** The events that still count as progress, because no reset has discarded them. Excludes the `reset` records. */
   readonly events: readonly StoredEvent[]
   /** A warning for the learner if a progress file is damaged or unreadable; null otherwise. */
@@ -30,7 +30,7 @@ export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
  * Reads the progress from the config folder without writing anything. A file that is unreadable or damaged gives a
  * `notice` rather than an error. The home screen waits for this function, so this file imports few modules.
  */
-export const readProgress = (directory: string): StoredProgress => {
+export const readProgress = (directory: string): LoadedJournal => {
   const journal = readRecords(journalPath(directory), parseJournal)
   const old = readRecords(legacyProgressPath(directory), parseProgressFile)
   const records = [...old.records, ...journal.records]

@@ -4,8 +4,8 @@ import { copyJson } from '../kernel/json.ts'
 import type { TraceCause } from '../kernel/trace.ts'
 import { monotonicClockUs, monotonicToSimulationUs } from './clock.ts'
 import { addToInbox } from './deliver.ts'
-import { performLinkAction } from './link-actions.ts'
-import { performMessageAction } from './message-actions.ts'
+import { applyLinkAction } from './link-actions.ts'
+import { applyMessageAction } from './message-actions.ts'
 import { crashNode, handleNodeEvent, mustWaitInInbox, pauseNode, resumeNode } from './node.ts'
 import { openOperation } from './operations.ts'
 import type { ActionRefusal, SimAction } from './spec.ts'
@@ -17,31 +17,31 @@ type ActionOfKind<Kind extends SimAction['act']> = Extract<SimAction, { readonly
 const refuse = (refusalReason: string): ActionRefusal => ({ refusalReason })
 
 /**
- * Performs an action, such as a fault or a client request, and describes it for the trace. A refused action leaves the
+ * Applies an action, such as a fault or a client request, and describes it for the trace. A refused action leaves the
  * world unchanged. `applyAction` wraps this in a simulation step for outside callers.
  */
-export const performActionInStep = (step: StepContext, action: SimAction): TraceCause | ActionRefusal => {
+export const applyActionWithinStep = (step: StepContext, action: SimAction): TraceCause | ActionRefusal => {
   switch (action.act) {
     case 'cut':
     case 'heal':
     case 'link':
-      return performLinkAction(step, action)
+      return applyLinkAction(step, action)
     case 'message':
-      return performMessageAction(step, action)
+      return applyMessageAction(step, action)
     case 'address':
       return setAddress(step, action)
     case 'request':
       return invokeRequest(step, action)
     default:
       return step.compiledSpec.nodes.has(action.node)
-        ? performNodeAction(step, action)
+        ? applyNodeAction(step, action)
         : refuse(`There is no node ${action.node} in this run.`)
   }
 }
 
 type NodeAction = Exclude<SimAction, { readonly act: 'cut' | 'heal' | 'link' | 'message' | 'address' | 'request' }>
 
-const performNodeAction = (step: StepContext, action: NodeAction): TraceCause | ActionRefusal => {
+const applyNodeAction = (step: StepContext, action: NodeAction): TraceCause | ActionRefusal => {
   const { status } = nodeStateOf(step, action.node)
   switch (action.act) {
     case 'crash':
@@ -158,7 +158,7 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
   return causeOf(action, `${action.path.join('.')} of ${action.node} is corrupted`)
 }
 
-/** The highest bit that may be flipped. The result is then still a safe integer (`Number.isSafeInteger`). */
+/** Bits count from 0. Any limit up to 52 would keep the result a safe integer; the lab language allows 51. */
 const MAX_FLIPPABLE_BIT = 51
 
 /** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */

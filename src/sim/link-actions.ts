@@ -10,7 +10,7 @@ export type DirectedLink = readonly [from: NodeId, to: NodeId]
 type LinkAction = Extract<SimAction, { readonly act: 'cut' | 'heal' | 'link' }>
 
 /** Cuts or heals directed links, or changes their properties. */
-export const performLinkAction = (step: StepContext, action: LinkAction): TraceCause | ActionRefusal => {
+export const applyLinkAction = (step: StepContext, action: LinkAction): TraceCause | ActionRefusal => {
   switch (action.act) {
     case 'cut': {
       const links = linksBetween(action.from, action.to, action.oneWay)

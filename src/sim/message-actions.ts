@@ -23,7 +23,7 @@ interface MessageHandle extends HeldMessage {
  * Holds, releases, delivers, drops, duplicates or garbles one message. Holding stops a message in mid-flight. Once
  * released, it arrives after the travel time that it had left.
  */
-export const performMessageAction = (step: StepContext, action: MessageAction): TraceCause | ActionRefusal => {
+export const applyMessageAction = (step: StepContext, action: MessageAction): TraceCause | ActionRefusal => {
   const found = locateMessage(step, action.message)
   if (found === undefined) return { refusalReason: `The message ${action.message} is not under way.` }
   const { envelope, remainingUs, isHeld } = found

@@ -8,7 +8,7 @@ import { NodeOutbox } from './outbox.ts'
 import { heapRemoveAll } from './queue.ts'
 import { RANDOM_STREAMS, sampleUniform } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
-import type { ByzantineContext, MutableJson, OutgoingMessage } from './strategy.ts'
+import type { ByzantineContext, MutableJsonObject, OutgoingMessage } from './strategy.ts'
 import { resumeTimers, suspendTimers } from './timers.ts'
 import type { NodeState, World } from './world.ts'
 
@@ -67,8 +67,8 @@ const runStrategy = (
       .filter(nodeId => world.nodes[nodeId]?.byzantine?.strategy === byzantine.strategy),
     event,
     state,
-    strategyState: byzantine.strategyState as MutableJson,
-    sharedState: world.sharedStateByStrategy[byzantine.strategy] as MutableJson,
+    strategyState: byzantine.strategyState as MutableJsonObject,
+    sharedState: world.sharedStateByStrategy[byzantine.strategy] as MutableJsonObject,
     out,
     random: () => sampleUniform(step.spec.seed, RANDOM_STREAMS.strategy, randomSubstream, ++byzantine.samples),
     runHonestly(honestEvent = event): OutgoingMessage[] {

@@ -2,7 +2,7 @@ import type { MessageId, NodeId } from '../kernel/ids.ts'
 import { copyJson, isSameJson, type Json } from '../kernel/json.ts'
 import type { MessageRecord, TraceEvent } from '../kernel/trace.ts'
 import type { NodeView } from '../kernel/view.ts'
-import { performActionInStep } from './actions.ts'
+import { applyActionWithinStep } from './actions.ts'
 import { compileSpec } from './compiled-spec.ts'
 import { dispatchEvent } from './deliver.ts'
 import { garble } from './garble.ts'
@@ -67,7 +67,7 @@ export const runNextEvent = (spec: SimSpec, world: World): TraceEvent | undefine
 /** Applies an action to the run at the current time, as an event of its own. A refused action changes nothing. */
 export const applyAction = (spec: SimSpec, world: World, action: SimAction): TraceEvent | ActionRefusal => {
   const step = createStepContext(spec, world)
-  const result = performActionInStep(step, action)
+  const result = applyActionWithinStep(step, action)
   return 'refusalReason' in result ? result : endStep(step, result)
 }
 

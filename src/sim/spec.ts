@@ -41,7 +41,7 @@ export interface LinkSpec {
   readonly mtu: number | null
   /**
    * The name of a physical line, such as an office's uplink, whose bandwidth and queue this link shares with all links
-   * that name it. Null for a dedicated line. Lab files use this key.
+   * that name it. Null for a dedicated line.
    */
   readonly line: string | null
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../kernel/ids.ts'
 import type { JsonObject } from '../kernel/json.ts'
 import { copyJson, type Json } from '../kernel/json.ts'
-import type { ByzantineContext, ByzantineStrategy, MutableJson, OutgoingMessage } from './strategy.ts'
+import type { ByzantineContext, ByzantineStrategy, MutableJsonObject, OutgoingMessage } from './strategy.ts'
 
 /**
  * The names of the message fields that a Byzantine node falsifies. It leaves other fields (terms, versions, ids) alone.
@@ -41,7 +41,7 @@ const falsify = (context: ByzantineContext, message: Json): Json => {
   return mapFields(fields, (value, name) => (PAYLOAD_FIELDS.has(name) ? alterValue(value) : falsify(context, value)))
 }
 
-const emptyState = (): MutableJson => ({})
+const emptyState = (): MutableJsonObject => ({})
 
 const silent: ByzantineStrategy = {
   name: 'silent',
@@ -156,7 +156,7 @@ const runAsSecondTwin = (context: ByzantineContext, run: () => void): void => {
   context.state.memory = memory
 }
 
-/** The Byzantine strategies that fit any protocol, and that every run therefore has. */
+/** The strategies that fit any protocol, and that every run therefore has. */
 export const genericStrategies: readonly ByzantineStrategy[] = [
   silent,
   equivocate,

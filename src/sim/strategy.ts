@@ -10,7 +10,7 @@ export interface OutgoingMessage {
 }
 
 /** A JSON object that a Byzantine strategy may change in place. */
-export type MutableJson = { [key: string]: Json | undefined }
+export type MutableJsonObject = { [key: string]: Json | undefined }
 
 /** What a Byzantine node's strategy can see and do while it handles one event. */
 export interface ByzantineContext {
@@ -22,9 +22,9 @@ export interface ByzantineContext {
   /** The state of the honest protocol, which the Byzantine node may read and corrupt. */
   readonly state: ProtocolState<Json, Json>
   /** What the Byzantine strategy remembers at this node between events. The honest protocol does not see it. */
-  readonly strategyState: MutableJson
+  readonly strategyState: MutableJsonObject
   /** State that all colluding nodes read and write instantly, without any messages. */
-  readonly sharedState: MutableJson
+  readonly sharedState: MutableJsonObject
   /**
    * The node's outbox, limited to cryptography and trace notes. It can sign only as this node, and decrypt (`open`)
    * only what was encrypted for this node.
@@ -49,6 +49,6 @@ export interface ByzantineStrategy {
   readonly name: string
   readonly description: string
   /** The initial `strategyState`, at the moment when the node turns Byzantine. */
-  initial(self: NodeId, peers: readonly NodeId[]): MutableJson
+  initial(self: NodeId, peers: readonly NodeId[]): MutableJsonObject
   onEvent(context: ByzantineContext): void
 }

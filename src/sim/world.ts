@@ -5,7 +5,7 @@ import type { ProtocolState } from '../kernel/protocol.ts'
 import type { MessageRecord, NodeStatus } from '../kernel/trace.ts'
 import type { LinkSpec } from './spec.ts'
 
-/** A message in flight: its record for the trace, and its content. */
+/** A message in flight. */
 export interface Envelope {
   readonly message: MessageRecord
   readonly content: Json
@@ -99,7 +99,7 @@ export interface NodeState {
   receiveOmission: number
   /** How many operations this node has invoked as a client. The count gives each operation its id. */
   invocationCount: number
-  // How many fsyncs the node has requested. The n-th fsync takes its duration from the n-th random number.
+  // How many fsyncs the node has requested. The count selects each one's duration from the node's own random stream.
   syncCount: number
   /** When the most recently requested sync finishes. Syncs finish in the order in which they were requested. */
   syncDoneUs: number
@@ -165,6 +165,6 @@ export interface World {
 /** A message in flight, as panels see it. */
 export interface InFlightMessage {
   readonly message: MessageRecord
-  /** When it arrives; null while it is held. */
+  /** When it arrives; null while a `hold` command keeps it from arriving. */
   readonly arrivesUs: number | null
 }

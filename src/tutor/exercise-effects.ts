@@ -36,8 +36,7 @@ const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence:
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedTask(exercise, text)) return null
-  // `!` resets the file, and `r` toggles the task. An untouched file opens with the task already shown,
-  // so `r` would hide it.
+  // An untouched file opens with the task already shown, and can safely be reset (`!`, and again to confirm).
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }

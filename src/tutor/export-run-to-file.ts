@@ -8,7 +8,7 @@ import { formatRunForExport } from '../tui/share/share-run.ts'
 
 /**
  * Exports the run that the run code `code` describes to a new, numbered file in `folder`. Returns a notice that gives
- * the file's name, or says why it failed. The `summary` format is also put on the clipboard with `copy`.
+ * the file's name, or says why it failed. The format `summary` is plain text, and also goes to the clipboard.
  */
 export const exportRunToFile = async (
   { lab, code, format, showList }: Extract<AppEffect, { readonly type: 'share' }>,

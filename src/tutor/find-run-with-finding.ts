@@ -18,14 +18,13 @@ const PROGRESS_INTERVAL_MS = 250
 /** The most states that the exhaustive search may store. More would not fit in memory alongside the app. */
 const MAX_EXHAUSTIVE_SEARCH_STATES = 3_000_000
 
-/** The time limits of the search for a run in which a finding, such as a stale read, occurs. */
-export interface SearchTimeouts {
+export interface FindingSearchTimeouts {
   /** The limit for the first phase, which repeats one run with many seeds. */
   readonly seedSweepMs: number
   /** The limit for the exhaustive search, which follows if no seed produces the finding. */
   readonly exhaustiveSearchMs: number
 }
-const DEFAULT_TIMEOUTS: SearchTimeouts = { seedSweepMs: 5000, exhaustiveSearchMs: 10_000 }
+const DEFAULT_TIMEOUTS: FindingSearchTimeouts = { seedSweepMs: 5000, exhaustiveSearchMs: 10_000 }
 
 const inProgress = (status: string): FindingSearchProgress => ({ kind: 'searching', status })
 const found = (run: RunInputs): FindingSearchProgress => ({ kind: 'found', run })
@@ -41,7 +40,7 @@ const notFound = (reason: string): FindingSearchProgress => ({ kind: 'not-found'
 export async function* findRunWithFinding(
   job: FindingSearchJob,
   signal: AbortSignal,
-  { seedSweepMs, exhaustiveSearchMs }: SearchTimeouts = DEFAULT_TIMEOUTS,
+  { seedSweepMs, exhaustiveSearchMs }: FindingSearchTimeouts = DEFAULT_TIMEOUTS,
   pool?: WorkerPoolOptions,
 ): AsyncGenerator<FindingSearchProgress, void, void> {
   const { lab, inputs, count } = job.seedSweep

@@ -34,7 +34,7 @@ const prepareQuestion = (lesson: Lesson, question: QuizQuestion): LoadedQuestion
 
 /**
  * Loads or generates the question that `ref` identifies. It may be a lesson's question or prediction, a
- * question from a track's own quiz (`ref.lesson` is then the track's id), or a question generated from a new run.
+ * question from a track's own quiz (`ref.ownerId` is then the track's id), or a question generated from a new run.
  * Throws if the lesson has no such question.
  */
 export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion => {
@@ -51,8 +51,8 @@ export const loadQuestion = (course: Course, ref: QuestionRef): LoadedQuestion =
 }
 
 /**
- * Loads the recap at the end of a track, which goes over the predictions and questions that the learner got wrong at
- * the first attempt. `next` is the lesson to open after the recap, if any.
+ * Loads "Looking back", the screen after a track that goes over the learner's first-attempt mistakes. It is unrelated
+ * to a lesson's `recap` sentence, and to the scheduled review. `next` is the lesson to open afterwards, if any.
  */
 export const loadTrackRecap = (
   course: Course,

@@ -7,7 +7,7 @@ import type { AppPorts } from '../tui/app/run-app.tsx'
 
 type Persistence = Pick<AppPorts, 'record' | 'saveSettings'>
 
-/** The usual persistence: progress goes to the store, and the user's settings to `directory`. */
+/** Saves progress to the `ProgressStore`, and the user's settings to `directory`. */
 export const diskPersistence = (openStore: () => Promise<ProgressStore>, directory: string): Persistence => {
   let lastFailure: string | null = null
   /** Reports a failure of the disk only once, not after every answer. */

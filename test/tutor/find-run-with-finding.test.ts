@@ -10,7 +10,7 @@ import {
   type FindingSearchProgress,
   onFindingMenuDigit,
 } from '../../src/tui/sandbox/finding-search.ts'
-import { findRunWithFinding, type SearchTimeouts } from '../../src/tutor/find-run-with-finding.ts'
+import { type FindingSearchTimeouts, findRunWithFinding } from '../../src/tutor/find-run-with-finding.ts'
 import type { WorkerPoolOptions } from '../../src/tutor/parallel-sweep.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 // The runs with other seeds are made by what is in dist/.
@@ -27,7 +27,10 @@ const jobOf = (name: string, script: string, finding: FindingName, settings = {}
   return { seedSweep: { lab, inputs, count: 300 }, usesSyntheticRequests: false, settings, requests: [], finding }
 }
 
-const endOf = async (job: FindingSearchJob, patience: SearchTimeouts): Promise<FindingSearchProgress | undefined> => {
+const endOf = async (
+  job: FindingSearchJob,
+  patience: FindingSearchTimeouts,
+): Promise<FindingSearchProgress | undefined> => {
   let last: FindingSearchProgress | undefined
   for await (const soFar of findRunWithFinding(job, never, patience, crew)) last = soFar
   return last
