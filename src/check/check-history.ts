@@ -5,15 +5,15 @@ import { formatValue } from './format.ts'
 import { HistoryFileError } from './history/history-file-error.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './history/parsed-history.ts'
 import { readHistory } from './history/read-history.ts'
-import { countIgnoredEntries } from './ignored-counts.ts'
+import { countIgnored } from './ignored-counts.ts'
 import { type InterruptibleWork, runToCompletion } from './interruptible-work.ts'
 import { checkLinearizableInterruptibly } from './linearizable.ts'
 import { mutexOperationOf, type ObjectModel, type ObjectModelName, objectModels } from './model.ts'
-import { type CheckReport, HISTORY_TIME_FORMATS, type RequestedConsistency } from './report.ts'
+import { type CheckReport, HISTORY_TIME_FORMATS } from './report.ts'
 import { checkSequentialInterruptibly } from './sequential.ts'
 import { checkSessionGuaranteeInterruptibly, sessionGuarantees } from './sessions.ts'
 import { inferObjectModel } from './subhistory.ts'
-import type { ConsistencyModel, Verdict } from './verdict.ts'
+import type { ConsistencyModel, RequestedConsistency, Verdict } from './verdict.ts'
 
 /** A history file to check, with the options of `netsplit check`. */
 export interface CheckRequest extends HistoryParsingOptions {
@@ -40,10 +40,14 @@ const lineOf = (op: Operation, { timeUnit }: ParsedHistory): number | undefined 
 const formatKinds = ({ name, kinds }: ObjectModel): string => (name === 'mutex' ? 'acquire, release' : kinds.join(', '))
 
 /**
- * The model that was requested, or else the one that the file names, or else the one that fits its operations.
+ * The object model from `--model`, or else the one that the file names, or else the one that fits its operations.
  * @throws HistoryFileError if the model does not fit the history.
  */
-const chooseModel = (parsed: ParsedHistory, requested: ObjectModelName | undefined, file: string): ObjectModel => {
+const chooseObjectModel = (
+  parsed: ParsedHistory,
+  requested: ObjectModelName | undefined,
+  file: string,
+): ObjectModel => {
   const name = requested ?? parsed.model
   const model = name === undefined ? inferObjectModel(parsed.history) : objectModels[name]
   if (model === undefined) {
@@ -152,11 +156,7 @@ const createReport = (
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? allVerdicts.slice(0, 1) : allVerdicts
   const has = (answer: Verdict['answer']) => verdicts.some(verdict => verdict.answer === answer)
-  const leftOut = countIgnoredEntries(
-    parsed.history,
-    question === 'linearizable' || question === 'sequential',
-    parsed.ignored,
-  )
+  const leftOut = countIgnored(parsed.history, question, parsed.ignored)
   return {
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
     file: request.file,
@@ -176,7 +176,7 @@ const createReport = (
 /** Parses a history file in one go, then checks it. @throws HistoryFileError if the file is not a valid history. */
 export function* checkHistoryFileInterruptibly(request: CheckRequest): InterruptibleWork<CheckReport> {
   const parsed = readHistory(request.text, request.file, request)
-  const model = chooseModel(parsed, request.model, request.file)
+  const model = chooseObjectModel(parsed, request.model, request.file)
   validateInitialValue(model, request)
   const subchecks = subchecksOf(parsed, model, request)
   const verdicts: Verdict[] = []

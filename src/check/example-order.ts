@@ -2,7 +2,7 @@ import type { History, Operation } from '../kernel/operation.ts'
 import type { ObjectModel, ObjectState } from './model.ts'
 
 /**
- * Heuristic limits on the history's length and on the search steps. They keep `findExampleOrder` quick, but it may miss
+ * Heuristic limits on the history's length and on the search steps. They keep `findWitnessOrder` quick, but it may miss
  * an order.
  */
 const MAX_OPERATIONS = 100
@@ -19,9 +19,8 @@ const PRECEDES = {
 }
 
 /**
- * Finds an order of a short history's operations in which every response is legal. A panel shows this order as a
- * witness that the history is consistent. The checkers only decide whether such an order exists, and do not keep it, to
- * save memory.
+ * Finds an order of a short history's operations in which every response is legal, for a panel to show. The checkers
+ * only decide whether such an order exists, and do not keep it, to save memory.
  *
  * A null result does not prove a violation. The history may be too long, contain transactions, contain operations that
  * `model` does not support, or need more than `MAX_STEPS` search steps.

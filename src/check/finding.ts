@@ -27,7 +27,7 @@ export interface Finding {
   readonly atUs: number
   /** The `TraceEvent.index` of the event at which the finding occurred. */
   readonly atIndex: number
-  /** The affected client, such as the reader of a stale value. The JSON output and the lab language fix the name. */
+  /** The affected client, such as the reader of a stale value. */
   readonly by?: NodeId
   /** The nodes involved, such as both leaders in a split brain. */
   readonly nodes: readonly NodeId[]

@@ -18,15 +18,6 @@ export const secondsFormat: TimeFormat = {
   },
 }
 
-/** Formats a time that is really a line number: `at line 17`. It is for history files without timestamps. */
-export const lineNumberFormat: TimeFormat = { at: line => `at line ${line}` }
-
-/**
- * Formats a time that is really the position of a record (one entry of a history file): `at record 17`. It is for files
- * without timestamps that have several records on one line.
- */
-export const recordNumberFormat: TimeFormat = { at: record => `at record ${record}` }
-
 const unprintable = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu
 const MAX_TEXT_LENGTH = 60
 
@@ -53,7 +44,7 @@ export const formatValue = (value: Json | undefined): string => {
   return sanitizeAndElide(canonicalJson(value))
 }
 
-/** Formats the name of a client or node for the start of a sentence: `Alice`, `Process 3`, `n4`. */
+/** Makes a name from a node's id alone: `Alice`, `Process 3`, `n4`. `displayNameOf` also knows a lab's own names. */
 export const toDisplayName = (client: string): string => {
   if (/^\d+$/.test(client)) return `Process ${client}`
   const safe = sanitizeAndElide(client)

@@ -2,11 +2,9 @@ import { type History, isRead, type Operation } from '../kernel/operation.ts'
 import { formatCount } from '../kernel/plural.ts'
 import { isCasMismatch } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
+import type { RequestedConsistency } from './verdict.ts'
 
-/**
- * The parser's part of `IgnoredEntryCounts`: the entries that it dropped, or whose result it dropped. These counts
- * cannot be recovered from the parsed history.
- */
+/** The parser's part of `IgnoredCounts`, which cannot be recovered from the parsed history. */
 export interface ParserIgnoredCounts {
   /**
    * The number of reads that returned nil in an EDN or JSON file, where Knossos takes nil to mean "result unknown". The
@@ -15,21 +13,18 @@ export interface ParserIgnoredCounts {
   readonly nilReads: number
   /** Like `nilReads`, but for reads inside transactions. The parser removes these steps from their transactions. */
   readonly nilSteps: number
-  /** The number of entries logged by Jepsen's nemesis, the process that injects faults. */
+  /** The number of the file's entries that come from Jepsen's nemesis, the process that injects faults. */
   readonly nemesis: number
   /** The number of Jepsen's `:info` entries (outcome unknown) that have no matching `:invoke` entry. */
   readonly withoutCall: number
 }
 
 /**
- * How many entries of a history file the parser or the checker ignored, because they tell the check nothing. The JSON
- * report prints these fields under `leftOut`.
+ * What the parser or the checker ignored, because it tells the check nothing. The JSON report prints these fields under
+ * `leftOut`.
  */
-export interface IgnoredEntryCounts extends ParserIgnoredCounts {
-  /**
-   * The number of failed operations. A cas whose comparison failed is evidence of the value for the linearizability and
-   * sequential checks, so only the other checks ignore it and include it here.
-   */
+export interface IgnoredCounts extends ParserIgnoredCounts {
+  /** The number of failed operations that the checker ignored (see `isIgnoredFailure`). */
   readonly failed: number
   /** The number of reads and read-only transactions for which the file itself has no response. */
   readonly unansweredReads: number
@@ -40,29 +35,39 @@ const NOTHING_IGNORED: ParserIgnoredCounts = { nilReads: 0, nilSteps: 0, nemesis
 const onlyReads = (op: Operation): boolean =>
   isRead(op) || (op.kind === 'txn' && transactionAccessesOf(op).every(({ f }) => f === 'r'))
 
-/** Counts the operations that a checker ignores, and merges the result with the counts from parsing the file. */
-export const countIgnoredEntries = (
-  history: History,
-  checkerUsesCasMismatches: boolean,
-  ignoredByParser: ParserIgnoredCounts = NOTHING_IGNORED,
-): IgnoredEntryCounts => ({
-  failed: history.filter(op => (isCasMismatch(op) ? !checkerUsesCasMismatches : op.outcome === 'fail')).length,
-  unansweredReads: history.filter(op => op.outcome === 'unknown' && onlyReads(op)).length - ignoredByParser.nilReads,
-  ...ignoredByParser,
-})
+/**
+ * A cas that found an unexpected value had no effect, but shows what the register did not hold. Only the
+ * linearizability and sequential checkers use that.
+ */
+const isIgnoredFailure = (op: Operation, consistency: RequestedConsistency): boolean =>
+  isCasMismatch(op) ? consistency !== 'linearizable' && consistency !== 'sequential' : op.outcome === 'fail'
 
-const reasons: readonly (readonly [reason: keyof IgnoredEntryCounts, singular: string, plural: string, why: string])[] =
-  [
-    ['failed', 'operation', 'operations', 'that failed and had no effect'],
-    ['unansweredReads', 'read', 'reads', 'without an answer'],
-    ['nilReads', 'read', 'reads', 'of nil, which in this format means "result unknown"'],
-    ['nilSteps', 'read', 'reads', 'of nil in transactions, which means "result unknown"'],
-    ['nemesis', 'entry', 'entries', 'from the nemesis'],
-    ['withoutCall', ':info entry', ':info entries', 'without a call'],
-  ]
+/** Adds the counts of the operations that the checker of `consistency` ignores to the parser's counts. */
+export const countIgnored = (
+  history: History,
+  consistency: RequestedConsistency,
+  ignoredByParser: ParserIgnoredCounts = NOTHING_IGNORED,
+): IgnoredCounts => {
+  const readsWithoutResponse = history.filter(op => op.outcome === 'unknown' && onlyReads(op))
+  return {
+    failed: history.filter(op => isIgnoredFailure(op, consistency)).length,
+    // The parser removed the responses of the `nilReads`, which would otherwise be counted twice.
+    unansweredReads: readsWithoutResponse.length - ignoredByParser.nilReads,
+    ...ignoredByParser,
+  }
+}
+
+const reasons: readonly (readonly [reason: keyof IgnoredCounts, singular: string, plural: string, why: string])[] = [
+  ['failed', 'operation', 'operations', 'that failed and had no effect'],
+  ['unansweredReads', 'read', 'reads', 'without an answer'],
+  ['nilReads', 'read', 'reads', 'of nil, which in this format means "result unknown"'],
+  ['nilSteps', 'read', 'reads', 'of nil in transactions, which means "result unknown"'],
+  ['nemesis', 'entry', 'entries', 'from the nemesis'],
+  ['withoutCall', ':info entry', ':info entries', 'without a call'],
+]
 
 /** The report's lines about what the check ignored, such as `left out: 3 reads without an answer`. */
-export const formatIgnoredCounts = (counts: IgnoredEntryCounts): readonly string[] =>
+export const formatIgnoredCounts = (counts: IgnoredCounts): readonly string[] =>
   reasons
     .filter(([reason]) => counts[reason] > 0)
     .map(([reason, singular, plural, why]) => `left out: ${formatCount(counts[reason], singular, plural)} ${why}`)

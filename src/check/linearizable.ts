@@ -4,13 +4,13 @@ import { sanitizeAndElide, type TimeFormat } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import { createViolationEvidence, findCounterexample } from './linearization/counterexample.ts'
 import { checkInInvocationOrder, type OnePassCheckResult } from './linearization/invocation-order.ts'
-import { findSetConflict } from './linearization/set-order.ts'
+import { nonLinearizableOpsOfSet } from './linearization/set-order.ts'
 import { SubhistoryChecker } from './linearization/subhistory-checker.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import { type Subhistory, splitByObject } from './subhistory.ts'
-import type { UndecidedObject, Verdict, ViolationEvidence } from './verdict.ts'
+import type { UndecidedObjectProgress, Verdict, ViolationEvidence } from './verdict.ts'
 
-export interface LinearizableOptions {
+export interface LinearizabilityOptions {
   /** The initial value of every object (default: the model's). */
   readonly initial?: Json
   /** How many steps to search before giving up, over all keys together. */
@@ -20,7 +20,7 @@ export interface LinearizableOptions {
   /** The memory limit of all searches together. */
   readonly maxBytes?: number
   readonly timeFormat?: TimeFormat
-  /** If false, the search reports a violation without a counterexample, which saves time. */
+  /** Default true. False saves time. */
   readonly evidence?: boolean
   /**
    * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
@@ -50,7 +50,10 @@ export const outOfMemoryReason = (bytes: number): string =>
   `the search reached its memory limit of ${Math.ceil(bytes / BYTES_PER_MEGABYTE)} MB; try a shorter history`
 const TOO_CONCURRENT_REASON = 'there are too many concurrent operations to follow them all'
 
-const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker | undefined): UndecidedObject => {
+const progressOf = (
+  { key, operations }: Subhistory,
+  checker: SubhistoryChecker | undefined,
+): UndecidedObjectProgress => {
   const untilUs = checker?.endOfLinearizablePrefix?.returnedUs ?? null
   const isInLinearizablePrefix = (op: Operation): boolean =>
     op.returnedUs !== null && untilUs !== null && op.returnedUs <= untilUs
@@ -58,18 +61,18 @@ const progressOf = ({ key, operations }: Subhistory, checker: SubhistoryChecker 
 }
 
 /**
- * Tries to decide an object's linearizability in one pass over its operations, without a search. This works for a set,
- * and for registers that transactions tie together. The state of such an object grows with the history, and the search
- * copies the state at every step, so it would take quadratic time.
+ * Tries to decide an object's linearizability in one pass over its operations. This works for a set, and for several
+ * registers that form one object because transactions span them. Their state grows with the history, so a search, which
+ * copies the state at every step, would take quadratic time.
  */
 const checkInOnePass = (
   subhistory: Subhistory,
-  { minOpsForOnePassCheck, initial }: LinearizableOptions,
+  { minOpsForOnePassCheck, initial }: LinearizabilityOptions,
 ): OnePassCheckResult => {
   const { operations, model } = subhistory
   if (minOpsForOnePassCheck === undefined || operations.length < minOpsForOnePassCheck) return { answer: 'unknown' }
   if (model.name === 'set') {
-    const [culprit, ...conflictsWith] = findSetConflict(subhistory)
+    const [culprit, ...conflictsWith] = nonLinearizableOpsOfSet(subhistory)
     return culprit === undefined ? { answer: 'holds' } : { answer: 'violated', culprit, conflictsWith }
   }
   return operations.some(op => op.kind === 'txn')
@@ -82,7 +85,7 @@ function* violationVerdict(
   subhistory: Subhistory,
   checker: SubhistoryChecker,
   steps: number,
-  { evidence, timeFormat }: LinearizableOptions,
+  { evidence, timeFormat }: LinearizabilityOptions,
 ): InterruptibleWork<Verdict> {
   const { key } = subhistory
   const verdict = (found: ViolationEvidence): Verdict => ({
@@ -108,7 +111,7 @@ function* violationVerdict(
 export function* checkLinearizableInterruptibly(
   history: History,
   model: ObjectModel,
-  options: LinearizableOptions = {},
+  options: LinearizabilityOptions = {},
 ): InterruptibleWork<Verdict> {
   const consistency = 'linearizable'
   const budget = options.budget ?? defaultLinearizabilityBudget(history)
@@ -174,5 +177,5 @@ export function* checkLinearizableInterruptibly(
 }
 
 /** Runs `checkLinearizableInterruptibly` to its end. */
-export const checkLinearizable = (history: History, model: ObjectModel, options?: LinearizableOptions): Verdict =>
+export const checkLinearizable = (history: History, model: ObjectModel, options?: LinearizabilityOptions): Verdict =>
   runToCompletion(checkLinearizableInterruptibly(history, model, options))

@@ -1,22 +1,18 @@
 import type { Json } from '../kernel/json.ts'
 import { isRead, type Operation } from '../kernel/operation.ts'
 import { formatCount } from '../kernel/plural.ts'
-import {
-  lineNumberFormat,
-  recordNumberFormat,
-  replaceUnprintable,
-  sanitizeAndElide,
-  secondsFormat,
-  type TimeFormat,
-} from './format.ts'
+import { replaceUnprintable, sanitizeAndElide, secondsFormat, type TimeFormat } from './format.ts'
 import type { ParsedHistory } from './history/parsed-history.ts'
-import { formatIgnoredCounts, type IgnoredEntryCounts } from './ignored-counts.ts'
+import { formatIgnoredCounts, type IgnoredCounts } from './ignored-counts.ts'
 import type { ObjectModelName } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
-import type { LinearizabilityProgress, UndecidedObject, Verdict, ViolationEvidence } from './verdict.ts'
-
-/** The values of `--consistency` in `netsplit check`. `sessions` means all four session guarantees. */
-export type RequestedConsistency = 'linearizable' | 'sequential' | 'causal' | 'sessions'
+import type {
+  LinearizabilityProgress,
+  RequestedConsistency,
+  UndecidedObjectProgress,
+  Verdict,
+  ViolationEvidence,
+} from './verdict.ts'
 
 /**
  * The report of `netsplit check` on a history file, and its JSON output. `exit` is the exit code: 0 if all verdicts
@@ -40,16 +36,16 @@ export interface CheckReport {
   readonly verdicts: readonly Verdict[]
   /** With `--consistency causal`: the results for the stronger variants, causal convergence and causal memory. */
   readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
-  /** How many of those operations the file records as ok. */
+  /** How many of `operations` the file records as ok. */
   readonly succeeded: number
-  readonly leftOut: IgnoredEntryCounts
+  readonly leftOut: IgnoredCounts
 }
 
-/** How to format the times of a history file. A file without timestamps uses its line or record numbers as times. */
+/** How to format the times of a history file, for each `ParsedHistory.timeUnit`. */
 export const HISTORY_TIME_FORMATS: { readonly [unit in ParsedHistory['timeUnit']]: TimeFormat } = {
   microseconds: secondsFormat,
-  lines: lineNumberFormat,
-  records: recordNumberFormat,
+  lines: { at: line => `at line ${line}` },
+  records: { at: entryNumber => `at record ${entryNumber}` },
 }
 
 const MAX_LISTED_ITEMS = 12
@@ -62,7 +58,10 @@ const formatList = (items: readonly string[]): string => {
 
 const toSentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`
 
-const undecidedLine = ({ key, operations, explained, untilUs }: UndecidedObject, timeFormat: TimeFormat): string => {
+const undecidedLine = (
+  { key, operations, explained, untilUs }: UndecidedObjectProgress,
+  timeFormat: TimeFormat,
+): string => {
   const name = key === '' ? 'Undecided' : `Key ${sanitizeAndElide(key)} is undecided`
   if (untilUs === null)
     return `  ${name}: no order is known yet that explains any of its ${formatCount(operations, 'operation')}.`

@@ -7,6 +7,7 @@ import { type InterruptibleWork, runNestedWork, runToCompletion } from './interr
 import {
   checkLinearizableInterruptibly,
   defaultLinearizabilityBudget,
+  type LinearizabilityOptions,
   MAX_SEARCH_BYTES,
   outOfMemoryReason,
 } from './linearizable.ts'
@@ -24,8 +25,8 @@ export interface SequentialConsistencyOptions {
   /** How many search states to generate between two yields. At each yield, the caller can check its deadline. */
   readonly yieldEvery?: number
   /**
-   * Passed on to the linearizability check (see `LinearizableOptions`). That check runs first, because a linearizable
-   * history is also sequentially consistent.
+   * Passed on to the linearizability check (see `LinearizabilityOptions`). That check runs first, because a
+   * linearizable history is also sequentially consistent.
    */
   readonly minOpsForOnePassCheck?: number
 }
@@ -159,7 +160,7 @@ class SequentialOrderSearch {
 
   /**
    * Appends every read-only operation that can come next and whose response is legal now. A read changes no state, so
-   * placing it at once rules out no order. Also moves a client on to its next group once the current one is fully
+   * placing it at once rules out no order. Also moves a client past an overlap group (see `SearchState`) that is fully
    * placed.
    */
   #placeReads(start: SearchState): SearchState {
@@ -325,8 +326,8 @@ const MAX_SHRINKING_STEPS = DEFAULT_BUDGET
  * order and makes every response legal, regardless of real time. The property is not compositional, so the whole
  * history is searched at once.
  *
- * A prefix without such an order proves nothing, because a later write may explain an earlier read. So the
- * counterexample is a set of operations, shrunk as far as the budget allows.
+ * The counterexample is a set of operations, shrunk as far as the budget allows. It cannot be a prefix of the history,
+ * as it is for linearizability, because a later write may explain an earlier read.
  */
 export function* checkSequentialInterruptibly(
   history: History,
@@ -336,7 +337,11 @@ export function* checkSequentialInterruptibly(
   const consistency = 'sequential'
   let steps = 0
   const unknown = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
-  const quickOptions = { ...options, budget: Math.min(budget, defaultLinearizabilityBudget(history)), evidence: false }
+  const quickOptions: LinearizabilityOptions = {
+    ...options,
+    budget: Math.min(budget, defaultLinearizabilityBudget(history)),
+    evidence: false,
+  }
   const linearizable = yield* runNestedWork(
     checkLinearizableInterruptibly(withTiesInProgramOrder(history), model, quickOptions),
     unknown,

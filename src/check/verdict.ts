@@ -14,6 +14,9 @@ export const CONSISTENCY_MODEL_DESCRIPTIONS = {
 
 export type ConsistencyModel = keyof typeof CONSISTENCY_MODEL_DESCRIPTIONS
 
+/** The values of `--consistency` in `netsplit check`. `sessions` means all four session guarantees. */
+export type RequestedConsistency = 'linearizable' | 'sequential' | 'causal' | 'sessions'
+
 /** A counterexample, with an explanation that a learner can follow. "Evidence" is the JSON report's word for it. */
 export interface ViolationEvidence {
   /** The operations to show: the conflicting operations, and possibly others around them for context. */
@@ -29,11 +32,9 @@ export interface ViolationEvidence {
   readonly explanation: string
 }
 
-/**
- * How far the linearizability search got on an object that it had not decided when it stopped. An object is one key, or
- * several keys that transactions tie together.
- */
-export interface UndecidedObject {
+/** How far the linearizability search had got on one object (see `Subhistory`) when it stopped. */
+export interface UndecidedObjectProgress {
+  /** The object's key, or its keys joined by commas: `x,y`. */
   readonly key: string
   /** The number of operations on the object. */
   readonly operations: number
@@ -50,7 +51,7 @@ export interface UndecidedObject {
 export interface LinearizabilityProgress {
   /** The keys of the objects that have been proved linearizable. */
   readonly holds: readonly string[]
-  readonly undecided: readonly UndecidedObject[]
+  readonly undecided: readonly UndecidedObjectProgress[]
 }
 
 /**

@@ -16,7 +16,7 @@ import { staleReadDetector } from './stale-read.ts'
 import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
-/** Detectors that are not wrapped here may define `needsAllEventsFromUs` themselves. */
+/** A detector without `withEventSkipping` sees every event, unless it defines its own `needsAllEventsFromUs`. */
 const detectorsByName: { readonly [name in FindingName]: EventSkippingDetector } = {
   'stale-read': withEventSkipping(staleReadDetector),
   'new-then-old': withEventSkipping(newThenOldDetector),

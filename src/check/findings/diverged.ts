@@ -6,7 +6,7 @@ import { sanitizeAndElide, secondsFormat } from '../format.ts'
 import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { memoizeFold } from './memoize-fold.ts'
-import { committedLiveCopiesOf, copiesAgree, keysAffectedByEvent, type ServerCopy } from './replica-convergence.ts'
+import { type ComparableCopy, committedLiveCopiesOf, copiesAgree, keysAffectedByEvent } from './replica-convergence.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
 /**
@@ -68,17 +68,17 @@ const descendsFrom = (predecessors: WritePredecessors, write: RequestId, ancesto
 }
 
 /** Whether two of the copies hold concurrent writes, of which neither was applied on top of the other. */
-const hasConflict = (copies: readonly ServerCopy[], predecessors: WritePredecessors): boolean =>
+const hasConflict = (copies: readonly ComparableCopy[], predecessors: WritePredecessors): boolean =>
   copies.some((a, at) =>
     copies.slice(at + 1).some(b => {
       if (a.value === b.value) return false
-      const supersedes = (x: ServerCopy, y: ServerCopy) =>
+      const supersedes = (x: ComparableCopy, y: ComparableCopy) =>
         y.ops.every(old => x.ops.some(op => descendsFrom(predecessors, op, old)))
       return !supersedes(a, b) && !supersedes(b, a)
     }),
   )
 
-const describeCopies = (copies: readonly ServerCopy[]): string => {
+const describeCopies = (copies: readonly ComparableCopy[]): string => {
   const holders = new Map<string, NodeId[]>()
   for (const { node, value } of copies) holders.set(value, [...(holders.get(value) ?? []), node])
   return [...holders].map(([value, nodes]) => `${sanitizeAndElide(value)} on ${nodes.join(', ')}`).join('; ')
@@ -87,7 +87,7 @@ const describeCopies = (copies: readonly ServerCopy[]): string => {
 const createFinding = (
   name: FindingName,
   key: string,
-  copies: readonly ServerCopy[],
+  copies: readonly ComparableCopy[],
   context: DetectorContext,
   atIndex: number,
 ) => ({
@@ -111,7 +111,7 @@ const createFinding = (
  */
 const differenceOf = (
   before: Difference | undefined,
-  copies: readonly ServerCopy[],
+  copies: readonly ComparableCopy[],
   predecessors: WritePredecessors,
   context: DetectorContext,
 ): Difference => {

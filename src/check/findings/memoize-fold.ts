@@ -5,8 +5,8 @@ type Fold<State> = (state: State, event: TraceEvent, context: DetectorContext) =
 
 /**
  * Memoizes the last call of a fold. If several detectors share the fold and its initial state, they then share every
- * later state, and the fold runs only once per event. The fold must depend only on the state, the event, and the run
- * just after the event.
+ * later state, and the fold runs only once per event. `context` is not part of the cache key, so every call with the
+ * same event must pass an equivalent one.
  */
 export const memoizeFold = <State>(fold: Fold<State>): Fold<State> => {
   let last: { readonly state: State; readonly event: TraceEvent; readonly next: State } | undefined

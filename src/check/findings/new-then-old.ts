@@ -4,10 +4,10 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
+import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { mayResultFromAdds } from './may-result-from-adds.ts'
 import { appliedWritesOf, completedOperationsOf, invokedRequestOf } from './run-notes.ts'
-import { possibleWritesOf, succeededBefore, valueWrittenBy } from './written-values.ts'
+import { possibleWritesOf, succeededBeforeInvocationOf, valueWrittenBy } from './written-values.ts'
 
 /**
  * A value that one or more reads have returned. `firstReturnedRead` is the read that finished first, and shows since
@@ -55,12 +55,10 @@ const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
 }
 
 /**
- * Picks a read that returned the given `SeenValue` and finished before `read` began. The caller must ensure that
- * `firstReturnedRead` qualifies. `lastInvokedRead` is preferred if it qualifies too, because a later read is known to
- * follow more writes.
+ * The latest known read of a value that finished before `read` began. `firstReturnedRead` must have finished by then.
  */
-const earlierReadOf = ({ firstReturnedRead, lastInvokedRead }: SeenValue, read: Operation): Operation =>
-  succeededBefore(lastInvokedRead, read) ? lastInvokedRead : firstReturnedRead
+const latestReadBefore = ({ firstReturnedRead, lastInvokedRead }: SeenValue, read: Operation): Operation =>
+  succeededBeforeInvocationOf(lastInvokedRead, read) ? lastInvokedRead : firstReturnedRead
 
 /**
  * Whether `value` (canonical JSON) is older than `alreadySeen`. `read` returned `value`, and an earlier read returned
@@ -89,19 +87,21 @@ const isOlder = (
 
   const isOlderWrite = (write: Operation): boolean => {
     // Suppose that x starts as 0, becomes 1 (`write`) and then 0 again. A read of 0 (`alreadySeen`) followed by a read
-    // of 1 (`value`) is no anomaly if the first read saw the initial 0.
-    const mayHaveSeenInitial = isInitial(alreadySeen.value) && !succeededBefore(write, earlierReadOf(alreadySeen, read))
+    // of 1 (`value`) is no anomaly if the first read saw the initial 0, which it cannot have if it followed `write`.
+    const earlierRead = latestReadBefore(alreadySeen, read)
+    const mayHaveSeenInitial = isInitial(alreadySeen.value) && !succeededBeforeInvocationOf(write, earlierRead)
     if (mayHaveSeenInitial) return false
-    if (succeededBefore(write, writeOfAlreadySeen)) return true
+    if (succeededBeforeInvocationOf(write, writeOfAlreadySeen)) return true
     const edges = state.predecessorEdges.get(key) ?? []
-    if (succeededBefore(writeOfAlreadySeen, write) || isBuiltOn(edges, write.id, writeOfAlreadySeen.id)) return false
+    if (succeededBeforeInvocationOf(writeOfAlreadySeen, write) || isBuiltOn(edges, write.id, writeOfAlreadySeen.id))
+      return false
     if (isBuiltOn(edges, writeOfAlreadySeen.id, write.id)) return true
     // The order of the writes is unknown, so the reads decide: `value` is older if it was also read before
     // `alreadySeen` was, as in the reads 1, 2, 1.
     const firstReadOfValue = state.seenValues.get(key)?.find(entry => entry.value === value)?.firstReturnedRead
     if (firstReadOfValue === undefined || isInitial(value)) return false
     return (
-      succeededBefore(firstReadOfValue, alreadySeen.lastInvokedRead) &&
+      succeededBeforeInvocationOf(firstReadOfValue, alreadySeen.lastInvokedRead) &&
       (firstReadOfValue.returnedUs ?? 0) <= (alreadySeen.firstReturnedRead.returnedUs ?? 0)
     )
   }
@@ -110,9 +110,9 @@ const isOlder = (
   // `value` is not old if another operation, such as a transaction or an add, may have written it again after the write
   // of `alreadySeen`.
   const isRestored = possibleWritesOf(context.history, key, value).some(
-    op => op !== writeOfValue && !succeededBefore(op, writeOfAlreadySeen),
+    op => op !== writeOfValue && !succeededBeforeInvocationOf(op, writeOfAlreadySeen),
   )
-  return !isRestored && !mayResultFromAdds(read, writeOfAlreadySeen, context.history)
+  return !isRestored && !couldIncrementsExplainRead(read, writeOfAlreadySeen, context.history)
 }
 
 const detect = (
@@ -125,11 +125,11 @@ const detect = (
   const alreadySeen = (state.seenValues.get(read.key) ?? []).findLast(
     candidate =>
       candidate.value !== value &&
-      succeededBefore(candidate.firstReturnedRead, read) &&
+      succeededBeforeInvocationOf(candidate.firstReturnedRead, read) &&
       isOlder(read, value, candidate, state, context),
   )
   if (alreadySeen === undefined) return undefined
-  const earlierRead = earlierReadOf(alreadySeen, read)
+  const earlierRead = latestReadBefore(alreadySeen, read)
   const servers = [earlierRead.servedBy, read.servedBy].filter(node => node !== undefined)
   return {
     name: 'new-then-old',

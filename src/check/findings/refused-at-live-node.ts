@@ -99,7 +99,7 @@ const findUnavailableServers = (
     return wasUpThroughout(op.servedBy) ? [op.servedBy] : []
   }
   const phases = [...open.phaseByServer]
-  // Leave out a server whose request or reply was sent but has not arrived, because the network is then to blame.
+  // The network is to blame, not the server, if the client's request or the server's reply never arrived.
   const reached = phases
     .filter(([, phase]) => phase === 'request-arrived' || phase === 'reply-arrived')
     .map(([node]) => node)

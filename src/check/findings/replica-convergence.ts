@@ -6,8 +6,8 @@ import type { KeyCopy } from '../../kernel/view.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
-/** One server's copy of a key, reduced to what is needed to tell whether the replicas have converged. */
-export interface ServerCopy {
+/** One server's `ReplicaValue`, reduced to what is needed to tell whether the replicas have converged. */
+export interface ComparableCopy {
   readonly node: NodeId
   /** A canonical serialisation of the value, or of all its siblings, so that copies can be compared with `===`. */
   readonly value: string
@@ -21,7 +21,7 @@ const comparableValueOf = (copy: KeyCopy): string => {
 }
 
 /** The copies of `key` on servers that are up. A copy that may still be rolled back is left out. */
-export const committedLiveCopiesOf = (key: string, context: DetectorContext): readonly ServerCopy[] =>
+export const committedLiveCopiesOf = (key: string, context: DetectorContext): readonly ComparableCopy[] =>
   context.servers.flatMap(node => {
     const copy = context.status(node) === 'up' ? lookup(context.view(node).values, key) : undefined
     if (copy === undefined || copy.tentative) return []
@@ -29,7 +29,7 @@ export const committedLiveCopiesOf = (key: string, context: DetectorContext): re
     return [{ node, value: comparableValueOf(copy), ops }]
   })
 
-export const copiesAgree = (copies: readonly ServerCopy[]): boolean =>
+export const copiesAgree = (copies: readonly ComparableCopy[]): boolean =>
   copies.every(copy => copy.value === copies[0]?.value)
 
 /** Every key of which some server that is up has a copy. */

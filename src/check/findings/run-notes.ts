@@ -12,7 +12,10 @@ export interface AppliedWriteNote {
   readonly op: RequestId
   /** The write whose value the replica held just before `op`; null for the initial value. */
   readonly predecessor: RequestId | null
-  /** The write's position in the node's log, if it has one. It tells a replay of the log from a duplicate. */
+  /**
+   * The write's position in the node's log, if it has one. A write that is applied again at the same index comes from
+   * re-reading the log after a restart. At another index, it is a duplicate.
+   */
   readonly index: Json | undefined
   /** Whether the write adds to the old value instead of replacing it, as an append does. */
   readonly keepsOldValue: boolean

@@ -3,16 +3,16 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
 import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
+import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { mayResultFromAdds } from './may-result-from-adds.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
 import { writtenKeys } from './written-keys.ts'
-import { lastPossibleWriteOf, possibleWritesOf, succeededBefore, valueWrittenBy } from './written-values.ts'
+import { lastPossibleWriteOf, possibleWritesOf, succeededBeforeInvocationOf, valueWrittenBy } from './written-values.ts'
 
 interface StaleReads {
   /**
-   * For each key, the two most recently invoked writes among those acknowledged, newest first. The older one is needed
-   * for a read that begins in the same microsecond as the newer one returns, and so may miss it.
+   * For each key, the two most recently invoked of the acknowledged writes, newest first. A read that begins in the
+   * microsecond in which the newest returns is concurrent with it, and so is checked against the second.
    */
   readonly latestWrites: ReadonlyMap<string, readonly Operation[]>
   /**
@@ -42,14 +42,14 @@ const detect = (
   const value = canonicalJson(read.output)
   if (value === valueWrittenBy(overwriter, read.key)) return undefined
   const latest = lastPossibleWriteOf(context.history, read.key, value)
-  if (latest !== undefined && !succeededBefore(latest, overwriter)) return undefined
+  if (latest !== undefined && !succeededBeforeInvocationOf(latest, overwriter)) return undefined
   const writesOfValue = possibleWritesOf(context.history, read.key, value)
   // The read is stale only if every write of `value` had finished before `overwriter`, the write that it missed, began.
-  if (writesOfValue.some(write => !succeededBefore(write, overwriter))) return undefined
+  if (writesOfValue.some(write => !succeededBeforeInvocationOf(write, overwriter))) return undefined
   // A value that nobody wrote is wrong rather than stale, unless it is the initial value: `context.initial`, or '' in a
   // key-value store.
   if (writesOfValue.length === 0 && read.output !== '' && value !== canonicalJson(context.initial)) return undefined
-  if (mayResultFromAdds(read, overwriter, context.history)) return undefined
+  if (couldIncrementsExplainRead(read, overwriter, context.history)) return undefined
   const seenWrite = writesOfValue.at(-1)
   const gone =
     seenWrite === undefined

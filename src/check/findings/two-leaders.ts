@@ -1,10 +1,10 @@
 import type { Detector } from '../finding.ts'
 import { secondsFormat, toDisplayName } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
-import { type Leadership, leadershipAfterEvent, NO_LEADERS } from './leadership.ts'
+import { type LeadershipClaims, leadershipAfterEvent, NO_LEADERS } from './leadership.ts'
 
 interface TwoLeaders {
-  readonly leadership: Leadership
+  readonly leadership: LeadershipClaims
   readonly findings: FindingList
 }
 

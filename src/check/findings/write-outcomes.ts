@@ -11,9 +11,9 @@ import {
   INITIAL_WRITE_SURVIVAL_STATE,
   isQuiescent,
   lossCheckDueUs,
+  survivalStateAfterEvent,
   survivingWritesOf,
   type WriteSurvivalState,
-  writeSurvivalAfterEvent,
 } from './write-survival.ts'
 import { writtenKeys } from './written-keys.ts'
 
@@ -33,8 +33,8 @@ export interface TrackedWrite {
 
 interface TrackedWriteState extends TrackedWrite {
   /**
-   * One check of a write is scheduled per fault-free period. This identifies the period of the last check by its start.
-   * Null before the first check.
+   * The start of the fault-free period in which the write was last checked; null before the first check. One check is
+   * scheduled per such period.
    */
   readonly lastCheckedPeriodStartUs: number | null
 }
@@ -219,7 +219,7 @@ export const createWriteOutcomeDetector = (
     final: NO_FINDINGS,
   },
   observe(state, event, context) {
-    const survival = writeSurvivalAfterEvent(state.survival, event, context)
+    const survival = survivalStateAfterEvent(state.survival, event, context)
     const fresh = newlyTrackedWrites(options, state, event, context)
     let next = state
     if (fresh.length > 0) next = { ...next, tracked: [...next.tracked, ...fresh].slice(-MAX_TRACKED_WRITES) }

@@ -34,7 +34,7 @@ interface PredecessorEdge {
  * Write B supersedes write A if some replica applies B on top of A, and one of these holds:
  * - B has not returned to its client yet. This is an ordinary overwrite.
  * - B is an append, so the value of A is still there.
- * - A retry made B take effect a second time, so B does follow A in the replica's log.
+ * - The replica mistook a retry of B for a new request, and so its log has B again after A (`isReapplied`).
  *
  * Otherwise B was acknowledged before any replica had put it on top of A, and A may be lost. For example, the two sides
  * of a partition acknowledge A and B. When it heals, last-writer-wins replaces A with B, which loses A.
@@ -66,11 +66,8 @@ export const INITIAL_WRITE_SURVIVAL_STATE: WriteSurvivalState = {
  */
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
-/**
- * Records the writes that replicas applied in this event, and whether a fault is active. It is memoized because several
- * detectors call it with the same state and event.
- */
-export const writeSurvivalAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
+/** Memoized because several detectors call it with the same state and event. */
+export const survivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
     const known = predecessorsByKey.get(key) ?? []

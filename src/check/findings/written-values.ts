@@ -28,6 +28,5 @@ export const possibleWritesOf = (history: History, key: string, value: string): 
 export const lastPossibleWriteOf = (history: History, key: string, value: string): Operation | undefined =>
   history.findLast(op => valueWrittenBy(op, key) === value)
 
-/** Whether `a` succeeded, and returned strictly before `b` was invoked. */
-export const succeededBefore = (a: Operation, b: Operation): boolean =>
+export const succeededBeforeInvocationOf = (a: Operation, b: Operation): boolean =>
   a.outcome === 'ok' && a.returnedUs !== null && a.returnedUs < b.invokedUs

@@ -13,11 +13,8 @@ export type Edn =
   | { readonly is: 'map'; readonly entries: readonly (readonly [Edn, Edn])[]; readonly line: number }
   | { readonly is: 'tagged'; readonly tag: string; readonly value: Edn; readonly line: number }
 
-/**
- * The input syntax of an `EdnReader`. The reader handles JSON too, because `JSON.parse` loses line numbers and 64-bit
- * integers.
- */
-export type EdnSyntax = 'edn' | 'json'
+/** `EdnReader` reads JSON too, because `JSON.parse` loses line numbers and 64-bit integers. */
+export type InputSyntax = 'edn' | 'json'
 
 /** Stands in for a value that the file omits. */
 export const EDN_NIL: Edn = { is: 'nil', line: 0 }
@@ -37,7 +34,7 @@ const escapes: { readonly [letter: string]: string } = {
   '\\': '\\',
 }
 /** The pattern of one token in each syntax. The capture group matches separators and comments. */
-const tokens: { readonly [syntax in EdnSyntax]: RegExp } = {
+const tokens: { readonly [syntax in InputSyntax]: RegExp } = {
   edn: /([\s,]+|;[^\n]*)|#_|#\{|#<[^<>\n]*>|\^|[()[\]{}]|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|\\(?:newline|space|tab|return|formfeed|backspace|u[0-9a-fA-F]{4}|[\s\S])|[^\s,;()[\]{}"\\^]+/y,
   json: /([\s,:]+)|[[\]{}]|"[^"\\\n]*(?:\\.[^"\\\n]*)*"|(?:null|true|false|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?)(?![\w.+-])/y,
 }
@@ -65,11 +62,11 @@ export const parseEdnAtom = (text: string, line: number): Edn => {
 export class EdnReader {
   readonly #text: string
   readonly #file: string
-  readonly #syntax: EdnSyntax
+  readonly #syntax: InputSyntax
   #at = 0
   #line = 1
 
-  constructor(text: string, file: string, syntax: EdnSyntax = 'edn') {
+  constructor(text: string, file: string, syntax: InputSyntax = 'edn') {
     this.#syntax = syntax
     this.#text = text
     this.#file = file

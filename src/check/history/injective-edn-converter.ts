@@ -30,7 +30,8 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
     const sourceText = typeof converted === 'number' && value.is === 'number' ? text : canonicalEdn(value)
     if (this.#collidingResults.has(text)) {
-      // Of `1` and `"1"`, only the string needs its source text. Nil stays null, the checkers' "no value".
+      // If `1` and `"1"` collide, only the string changes, because the number's source text is its plain result. Nil
+      // stays null, which the checkers take as "no value".
       const keepsPlainResult = sourceText === text || converted === null
       return keepsPlainResult ? converted : sourceText
     }

@@ -11,7 +11,7 @@ import { InjectiveEdnConverter } from './injective-edn-converter.ts'
 import { markTransactions, microOperationsOf } from './micro-operations.ts'
 import { type EntryPair, okCompletionOf, pairEntries } from './pair-entries.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
-import { canonicalKeyOf, rejectUnclearValues } from './unclear-values.ts'
+import { operationKeyAsEdn, rejectUnclearValues } from './unclear-values.ts'
 
 /**
  * How failures and reads of nil are interpreted.
@@ -85,7 +85,7 @@ const operationFieldsOf = (pair: EntryPair, context: Context): OperationFields =
   if (kind === 'txn') return transactionFieldsOf(pair, context)
   if (kind === 'acquire' || kind === 'release') return { kind: 'cas', input: MUTEX_CAS_INPUTS[kind], output: true }
   const response = okCompletionOf(pair)
-  const isAppendedTo = appendedKeys.has(canonicalKeyOf(pair))
+  const isAppendedTo = appendedKeys.has(operationKeyAsEdn(pair))
   if (isRead({ kind })) {
     const result = response?.value ?? EDN_NIL
     return { kind, input: null, output: isAppendedTo ? ednToJson(result) : stateOf(result, context) }
@@ -157,7 +157,7 @@ export const convertJepsenHistory = (
     const reason = `a mutex has only acquire and release, and this is a ${nonMutex.kind}; check them in separate files`
     throw new HistoryFileError(file, nonMutex.invocation.line, reason)
   }
-  const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(canonicalKeyOf))
+  const appendedKeys = new Set(pairs.filter(({ kind }) => kind === 'append').map(operationKeyAsEdn))
   rejectUnmarkedTuples(pairs, file)
   rejectUnclearValues(pairs, appendedKeys, file)
   const converters = {

@@ -27,7 +27,7 @@ export interface EntryPair {
 
 interface PairingResult {
   readonly pairs: readonly EntryPair[]
-  /** What positions count: normally `lines`, but entries (`records`) if some entries share a line. */
+  /** The unit of `invokedAt` and `completedAt`: line numbers, or entry numbers (`records`) if entries share a line. */
   readonly timeUnit: 'lines' | 'records'
   readonly nemesisEntryCount: number
   readonly unmatchedInfoCount: number
@@ -36,8 +36,8 @@ interface PairingResult {
 const kindOf = ({ f }: JepsenEntry): RecordedKind | undefined => recordedKinds.find(kind => kind === f)
 
 /**
- * Tests with several nemeses give them names like `:clock-nemesis`. A process with such a name still counts as a client
- * when its `:f` is a known operation.
+ * Whether Jepsen's nemesis logged the entry. A Jepsen test may have several, with names like `:clock-nemesis`, so such
+ * a name counts too, unless the entry's `:f` is a client operation.
  */
 const isNemesisEntry = (entry: JepsenEntry): boolean =>
   isDefaultNemesisProcess(entry.process) ||

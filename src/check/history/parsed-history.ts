@@ -13,8 +13,8 @@ export interface ParsedHistory {
   readonly model?: ObjectModelName
   readonly ignored?: ParserIgnoredCounts
   /**
-   * The user's `--initial` value, converted like the file's values. Set only if look-alike values, such as `:a` and
-   * `":a"`, needed special conversion (see `InjectiveEdnConverter`).
+   * Replaces the `--initial` value if the file has distinct values that would give the same JSON, such as `:a` and
+   * `":a"` (see `InjectiveEdnConverter`). Otherwise it is unset, and `--initial` applies as given.
    */
   readonly initial?: Json
 }

@@ -1,12 +1,12 @@
 import { HistoryFileError } from './history-file-error.ts'
 import { convertJepsenHistory } from './jepsen-history.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
-import { readJepsenEdn } from './read-jepsen-edn.ts'
-import { looksLikeHistoryTxt, looksLikeJepsenLog, readJepsenHistoryTxt, readJepsenLog } from './read-jepsen-log.ts'
-import { readNetsplitHistory } from './read-netsplit.ts'
+import { parseJepsenEdnOrJson } from './read-jepsen-edn.ts'
+import { looksLikeHistoryTxt, looksLikeJepsenLog, parseJepsenHistoryTxt, parseJepsenLog } from './read-jepsen-log.ts'
+import { parseNetsplitHistory } from './read-netsplit.ts'
 
 /**
- * The size limit of a history file, enough for about 300,000 operations. `readHistory` gets text that is already
+ * The size limit of a history file, enough for about 300,000 operations. `parseHistory` gets text that is already
  * decoded, so it uses the number of characters as an approximation of the size.
  */
 export const MAX_HISTORY_BYTES = 32 * 1024 * 1024
@@ -39,7 +39,7 @@ export const readHistory = (text: string, file: string, options: HistoryParsingO
     throw new HistoryFileError(file, undefined, 'this is a binary file, not the text of a history')
   }
   const bare = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
-  const parsed = readCleanedText(bare.replace(decoration, ''), file, options)
+  const parsed = parseCleanedText(bare.replace(decoration, ''), file, options)
   if (parsed.history.length === 0)
     throw new HistoryFileError(
       file,
@@ -62,20 +62,20 @@ const detectFormat = (text: string): ParsedHistory['format'] | undefined => {
   return /\bjepsen\.(?:util|print|core)\b/.test(text) ? 'jepsen-log' : undefined
 }
 
-const readCleanedText = (text: string, file: string, options: HistoryParsingOptions): ParsedHistory => {
+const parseCleanedText = (text: string, file: string, options: HistoryParsingOptions): ParsedHistory => {
   if (text.trim() === '') throw new HistoryFileError(file, undefined, 'the file is empty')
   const format = detectFormat(text)
   switch (format) {
     case 'netsplit':
-      return { ...readNetsplitHistory(text, file), format, timeUnit: 'microseconds' }
+      return { ...parseNetsplitHistory(text, file), format, timeUnit: 'microseconds' }
     case 'jepsen-edn':
-      return { ...convertJepsenHistory(readJepsenEdn(text, file, 'edn'), 'knossos', file, options), format }
+      return { ...convertJepsenHistory(parseJepsenEdnOrJson(text, file, 'edn'), 'knossos', file, options), format }
     case 'jepsen-json':
-      return { ...convertJepsenHistory(readJepsenEdn(text, file, 'json'), 'knossos', file, options), format }
+      return { ...convertJepsenHistory(parseJepsenEdnOrJson(text, file, 'json'), 'knossos', file, options), format }
     case 'jepsen-log':
-      return { ...convertJepsenHistory(readJepsenLog(text, file), 'log', file, options), format }
+      return { ...convertJepsenHistory(parseJepsenLog(text, file), 'log', file, options), format }
     case 'jepsen-txt':
-      return { ...convertJepsenHistory(readJepsenHistoryTxt(text, file), 'log', file, options), format }
+      return { ...convertJepsenHistory(parseJepsenHistoryTxt(text, file), 'log', file, options), format }
     case undefined: {
       const known = `netsplit's JSON, Jepsen's log or history.txt, or Jepsen's operations in EDN or JSON`
       throw new HistoryFileError(file, 1, `this is not a history in a supported format: ${known}`)

@@ -1,5 +1,5 @@
 import { sanitizeAndElide } from '../format.ts'
-import { type Edn, EdnReader, type EdnSyntax, stripTags } from './edn.ts'
+import { type Edn, EdnReader, type InputSyntax, stripTags } from './edn.ts'
 import { ednToPlainText } from './edn-json.ts'
 import { isDefaultNemesisProcess, isNonNil, type JepsenEntry, keywordNameOf } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
@@ -54,10 +54,7 @@ function* entriesIn(values: Iterable<Edn>, file: string): Generator<JepsenEntry>
   }
 }
 
-/**
- * Reads Jepsen's operation maps in EDN or JSON. They may come one after another, in lists, or as the `:history` of a
- * test map.
- */
-export const readJepsenEdn = (text: string, file: string, syntax: EdnSyntax): readonly JepsenEntry[] => [
+/** Jepsen's operation maps may come one after another, in lists, or as the `:history` of a test map. */
+export const parseJepsenEdnOrJson = (text: string, file: string, syntax: InputSyntax): readonly JepsenEntry[] => [
   ...entriesIn(new EdnReader(text, file, syntax).values(), file),
 ]

@@ -97,7 +97,7 @@ const isWrapped = (row: string, next = ''): boolean =>
   !logger.test(next) && ['', ' '].some(gap => operationStart.test(messageOf(row + gap + next)))
 
 /** Reads the operations in a Jepsen log and skips its other messages. @throws HistoryFileError */
-export const readJepsenLog = (text: string, file: string): readonly JepsenEntry[] => {
+export const parseJepsenLog = (text: string, file: string): readonly JepsenEntry[] => {
   const entries: JepsenEntry[] = []
   let secondTest: number | undefined
   const rows = rowsOf(text)
@@ -119,7 +119,7 @@ export const readJepsenLog = (text: string, file: string): readonly JepsenEntry[
  * entry, such as a stack trace, may continue on further lines. Those lines are skipped.
  * @throws HistoryFileError
  */
-export const readJepsenHistoryTxt = (text: string, file: string): readonly JepsenEntry[] => {
+export const parseJepsenHistoryTxt = (text: string, file: string): readonly JepsenEntry[] => {
   const entries: JepsenEntry[] = []
   for (const [index, padded] of rowsOf(text).entries()) {
     const row = padded.trim()

@@ -96,7 +96,7 @@ const operationOf = (value: Json, fail: (reason: string) => never): Operation =>
  * Parses the text of one of netsplit's own history files, and sorts the operations by invocation.
  * @throws HistoryFileError
  */
-export const readNetsplitHistory = (
+export const parseNetsplitHistory = (
   text: string,
   file: string,
 ): { readonly history: History; readonly model?: ObjectModelName } => {

@@ -14,8 +14,8 @@ const partsOf = (value: Edn): readonly Edn[] | undefined => {
 const isAbridged = (value: Edn): boolean =>
   value.is === 'symbol' ? value.text === '...' : (partsOf(value)?.some(isAbridged) ?? false)
 
-/** The operation's key as canonical EDN, or the empty string if it has none. */
-export const canonicalKeyOf = ({ invocation }: EntryPair): string =>
+/** The text is canonical, and empty if the operation has no key. */
+export const operationKeyAsEdn = ({ invocation }: EntryPair): string =>
   invocation.key === undefined ? '' : canonicalEdn(invocation.key)
 
 /**
@@ -48,9 +48,8 @@ export const rejectUnclearValues = (
         line,
         'this value was shortened with "..."; print the history without *print-length*',
       )
-    // If a read is invoked with a collection, such as a list of keys, the collection selects what to read. The checker
-    // cannot interpret that. A collection that equals the read's result is allowed, because Knossos copies results into
-    // invocations.
+    // Reject a read that is invoked with a collection, such as a list of keys, because the checker cannot tell what it
+    // selects. The read's own result is allowed, because Knossos copies results into invocations.
     const argument = invocation.value ?? EDN_NIL
     if (isRead && partsOf(argument)?.length && canonicalEdn(argument) !== canonicalEdn(value)) {
       const reason = `this ${kind} is called with ${sanitizeAndElide(canonicalEdn(argument))}; call it with nil, or as a transaction [[:r key nil]]`
@@ -64,7 +63,7 @@ export const rejectUnclearValues = (
       const reason = 'this read does not name a register of the transactions; record it as [[:r key value]]'
       throw new HistoryFileError(file, line, reason)
     }
-    const key = canonicalKeyOf(pair)
+    const key = operationKeyAsEdn(pair)
     if (!appendedKeys.has(key)) continue
     if (kind !== 'append' && !types.has(key)) types.set(key, value.is)
     if (partsOf(value) !== undefined || (kind !== 'append' && types.get(key) !== value.is)) {

@@ -20,7 +20,10 @@ const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 
 const STEPS_PER_YIELD = 250
 
-/** The estimated cost of setting up a search. Building a `Lookahead` takes far longer than the search itself. */
+/**
+ * The estimated cost, in search steps, of setting up one shrinking attempt. These searches are short, so building a
+ * `Lookahead` takes far longer than running them.
+ */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
 /** Work that yields now and then, so that the caller can pause or stop it. It has no partial results. */
@@ -190,15 +193,15 @@ export function* findCounterexample(
   timeFormat?: TimeFormat,
 ): Pausable<ViolationEvidence> {
   const tester = new ViolationTester(subhistory, checker.refutedBy)
-  const last = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
-  const prefix = prefixUpTo(subhistory.operations, last)
+  const suspect = checker.culprit ?? (yield* findFirstViolation(subhistory, tester))
+  const prefix = prefixUpTo(subhistory.operations, suspect)
   const needed =
-    findSimpleConflict(last, prefix, subhistory) ??
-    (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), last, tester))
-  // Blame `last` unless shrinking dropped it. That can happen if the illegal response is another one with the same
-  // timestamp.
-  const culprit = needed.find(op => op.id === last.id) ?? needed.at(-1) ?? last
-  return createViolationEvidence(subhistory, culprit, needed, last, timeFormat)
+    findSimpleConflict(suspect, prefix, subhistory) ??
+    (yield* shrink(yield* findViolatingSuffix(prefix, subhistory, tester), suspect, tester))
+  // If another operation responded at the same instant as `suspect`, that one may be at fault. Shrinking may then drop
+  // `suspect`.
+  const culprit = needed.find(op => op.id === suspect.id) ?? needed.at(-1) ?? suspect
+  return createViolationEvidence(subhistory, culprit, needed, suspect, timeFormat)
 }
 
 /**

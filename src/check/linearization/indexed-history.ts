@@ -85,13 +85,13 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
   return { completed, inProgressAt, writeOnlyMaskAt, indeterminateGroups: groupIndeterminate(operations) }
 }
 
-/** Whether `group` has an `nth` operation (counting from 0) that is invoked before the response at `responseIndex`. */
-export const hasNthInvocationBeforeResponse = (
+/** Whether more than `usedCount` operations of `group` were invoked before the response at `responseIndex`. */
+export const hasUnusedOperationAt = (
   history: IndexedHistory,
   responseIndex: number,
   group: IndeterminateGroup,
-  nth: number,
+  usedCount: number,
 ): boolean => {
-  const rank = group.invocationRanks[nth]
+  const rank = group.invocationRanks[usedCount]
   return rank !== undefined && rank < (history.completed[responseIndex] as CompletedOperation).responseRank
 }

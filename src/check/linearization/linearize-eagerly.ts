@@ -1,10 +1,9 @@
-import { type CompletedOperation, hasNthInvocationBeforeResponse, type IndexedHistory } from './indexed-history.ts'
+import { type CompletedOperation, hasUnusedOperationAt, type IndexedHistory } from './indexed-history.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
 
 /**
- * Linearizes the operations in progress that cannot rule out any linearization by going first, so that the search need
- * not branch on them:
+ * Linearizes the operations in progress that can always safely go first, so that the search need not branch on them:
  * - a read-only operation that is legal in the current state, because it changes nothing;
  * - with a `lookahead`, an add to a set, once all reads that lack its element have been linearized.
  */
@@ -58,7 +57,7 @@ const linearizeReadsAndAdds = (
     }
     for (const [at, group] of history.indeterminateGroups.entries()) {
       const isUnusedAdd = group.transition.addedElement !== undefined && indeterminateCounts[at] === 0
-      if (!isUnusedAdd || !hasNthInvocationBeforeResponse(history, responseIndex, group, 0)) continue
+      if (!isUnusedAdd || !hasUnusedOperationAt(history, responseIndex, group, 0)) continue
       const add = group.operations[0]
       if (add === undefined || !lookahead.isEverRead(add)) continue
       if (!lookahead.canLinearizeAdd(responseIndex, add, linearizedMask)) continue

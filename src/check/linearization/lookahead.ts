@@ -18,8 +18,8 @@ export interface Lookahead {
    */
   readonly unreadableState: ObjectState
   /**
-   * Returns `unreadableState` if no remaining read can observe `state`, and otherwise `state` itself. A history without
-   * blind writes needs no placeholder: nothing can overwrite an unreadable state, so it is left to `isDeadEnd`.
+   * Returns `unreadableState` if no remaining read can observe `state`, and otherwise `state`. If the history has no
+   * blind writes (puts), it always returns `state`, because `isDeadEnd` prunes a state that nothing can overwrite.
    */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
@@ -92,8 +92,8 @@ const candidateWritesByRead = (
 }
 
 /**
- * Returns a memoized function from a state to the `responseRank` of the last read whose result that state can grow
- * into. It gives -1 if there is no such read.
+ * Creates a memoized lookup. Given a state, it finds the last read whose result appends or adds could produce from that
+ * state, and returns the read's `responseRank`, or -1.
  */
 const createLastReadRankLookup = (
   history: IndexedHistory,
@@ -145,8 +145,8 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
 export const supportsLookahead = (model: ObjectModel): boolean => model.cannotGrowInto !== undefined
 
 /**
- * The lookahead needs every later read, so no operation may be added to the history afterwards. Returns undefined
- * unless `supportsLookahead(model)`.
+ * Creates the `Lookahead` that prunes the search by the results of later reads, or undefined unless
+ * `supportsLookahead(model)`. `history` must be complete: no operation may be added afterwards.
  */
 export const createLookahead = (
   history: IndexedHistory,

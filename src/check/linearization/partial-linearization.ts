@@ -2,19 +2,20 @@ import type { ObjectState } from '../model.ts'
 import type { IndexedHistory } from './indexed-history.ts'
 
 /**
- * A linearization under construction (a configuration, in Lowe's paper). The search goes through the history's
- * responses in order of time. At each response, it needs to know only the object's state and which of the unfinished
- * operations have taken effect.
+ * A linearization under construction (a configuration in Lowe, "Testing for Linearizability", 2017). The search goes
+ * through the history's responses in order of time. At each response, it needs to know only the object's state and
+ * which of the unfinished operations have taken effect.
  */
 export interface PartialLinearization {
   readonly state: ObjectState
   /** The operations that are still in progress at this point of the history, but have already been linearized. */
   readonly linearizedMask: bigint
   /**
-   * The writes and appends in progress whose responses the search may pass without applying them.
+   * The writes and appends in progress that the search may leave unapplied when they respond.
    *
-   * Suppose that `write(1)` is in progress when `write(2)` is linearized. It could have happened just before, and been
-   * overwritten unread, so it becomes skippable. The search can still apply it later, if a read needs its value.
+   * Suppose that `write(1)` is in progress when `write(2)` is linearized. `write(1)` could have happened just before,
+   * and been overwritten unread, so it becomes skippable. The search can still apply it later, if a read needs its
+   * value.
    */
   readonly skippableMask: bigint
   /**

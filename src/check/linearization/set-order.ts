@@ -9,13 +9,13 @@ const elementsOf = (list: Json): ReadonlySet<string> => new Set(Array.isArray(li
  * Decides whether the history of a grow-only set is linearizable, without a search. The set never shrinks, so reads
  * take effect in order of size, and each contains the elements of the previous read.
  *
- * Each read is linearized as early as possible. That is after its own invocation, after the previous read, and after an
- * add of each of its elements has been invoked. There is a conflict if the read has already completed by then. There is
- * also a conflict if an add has completed by then, but the read lacks its element.
+ * Each read is linearized at `earliestUs`: the first moment that follows its invocation, the previous read, and the
+ * invocation of an add of each of its elements. That fails if the read completed before `earliestUs`, or if it lacks an
+ * element whose add did.
  *
  * Returns the conflicting operations, starting with a read, or an empty list if the history is linearizable.
  */
-export const findSetConflict = ({ operations, initial }: Subhistory): History => {
+export const nonLinearizableOpsOfSet = ({ operations, initial }: Subhistory): History => {
   const adds = operations.filter(op => op.kind === 'add' && op.outcome !== 'fail')
   const firstAdd = new Map(adds.toReversed().map(op => [canonicalJson(op.input), op]))
   const due = adds.filter(op => op.outcome === 'ok').sort((a, b) => responseUsOf(b) - responseUsOf(a))
@@ -25,22 +25,21 @@ export const findSetConflict = ({ operations, initial }: Subhistory): History =>
     .sort((a, b) => a.size - b.size || a.read.invokedUs - b.read.invokedUs)
   let held: ReadonlySet<string> = new Set(initial === '' ? [] : initial.split('\n'))
   let previous: History = []
-  let linearizedAtUs = Number.NEGATIVE_INFINITY
-  // The operations that explain why the latest read cannot be linearized before `linearizedAtUs`: either a read invoked
-  // at that time, or an add invoked at that time and the read that saw its element.
+  let earliestUs = Number.NEGATIVE_INFINITY
+  // What last raised `earliestUs`: `[read]`, or `[add, the read that saw its element]`.
   let delayingOps: History = []
   for (const { read } of reads) {
     const saw = elementsOf(read.output)
     for (const element of held) if (!saw.has(element)) return [read, ...previous]
-    if (read.invokedUs > linearizedAtUs) [linearizedAtUs, delayingOps] = [read.invokedUs, [read]]
+    if (read.invokedUs > earliestUs) [earliestUs, delayingOps] = [read.invokedUs, [read]]
     for (const element of saw) {
       if (held.has(element)) continue
       const add = firstAdd.get(element)
       if (add === undefined || add.invokedUs > responseUsOf(read)) return [read]
-      if (add.invokedUs > linearizedAtUs) [linearizedAtUs, delayingOps] = [add.invokedUs, [add, read]]
+      if (add.invokedUs > earliestUs) [earliestUs, delayingOps] = [add.invokedUs, [add, read]]
     }
-    if (linearizedAtUs > responseUsOf(read)) return [read, ...delayingOps]
-    for (let add = due.at(-1); add !== undefined && responseUsOf(add) < linearizedAtUs; add = due.at(-1)) {
+    if (earliestUs > responseUsOf(read)) return [read, ...delayingOps]
+    for (let add = due.at(-1); add !== undefined && responseUsOf(add) < earliestUs; add = due.at(-1)) {
       if (!saw.has(canonicalJson(add.input))) return [...new Set([read, add, ...delayingOps])]
       due.pop()
     }

@@ -107,8 +107,8 @@ export class SubhistoryChecker {
   }
 
   /**
-   * Continues the check. `WingGongSearch` gets up to `steps` steps while it runs alone. Once `ReadsFromSearch` has
-   * joined in, that search gets up to `steps` steps, and `WingGongSearch` only a fraction of them.
+   * Continues the check. `WingGongSearch` gets up to `steps` steps while it runs alone. Once both searches run,
+   * `ReadsFromSearch` gets `steps`, and `WingGongSearch` another `steps / READS_FROM_STEPS_PER_WING_GONG_STEP`.
    *
    * Returns `found` if there is a linearization, `none` if there is not, and `unfinished` if more steps are needed.
    * Returns `intractable` if neither algorithm applies: too many operations overlap for `WingGongSearch`, and the

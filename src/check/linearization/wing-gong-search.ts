@@ -1,6 +1,6 @@
 import type { ObjectTransition } from '../model.ts'
 import { Frontier } from './frontier.ts'
-import { type CompletedOperation, hasNthInvocationBeforeResponse, type IndexedHistory } from './indexed-history.ts'
+import { type CompletedOperation, hasUnusedOperationAt, type IndexedHistory } from './indexed-history.ts'
 import { linearizeEagerly } from './linearize-eagerly.ts'
 import type { Lookahead } from './lookahead.ts'
 import type { PartialLinearization } from './partial-linearization.ts'
@@ -218,10 +218,10 @@ export class WingGongSearch {
       const { transition } = group
       if (overwritesUnreadWrite(transition, from) || !this.#needsBranch(transition)) continue
       const usedCount = from.indeterminateCounts[at] as number
-      if (!hasNthInvocationBeforeResponse(this.#history, responseIndex, group, usedCount)) continue
+      if (!hasUnusedOperationAt(this.#history, responseIndex, group, usedCount)) continue
       const state = transition.apply(from.state)
       if (state === undefined) continue
-      // An operation with a response must be linearized anyway, so it goes before one without.
+      // Prefer an operation with the same effect that has a response, because that one must be linearized anyway.
       if (hasUnlinearizedWithEffect(inProgress, from.linearizedMask, transition.effectId)) continue
       const skippableMask =
         transition.overwritesWith === undefined
@@ -238,8 +238,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Continues the search after one operation has been linearized. `earlyTransition` is that operation's transition,
-   * unless it is the operation that responds at `responseIndex`.
+   * Continues the search after one operation has been linearized. If that was early (before its own response forced
+   * it), `earlyTransition` is its transition.
    */
   #continueFrom(
     responseIndex: number,
@@ -253,7 +253,7 @@ export class WingGongSearch {
       const canOnlyBeOverwritten =
         earlyTransition.overwritesWith !== undefined && !this.#canNextOperationUseState(responseIndex, advanced)
       const isNeverRead = state === this.#lookahead?.unreadableState
-      // Dropping a useless early write misses no linearization, because another branch postpones that write.
+      // Nothing can observe the write here, so abandon this branch. Another branch linearizes the write later.
       if (canOnlyBeOverwritten || isNeverRead) return
     }
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return
@@ -277,7 +277,7 @@ export class WingGongSearch {
     return this.#history.indeterminateGroups.some(
       (group, at) =>
         group.transition.overwritesWith === undefined &&
-        hasNthInvocationBeforeResponse(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
+        hasUnusedOperationAt(this.#history, responseIndex, group, indeterminateCounts[at] as number) &&
         group.transition.apply(state) !== undefined,
     )
   }

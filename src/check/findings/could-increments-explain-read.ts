@@ -1,6 +1,6 @@
 import type { History, Operation } from '../../kernel/operation.ts'
 import { transactionAccessesOf } from '../transaction.ts'
-import { succeededBefore, valueWrittenBy } from './written-values.ts'
+import { succeededBeforeInvocationOf, valueWrittenBy } from './written-values.ts'
 
 /**
  * The amounts that an operation adds to `key` without reporting the new value. This applies to every plain `add`, and
@@ -13,18 +13,19 @@ const amountsOf = (op: Operation, key: string): readonly number[] => {
 }
 
 /**
- * Whether increments could have turned the value of `write` into the number that a read (the first argument) returned.
- * If so, the read may only look stale.
+ * Whether increments could have turned the value of `write` into the number that `read` returned. If so, the read may
+ * only look stale.
  *
  * The test is an over-approximation: it asks only whether the increments are large enough. If 5 was written and 3 was
  * read, clients' `add` operations with negative amounts must subtract at least 2 in total. No combination of them has
  * to give exactly 3.
  */
-export const mayResultFromAdds = ({ key, output }: Operation, write: Operation, history: History): boolean => {
+export const couldIncrementsExplainRead = (read: Operation, write: Operation, history: History): boolean => {
+  const { key, output } = read
   if (typeof output !== 'number') return false
   const gap = output - Number(valueWrittenBy(write, key))
   const maxChange = history
-    .filter(op => op.outcome !== 'fail' && !succeededBefore(op, write))
+    .filter(op => op.outcome !== 'fail' && !succeededBeforeInvocationOf(op, write))
     .flatMap(op => amountsOf(op, key))
     .reduce((sum, amount) => sum + Math.max(0, amount * Math.sign(gap)), 0)
   return maxChange >= Math.abs(gap)
