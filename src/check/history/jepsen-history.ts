@@ -1,9 +1,10 @@
 import { nodeId, requestId } from '../../kernel/ids.ts'
-import type { Json } from '../../kernel/json.ts'
+import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { type History, isRead, type Operation } from '../../kernel/operation.ts'
+import { sanitizeAndElide } from '../format.ts'
 import { MUTEX_CAS_INPUTS, withoutResponse } from '../model.ts'
 import { EDN_NIL, type Edn, stripTags } from './edn.ts'
-import { ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
+import { canonicalEdn, ednToJson, ednToPlainText, initialValueToEdn } from './edn-json.ts'
 import { isNonNil, itemsOfList, type JepsenEntry } from './entry.ts'
 import { HistoryFileError } from './history-file-error.ts'
 import { extractIndependentKey, rejectUnmarkedTuples } from './independent.ts'
@@ -32,8 +33,8 @@ interface Context {
   readonly keyConverter: InjectiveEdnConverter<string>
   readonly valueConverter: InjectiveEdnConverter<Json>
   /**
-   * Whether every operation is an `add` or a read, as in a test of a set or a counter. If so, each element of a set
-   * that is read goes through `valueConverter` separately, as the value of its `add` did.
+   * Whether every operation is an `add` or a read, as in a test of a set or a counter. A read's result is then
+   * converted element by element, so that each element still equals the converted value of its `add`.
    */
   readonly hasOnlyAddsAndReads: boolean
   /**
@@ -140,6 +141,19 @@ const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
 }
 
 /**
+ * Converts `--initial` like the file's values, so that a read of the initial value still equals it.
+ * @throws HistoryFileError if keys with appends need it plain and others need it converted, since all keys share it.
+ */
+const convertInitialValue = (initial: Json, context: Context): Json => {
+  const value = initialValueToEdn(initial)
+  const converted = stateOf(value, context)
+  if (context.appendedKeys.size === 0) return converted
+  if (canonicalJson(converted) === canonicalJson(ednToJson(value))) return initial
+  const reason = `the initial value ${sanitizeAndElide(canonicalEdn(value))} looks like another value in this file; check the keys that have appends in a separate file`
+  throw new HistoryFileError(context.file, undefined, reason)
+}
+
+/**
  * Converts Jepsen's entries to a history. `convention` says what failures and reads of nil mean in the file's format.
  * @throws HistoryFileError for anything that it does not understand.
  */
@@ -171,13 +185,11 @@ export const convertJepsenHistory = (
   for (const converter of Object.values(converters)) converter.resolveCollisions()
   const hasCollisions = Object.values(converters).some(converter => converter.hasCollisions)
   const { history, ...dropped } = hasCollisions ? convert(pairs, context) : firstPass
-  // The values of keys with appends bypass `valueConverter`, so their initial value has to bypass it too.
-  const initialNeedsConversion = hasCollisions && initial !== undefined && appendedKeys.size === 0
   return {
     history,
     timeUnit,
     ignored: { ...dropped, nemesis: nemesisEntryCount, withoutCall: unmatchedInfoCount },
     ...(mutex ? { model: 'mutex' } : {}),
-    ...(initialNeedsConversion ? { initial: stateOf(initialValueToEdn(initial), context) } : {}),
+    ...(hasCollisions && initial !== undefined ? { initial: convertInitialValue(initial, context) } : {}),
   }
 }

@@ -160,6 +160,15 @@ test('values that look alike are told apart in the explanation and in the start 
   expect(told(check(forms.edn(done('read', 'nil', '"1"'))))).toContain(`--initial '"1"'`)
 })
 
+test('a start value that looks like another value is refused if some key has appends', () => {
+  const entries = [...done('get', '[:b nil]', '[:b "1"]'), ...done('put', '[:b 1]')]
+  const withAppend = forms.edn([...entries, ...done('append', '[:a "x"]')])
+  const options = { independent: true, initial: '1' }
+  expect(check(forms.edn(entries), options).exit).toBe(0)
+  expect(check(withAppend, options)).toMatchObject({ exit: 2, reason: expect.stringContaining('initial value "1"') })
+  expect(check(withAppend, { ...options, initial: 'other' }).exit).toBe(1)
+})
+
 test('reads of nil are counted where they mean "unknown"', () => {
   const report = check(forms.edn([...stored('1', 'nil'), ...done('txn', '[[:read :x nil]]')]))
   expect(report).toMatchObject({ exit: 0, succeeded: 3, leftOut: { nilReads: 1, nilSteps: 1, unansweredReads: 0 } })
