@@ -26,11 +26,11 @@ import { createDiskSyncState, syncIfDirty } from '../shared/disk-sync.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
+  announceWhenDurable,
   markDiskChanged,
-  noteDecisionAfterSync,
+  noteDecisionWhenDurable,
   onDiskSynced,
-  sendAfterSync,
-  type TwoPhaseCommitSyncState,
+  type TwoPhaseCommitDiskSyncState,
   twoPhaseCommitAwaitSyncOption,
 } from './durability.ts'
 import { describeTwoPhaseCommitMessage, type TwoPhaseCommitMessage } from './messages.ts'
@@ -66,7 +66,7 @@ export type TwoPhaseCommitCoordinatorMemory = {
   readonly self: NodeId
   config: CoordinatorConfig
   undecided: { [op: string]: UndecidedTransaction }
-  readonly diskSync: TwoPhaseCommitSyncState
+  readonly diskSync: TwoPhaseCommitDiskSyncState
 }
 /** `votes:<op>` aborts a transaction whose votes are overdue, and `repeat:<op>` resends its decision. */
 type CoordinatorTimer = `votes:${string}` | `repeat:${string}`
@@ -95,7 +95,7 @@ const startTransaction = (state: CoordinatorState, from: NodeId, call: Call, out
 
 const replyToClient = ({ memory }: CoordinatorState, to: NodeId, call: Call, commits: boolean, out: Out): void => {
   const result: CallReply['result'] = commits ? { outcome: 'ok', output: null } : { outcome: 'fail', reason: 'aborted' }
-  sendAfterSync(memory, to, { t: 'answer', op: call.op, attempt: call.attempt, result }, out)
+  announceWhenDurable(memory, out, to, { t: 'answer', op: call.op, attempt: call.attempt, result })
 }
 
 /** Phase two: records the decision, then announces it to the participants and the client. */
@@ -107,7 +107,7 @@ const decide = (state: CoordinatorState, op: RequestId, commits: boolean, out: O
   out.cancelTimer(`votes:${op}`)
   disk.decisions[op] = { commits, unacknowledged: [...memory.config.participants] }
   markDiskChanged(memory, out)
-  noteDecisionAfterSync(memory, op, commits, out)
+  noteDecisionWhenDurable(memory, out, op, commits)
   sendDecision(state, op, out)
   replyToClient(state, transaction.from, transaction.call, commits, out)
 }
@@ -117,7 +117,7 @@ const sendDecision = ({ disk, memory }: CoordinatorState, op: RequestId, out: Ou
   const decision = disk.decisions[op]
   if (decision === undefined || decision.unacknowledged.length === 0) return
   for (const participant of decision.unacknowledged)
-    sendAfterSync(memory, participant, { t: 'outcome', op, commits: decision.commits }, out)
+    announceWhenDurable(memory, out, participant, { t: 'outcome', op, commits: decision.commits })
   out.setTimer(`repeat:${op}`, afterMs(memory.config.repeatMs))
 }
 
@@ -150,7 +150,7 @@ const replyToInquiry = ({ disk, memory }: CoordinatorState, from: NodeId, op: Re
     disk.decisions[op] = { commits: false, unacknowledged: [] }
     markDiskChanged(memory, out)
   }
-  sendAfterSync(memory, from, { t: 'outcome', op, commits: disk.decisions[op].commits }, out)
+  announceWhenDurable(memory, out, from, { t: 'outcome', op, commits: disk.decisions[op].commits })
 }
 
 const receive = (state: CoordinatorState, from: NodeId, m: TwoPhaseCommitMessage, out: Out): void => {

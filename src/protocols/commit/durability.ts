@@ -1,4 +1,4 @@
-/** How the coordinator and the participants keep a promise or a decision to themselves until it is on their disk. */
+/** Holds back the votes and decisions of two-phase commit until they are on the sender's disk. */
 
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
@@ -9,8 +9,8 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import type { TwoPhaseCommitMessage } from './messages.ts'
 
 /**
- * Differs from the shared `awaitSyncOption` when it is off: the node still syncs every change, and only does not wait
- * for the sync.
+ * With this option off, a node still syncs every change but does not wait for the sync. With the shared
+ * `awaitSyncOption` off, a node never syncs.
  */
 export const twoPhaseCommitAwaitSyncOption = booleanOption({
   default: false,
@@ -19,18 +19,22 @@ export const twoPhaseCommitAwaitSyncOption = booleanOption({
 
 /** The trace's `decided` note waits for the sync like a message, because a crash before then undoes the decision. */
 type DecisionNote = { readonly t: 'decided'; readonly op: RequestId; readonly commits: boolean }
-/** Anything that reveals a promise or a decision, and so may have to wait for the disk. */
+/** Anything that reveals a vote or a decision, and so may have to wait for the disk. */
 type Announcement = TwoPhaseCommitMessage | DecisionNote
 
 /** The announcements that a node holds until its disk has synced. The node has no log, so the log position is null. */
-export type TwoPhaseCommitSyncState = DiskSyncState<Announcement, null>
+export type TwoPhaseCommitDiskSyncState = DiskSyncState<Announcement, null>
 type Memory = {
   readonly self: NodeId
   readonly config: { readonly awaitSync: boolean }
-  readonly diskSync: TwoPhaseCommitSyncState
+  readonly diskSync: TwoPhaseCommitDiskSyncState
 }
 type Out = Outbox<TwoPhaseCommitMessage, never>
 
+/**
+ * Makes announcements at once. A reply to a client goes through `replyToCall`, which completes the operation directly
+ * if the lab started it on this node.
+ */
 const announcerOf = ({ self }: Memory, out: Out) => ({
   send: (to: NodeId, m: Announcement): void => {
     if (m.t === 'decided') out.note(NOTE_TEXTS.decided, { about: m.op, value: m.commits ? 'commit' : 'abort' })
@@ -48,16 +52,12 @@ export const markDiskChanged = ({ config, diskSync }: Memory, out: Out): void =>
   else out.sync()
 }
 
-/**
- * Like `sendWhenDurable`, but an `answer` goes through `replyToCall`. Sends at once if `awaitSync` is off or the disk
- * has no unsynced changes.
- */
-export const sendAfterSync = (memory: Memory, to: NodeId, message: TwoPhaseCommitMessage, out: Out): void =>
-  sendWhenDurable<Announcement>(memory, announcerOf(memory, out), to, message)
+/** Sends the message once the disk has synced, or at once if `awaitSync` is off or nothing is unsynced. */
+export const announceWhenDurable = (memory: Memory, out: Out, to: NodeId, message: Announcement): void =>
+  sendWhenDurable(memory, announcerOf(memory, out), to, message)
 
-/** Adds the `decided` note to the trace, after the same wait as `sendAfterSync`. No message is sent. */
-export const noteDecisionAfterSync = (memory: Memory, op: RequestId, commits: boolean, out: Out): void =>
-  sendWhenDurable<Announcement>(memory, announcerOf(memory, out), memory.self, { t: 'decided', op, commits })
+export const noteDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId, commits: boolean): void =>
+  announceWhenDurable(memory, out, memory.self, { t: 'decided', op, commits })
 
 /** Handles the `synced` event: sends the messages, and adds the notes, that were waiting for that sync. */
 export const onDiskSynced = (memory: Memory, out: Out): void => handleSyncCompleted(memory, announcerOf(memory, out))

@@ -4,7 +4,7 @@ import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, formatCall, jsonBytes, messageInfo } from '../shared/call-message.ts'
 
 /** The single operation of a transaction, which every participant executes if the transaction commits. */
-export type TwoPhaseCommitWork = Pick<Call, 'op' | 'kind' | 'key' | 'input'>
+export type TwoPhaseCommitOperation = Pick<Call, 'op' | 'kind' | 'key' | 'input'>
 
 /**
  * The messages of two-phase commit, between a client, the coordinator and the participants. `op` identifies the
@@ -14,7 +14,7 @@ export type TwoPhaseCommitMessage =
   | Call
   | CallReply
   /** Phase one: the coordinator asks a participant whether it can commit the operation `work`. */
-  | { readonly t: 'prepare'; readonly work: TwoPhaseCommitWork }
+  | { readonly t: 'prepare'; readonly work: TwoPhaseCommitOperation }
   | { readonly t: 'vote'; readonly op: RequestId; readonly yes: boolean }
   /** Phase two: the decision to commit or abort. */
   | { readonly t: 'outcome'; readonly op: RequestId; readonly commits: boolean }
@@ -24,7 +24,7 @@ export type TwoPhaseCommitMessage =
   | { readonly t: 'ask'; readonly op: RequestId }
 
 /** A transaction on which a participant has voted yes, and the coordinator that decides it. */
-export type PreparedTransaction = { readonly work: TwoPhaseCommitWork; readonly coordinator: NodeId }
+export type PreparedTransaction = { readonly work: TwoPhaseCommitOperation; readonly coordinator: NodeId }
 
 export const describeTwoPhaseCommitMessage = (m: TwoPhaseCommitMessage): MessageInfo => {
   switch (m.t) {

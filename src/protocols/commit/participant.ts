@@ -18,18 +18,18 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs, timerSubject } from '../shared/timer.ts'
 import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import {
+  announceWhenDurable,
   markDiskChanged,
-  noteDecisionAfterSync,
+  noteDecisionWhenDurable,
   onDiskSynced,
-  sendAfterSync,
-  type TwoPhaseCommitSyncState,
+  type TwoPhaseCommitDiskSyncState,
   twoPhaseCommitAwaitSyncOption,
 } from './durability.ts'
 import {
   describeTwoPhaseCommitMessage,
   type PreparedTransaction,
   type TwoPhaseCommitMessage,
-  type TwoPhaseCommitWork,
+  type TwoPhaseCommitOperation,
 } from './messages.ts'
 
 export const twoPhaseCommitParticipantOptions = defineOptions({
@@ -58,7 +58,7 @@ export type TwoPhaseCommitParticipantMemory = {
   readonly self: NodeId
   config: ParticipantConfig
   blockedReads: PendingRead[]
-  readonly diskSync: TwoPhaseCommitSyncState
+  readonly diskSync: TwoPhaseCommitDiskSyncState
 }
 /** `ask:<op>` asks the coordinator for the decision on a prepared transaction. */
 type ParticipantTimer = `ask:${string}`
@@ -68,25 +68,25 @@ type Out = Outbox<TwoPhaseCommitMessage, ParticipantTimer>
 const isLocked = ({ disk }: ParticipantState, key: string): boolean =>
   Object.values(disk.prepared).some(({ work }) => work.key === key)
 
-const prepare = (state: ParticipantState, coordinator: NodeId, work: TwoPhaseCommitWork, out: Out): void => {
+const prepare = (state: ParticipantState, coordinator: NodeId, work: TwoPhaseCommitOperation, out: Out): void => {
   const { disk, memory } = state
   const { op, key } = work
-  const hasPromised = disk.prepared[op] !== undefined || disk.committed[op] !== undefined
-  const yes = hasPromised || (!memory.config.refuses && !isLocked(state, key))
-  if (yes && !hasPromised) {
+  const hasVotedYes = disk.prepared[op] !== undefined || disk.committed[op] !== undefined
+  const yes = hasVotedYes || (!memory.config.refuses && !isLocked(state, key))
+  if (yes && !hasVotedYes) {
     disk.prepared[op] = { work, coordinator }
     markDiskChanged(memory, out)
     out.note('promises', { op })
     out.setTimer(`ask:${op}`, afterMs(memory.config.askMs))
   }
-  sendAfterSync(memory, coordinator, { t: 'vote', op, yes }, out)
+  announceWhenDurable(memory, out, coordinator, { t: 'vote', op, yes })
 }
 
 const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, commits: boolean, out: Out): void => {
   const { disk, memory } = state
   const transaction = disk.prepared[op]
   if (transaction !== undefined) markDiskChanged(memory, out)
-  sendAfterSync(memory, from, { t: 'done', op }, out)
+  announceWhenDurable(memory, out, from, { t: 'done', op })
   if (transaction === undefined) return
   delete disk.prepared[op]
   out.cancelTimer(`ask:${op}`)
@@ -94,7 +94,7 @@ const applyDecision = (state: ParticipantState, from: NodeId, op: RequestId, com
     executeAndNoteWrites(disk, transaction.work, out)
     disk.committed[op] = true
   }
-  noteDecisionAfterSync(memory, op, commits, out)
+  noteDecisionWhenDurable(memory, out, op, commits)
   const unblocked = memory.blockedReads.filter(({ call }) => !isLocked(state, call.key))
   memory.blockedReads = memory.blockedReads.filter(pendingRead => !unblocked.includes(pendingRead))
   for (const pendingRead of unblocked) serveRead(state, pendingRead, out)
