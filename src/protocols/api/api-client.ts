@@ -33,7 +33,7 @@ import {
   textListOption,
 } from '../options.ts'
 import { afterUs, timerSubject } from '../shared/timer.ts'
-import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
+import { type ApiCall, type ApiMessage, type ApiReply, describeApiMessage } from './messages.ts'
 
 export const apiClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The servers that the client may call; it uses the first.' }),
@@ -132,17 +132,16 @@ type ApiClientMemory = {
   /** When the CPU will have finished its queued work, in nanoseconds of the node's clock. */
   cpuBusyUntilNs: number
 }
-/** `read:<op>` completes the operation `op`, be it a read or a write, once the client has parsed its last reply. */
+/** `read:<op>` fires when the client has finished reading (parsing) the last reply to `op`, and completes `op`. */
 type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>
 
-/** Queues `ns` nanoseconds of work on the CPU. */
+/** Queues `ns` nanoseconds of work on the CPU. With `many`, each reply has its own CPU, so the work starts at once. */
 const spendCpu = (memory: ApiClientMemory, ns: number, nowUs: number): void => {
-  const { many: hasCpuPerReply } = memory.config
   const nowNs = nowUs * 1000
   memory.cpuNs += ns
-  memory.cpuBusyUntilNs = (hasCpuPerReply ? nowNs : Math.max(memory.cpuBusyUntilNs, nowNs)) + ns
+  memory.cpuBusyUntilNs = (memory.config.many ? nowNs : Math.max(memory.cpuBusyUntilNs, nowNs)) + ns
 }
 
 /**
@@ -179,6 +178,15 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
   out.complete(op as RequestId, { outcome: 'ok', output, ...(servedBy === null ? {} : { servedBy }) })
 }
 
+/**
+ * How many data items to charge as local lookups at the end of a fetch. This is 0 unless a knob changed the options
+ * during the fetch: all items if it turned `atHand` on, or the extra ones if it raised `items`.
+ */
+const countItemsInMemory = ({ atHand, items }: ApiClientConfig, { kind, itemsToFetch }: PendingOperation): number => {
+  if (kind === 'write') return 0
+  return atHand ? items : Math.max(0, items - itemsToFetch)
+}
+
 /** Starts the CPU work that remains once all replies are in. Parsing the last reply takes `parseNs`. */
 const startFinalProcessing = (
   memory: ApiClientMemory,
@@ -189,14 +197,10 @@ const startFinalProcessing = (
   out: Out,
 ): void => {
   pending.phase = 'processing'
-  // A read has in-memory items only if a knob was turned during the fetch. As an approximation, the new options then
-  // apply, and whatever this fetch does not account for is taken to be in memory.
-  const { atHand: keepsAllInMemory, items } = memory.config
-  const inMemoryItems = pending.kind === 'write' ? 0 : keepsAllInMemory ? items : items - pending.itemsToFetch
-  scheduleFinish(memory, op, parseNs + Math.max(0, inMemoryItems) * IN_MEMORY_ITEM_NS, now, out)
+  scheduleFinish(memory, op, parseNs + countItemsInMemory(memory.config, pending) * IN_MEMORY_ITEM_NS, now, out)
 }
 
-const createRequest = (memory: ApiClientMemory, op: string, pending: PendingOperation, count: number): ApiRequest => {
+const createCall = (memory: ApiClientMemory, op: string, pending: PendingOperation, count: number): ApiCall => {
   const { config } = memory
   const { conditional, delta, fields, format, gzip, connection, headBytes } = config
   const cached = lookup(memory.cache, pending.key)
@@ -232,11 +236,11 @@ const sendCalls = (memory: ApiClientMemory, op: string, pending: PendingOperatio
   pending.phase = 'fetching'
   while (pending.inFlight < window && pending.nextItemIndex < pending.itemsToFetch) {
     const count = Math.min(size, pending.itemsToFetch - pending.nextItemIndex)
-    const request = createRequest(memory, op, pending, count)
+    const call = createCall(memory, op, pending, count)
     pending.nextItemIndex += count
     pending.inFlight += 1
     memory.calls += 1
-    out.send(to, request)
+    out.send(to, call)
   }
 }
 

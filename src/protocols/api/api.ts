@@ -8,9 +8,9 @@
  * - A read may say which version the client has. If that is the current one, the reply is 304 without a body (RFC 9110,
  *   sections 13.1.2 and 15.4.5). If it is not, and the client accepts deltas, the reply is 226 with only the difference
  *   (RFC 3229).
- * - On a new connection the server starts with ten segments and doubles them with every acknowledged round trip, which
- *   is TCP's slow start (RFC 9293, with RFC 6928's initial window). There is no loss and no congestion avoidance;
- *   beyond that, the link's bandwidth is the limit.
+ * - On a new connection the server starts with a window of ten segments and doubles the window with every acknowledged
+ *   round trip, which is TCP's slow start (RFC 9293, with RFC 6928's initial window). There is no loss and no
+ *   congestion avoidance, so in the end only the link's bandwidth limits the rate.
  *
  * A read returns the value at the moment when work on it starts.
  */
@@ -25,7 +25,7 @@ import type { KeyCopy, NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOption } from '../options.ts'
 import { afterUs, timerSubject } from '../shared/timer.ts'
 import { findIdleWorker } from '../shared/work-queue.ts'
-import { type ApiMessage, type ApiReply, type ApiRequest, bytesFact, describeApiMessage } from './messages.ts'
+import { type ApiCall, type ApiMessage, type ApiReply, bytesFact, describeApiMessage } from './messages.ts'
 import { contentKinds, type EncodingCost, estimateEncodingCost, type PayloadPart } from './payload.ts'
 
 const fieldPattern = new RegExp(`^\\S+ (${contentKinds.join('|')}) \\d+$`)
@@ -74,7 +74,7 @@ type Resource = { value: Json; version: number; op: RequestId | null }
  */
 type Job = {
   readonly from: NodeId
-  readonly request: ApiRequest
+  readonly request: ApiCall
   readonly reply: ApiReply | null
   readonly bufferBytes: number
 }
@@ -112,7 +112,7 @@ const resourceOf = ({ resources }: ApiDisk, key: string): Resource =>
 
 const bodyCostOf = (
   { config, encoded }: ApiMemory,
-  request: ApiRequest,
+  request: ApiCall,
   version: number,
 ): { body: EncodingCost; isCached: boolean } => {
   const cacheKey = JSON.stringify([
@@ -145,7 +145,7 @@ const evictEncoded = (memory: ApiMemory, key: string): void => {
 /** The reply to a read, with the CPU time (`ns`) and the memory that building it takes. */
 const prepareReadReply = (
   { disk, memory }: ApiState,
-  request: ApiRequest,
+  request: ApiCall,
 ): { reply: ApiReply; ns: number; bufferBytes: number } => {
   const { config } = memory
   const { id, op, key, count } = request
@@ -184,7 +184,7 @@ const prepareReadReply = (
   }
 }
 
-const applyWrite = ({ disk, memory }: ApiState, request: ApiRequest, out: Out): ApiReply => {
+const applyWrite = ({ disk, memory }: ApiState, request: ApiCall, out: Out): ApiReply => {
   const { id, op, key, input } = request
   const before = resourceOf(disk, key)
   const version = before.version + 1

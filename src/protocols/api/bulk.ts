@@ -1,14 +1,14 @@
 /**
  * A bulk transfer, such as a backup or the copy of a shard, which sends as much as the link will take. The sender keeps
- * up to `windowBytes` in flight, in chunks, and sends more as acknowledgements arrive (the sliding window of RFC 9293,
+ * up to `windowBytes` in flight, in pieces, and sends more as acknowledgements arrive (the sliding window of RFC 9293,
  * without its congestion control). What the link cannot carry at once waits in its queue, and everybody else's messages
  * wait behind it (Gettys and Nichols, "Bufferbloat: Dark Buffers in the Internet", ACM Queue 9(11), 2011).
  *
- * With `rateBytesPerS`, a token bucket throttles the sender. The bucket fills at that rate, up to the size of one chunk
+ * With `rateBytesPerS`, a token bucket throttles the sender. The bucket fills at that rate, up to the size of one piece
  * (Turner, "New Directions in Communications", 1986). `ratio` divides the size of the transfer, to model compression.
  *
- * A chunk (a `piece` message) that is not acknowledged within two seconds is retransmitted. A write starts a transfer,
- * and succeeds when all of it has arrived.
+ * A piece that is not acknowledged within two seconds is retransmitted. A write starts a transfer, and succeeds when
+ * all of it has arrived.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -42,26 +42,23 @@ export const bulkTransferOptions = defineOptions({
 type BulkConfig = ConfigOf<typeof bulkTransferOptions>
 
 /**
- * The size of a full chunk. It is also the capacity of the rate limiter's token bucket, so an idle sender can send one
- * chunk without waiting.
+ * The size of a full piece. It is also the capacity of the rate limiter's token bucket, so an idle sender can send one
+ * piece without waiting.
  */
-const CHUNK_BYTES = 64_000
+const PIECE_BYTES = 64_000
 const RETRANSMIT_MS = 2000
 
-type Chunk = { readonly t: 'piece'; readonly op: RequestId; readonly n: number; readonly bytes: number }
+type Piece = { readonly t: 'piece'; readonly op: RequestId; readonly n: number; readonly bytes: number }
 type Ack = { readonly t: 'ack'; readonly op: RequestId; readonly n: number }
-type BulkMessage = Chunk | Ack
+type BulkMessage = Piece | Ack
 
-/**
- * A transfer in progress. `total`, `sent` and `acked` are in bytes. Each chunk is sent as a numbered `piece` message,
- * and `lastPieceNumber` is the number of the latest chunk. `inFlight` maps the number of each unacknowledged chunk to
- * its size.
- */
+/** A transfer in progress. `total`, `sent` and `acked` are in bytes. */
 type Transfer = {
   readonly total: number
   sent: number
   acked: number
   lastPieceNumber: number
+  /** The size of each unacknowledged piece, by its number. */
   inFlight: { [n: string]: number }
 }
 
@@ -75,7 +72,7 @@ type BulkMemory = {
   received: number
 }
 /**
- * `more:<op>` fires when the rate limit lets the transfer `op` go on. `again:<op>/<n>` fires when chunk `n` of that
+ * `more:<op>` fires when the rate limit lets the transfer `op` go on. `again:<op>/<n>` fires when piece `n` of that
  * transfer must be retransmitted.
  */
 type BulkTimer = `more:${string}` | `again:${string}`
@@ -89,7 +86,7 @@ type Out = Outbox<BulkMessage, BulkTimer>
 const takeTokens = (memory: BulkMemory, bytes: number, now: number): number => {
   const { rateBytesPerS } = memory.config
   if (rateBytesPerS === 0) return 0
-  memory.bucket = Math.min(CHUNK_BYTES, memory.bucket + (Math.max(0, now - memory.bucketAtUs) * rateBytesPerS) / 1e6)
+  memory.bucket = Math.min(PIECE_BYTES, memory.bucket + (Math.max(0, now - memory.bucketAtUs) * rateBytesPerS) / 1e6)
   memory.bucketAtUs = now
   if (memory.bucket < bytes - 1e-6) return Math.ceil(((bytes - memory.bucket) * 1e6) / rateBytesPerS)
   memory.bucket -= bytes
@@ -98,22 +95,22 @@ const takeTokens = (memory: BulkMemory, bytes: number, now: number): number => {
 
 const bytesInFlight = ({ inFlight }: Transfer): number => sum(Object.values(inFlight))
 
-const sendChunk = (memory: BulkMemory, op: string, n: number, bytes: number, out: Out): void => {
+const sendPiece = (memory: BulkMemory, op: string, n: number, bytes: number, out: Out): void => {
   const { to } = memory.config
   if (to === '') return
   out.send(to, { t: 'piece', op: op as RequestId, n, bytes })
   out.setTimer(`again:${op}/${n}`, afterMs(RETRANSMIT_MS))
 }
 
-/** Sends as many chunks as the sliding window and the rate limit allow. */
-const sendChunks = (memory: BulkMemory, op: string, now: number, out: Out): void => {
+/** Sends as many pieces as the sliding window and the rate limit allow. */
+const sendPieces = (memory: BulkMemory, op: string, now: number, out: Out): void => {
   const transfer = memory.open[op]
   if (transfer === undefined) return
   const { windowBytes } = memory.config
   let unackedBytes = bytesInFlight(transfer)
   while (transfer.sent < transfer.total) {
-    const bytes = Math.min(CHUNK_BYTES, transfer.total - transfer.sent)
-    // One chunk may always be in flight, even if it is larger than the window.
+    const bytes = Math.min(PIECE_BYTES, transfer.total - transfer.sent)
+    // One piece may always be in flight, even if it is larger than the window.
     if (unackedBytes > 0 && unackedBytes + bytes > windowBytes) return
     const waitUs = takeTokens(memory, bytes, now)
     if (waitUs > 0) {
@@ -124,7 +121,7 @@ const sendChunks = (memory: BulkMemory, op: string, now: number, out: Out): void
     transfer.sent += bytes
     transfer.inFlight[transfer.lastPieceNumber] = bytes
     unackedBytes += bytes
-    sendChunk(memory, op, transfer.lastPieceNumber, bytes, out)
+    sendPiece(memory, op, transfer.lastPieceNumber, bytes, out)
   }
 }
 
@@ -135,11 +132,11 @@ const onRequest = (memory: BulkMemory, { id: op, kind }: ClientRequest, now: num
     return
   }
   if (Object.keys(memory.open).length === 0) {
-    memory.bucket = CHUNK_BYTES
+    memory.bucket = PIECE_BYTES
     memory.bucketAtUs = now
   }
   memory.open[op] = { total: Math.ceil(totalBytes / ratio), sent: 0, acked: 0, lastPieceNumber: 0, inFlight: {} }
-  sendChunks(memory, op, now, out)
+  sendPieces(memory, op, now, out)
 }
 
 const onAck = (memory: BulkMemory, from: NodeId, { op, n }: Ack, now: number, out: Out): void => {
@@ -150,7 +147,7 @@ const onAck = (memory: BulkMemory, from: NodeId, { op, n }: Ack, now: number, ou
   transfer.acked += bytes
   out.cancelTimer(`again:${op}/${n}`)
   if (transfer.acked < transfer.total) {
-    sendChunks(memory, op, now, out)
+    sendPieces(memory, op, now, out)
     return
   }
   delete memory.open[op]
@@ -160,14 +157,14 @@ const onAck = (memory: BulkMemory, from: NodeId, { op, n }: Ack, now: number, ou
 const onTimer = (memory: BulkMemory, timer: BulkTimer, now: number, out: Out): void => {
   const name = timerSubject(timer)
   if (timer.startsWith('more:')) {
-    sendChunks(memory, name, now, out)
+    sendPieces(memory, name, now, out)
     return
   }
   const at = name.lastIndexOf('/')
   const op = name.slice(0, at)
   const n = Number(name.slice(at + 1))
   const bytes = memory.open[op]?.inFlight[n]
-  if (bytes !== undefined) sendChunk(memory, op, n, bytes, out)
+  if (bytes !== undefined) sendPiece(memory, op, n, bytes, out)
 }
 
 const on = ({ memory }: BulkState, event: NodeEvent<BulkMessage, BulkTimer, Partial<BulkConfig>>, out: Out): void => {
@@ -187,7 +184,7 @@ const on = ({ memory }: BulkState, event: NodeEvent<BulkMessage, BulkTimer, Part
       break
     case 'configured':
       memory.config = bulkTransferOptions.withDefaults(event.config)
-      for (const op of Object.keys(memory.open)) sendChunks(memory, op, event.now, out)
+      for (const op of Object.keys(memory.open)) sendPieces(memory, op, event.now, out)
       break
     case 'started':
     case 'synced':

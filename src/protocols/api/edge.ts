@@ -17,7 +17,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
-import { type ApiMessage, type ApiReply, type ApiRequest, describeApiMessage } from './messages.ts'
+import { type ApiCall, type ApiMessage, type ApiReply, describeApiMessage } from './messages.ts'
 
 export const edgeOptions = defineOptions({
   origin: nodeOption({ default: '', doc: 'The origin that the edge calls on a cache miss.' }),
@@ -41,7 +41,7 @@ type EdgeConfig = ConfigOf<typeof edgeOptions>
  * still reply 304.
  */
 type CacheEntry = { readonly reply: ApiReply; readonly atUs: number; isInvalid: boolean }
-type Waiter = { readonly from: NodeId; readonly request: ApiRequest }
+type Waiter = { readonly from: NodeId; readonly request: ApiCall }
 /**
  * A request to the origin. `isOvertaken` means that a write to the resource completed while this request was in flight.
  * The reply may then be stale, so it is not cached, and no more clients join `waiting`.
@@ -61,7 +61,7 @@ type EdgeMemory = {
 type EdgeState = ProtocolState<null, EdgeMemory>
 type Out = Outbox<ApiMessage, never>
 
-const cacheKeyOf = ({ key, from, count, fields, format, gzip }: ApiRequest): string =>
+const cacheKeyOf = ({ key, from, count, fields, format, gzip }: ApiCall): string =>
   JSON.stringify([key, from, count, fields, format, gzip])
 
 /** Sends a reply to a waiting client, or an empty 304 if the client's cached version (`have`) is the same. */
@@ -100,7 +100,7 @@ const fetchFromOrigin = (memory: EdgeMemory, cacheKey: string, waiter: Waiter, o
   )
 }
 
-const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiRequest, now: number, out: Out): void => {
+const onRequest = (memory: EdgeMemory, from: NodeId, request: ApiCall, now: number, out: Out): void => {
   if (request.kind === 'write') {
     fetchFromOrigin(memory, '', { from, request }, out)
     return

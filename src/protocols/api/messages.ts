@@ -21,10 +21,10 @@ export interface HandshakeWelcome {
 }
 
 /**
- * An HTTP request to read or write the resource `key`. A resource is a list of records, called data items, such as the
- * entries of a web page. A read asks for a range of them.
+ * One call to the API: an HTTP request to read or write the resource `key`. A resource is a list of records, called
+ * data items, such as the entries of a web page. A read asks for a range of them.
  */
-export interface ApiRequest {
+export interface ApiCall {
   readonly t: 'ask'
   /** Identifies this call. The client's operation, `op`, may make several. */
   readonly id: string
@@ -48,7 +48,7 @@ export interface ApiRequest {
   readonly delta: boolean
   /** Whether the connection is new, so that the server must send its reply with slow start. */
   readonly cold: boolean
-  /** The size of the request's headers. The model gives a size only to the bodies of replies. */
+  /** The size on the wire. Only the headers count, because a request's body is taken to be empty. */
   readonly bytes: number
 }
 
@@ -56,7 +56,7 @@ export interface ApiRequest {
 export type HttpStatus = 200 | 204 | 226 | 304
 
 /**
- * The reply to an `ApiRequest`. It carries the resource's whole `value` even with status 304 or 226, because only
+ * The reply to an `ApiCall`. It carries the resource's whole `value` even with status 304 or 226, because only
  * `bytes` models what is transferred.
  */
 export interface ApiReply {
@@ -74,7 +74,7 @@ export interface ApiReply {
    * `ReplyChunk`s are not included.
    */
   readonly bytes: number
-  /** The `decodeNs` of `EncodingCost`: the client's CPU time to decompress and parse the body. */
+  /** The client's CPU time to read the body, that is, to decompress and parse it (`EncodingCost.decodeNs`). */
   readonly readNs: number
 }
 
@@ -92,12 +92,12 @@ export interface ReplyChunkAck {
   readonly op: RequestId
 }
 
-export type ApiMessage = HandshakeHello | HandshakeWelcome | ApiRequest | ApiReply | ReplyChunk | ReplyChunkAck
+export type ApiMessage = HandshakeHello | HandshakeWelcome | ApiCall | ApiReply | ReplyChunk | ReplyChunkAck
 
-const formatRange = ({ from: offset, count }: ApiRequest): string =>
+const formatRange = ({ from: offset, count }: ApiCall): string =>
   count === 1 ? (offset === 0 ? '' : ` #${offset + 1}`) : ` #${offset + 1}-${offset + count}`
 
-const formatCondition = ({ have: cachedVersion }: ApiRequest): string =>
+const formatCondition = ({ have: cachedVersion }: ApiCall): string =>
   cachedVersion === null ? '' : ` if not v${cachedVersion}`
 
 /** A fact (a labelled value in a node's view) that shows a size in B or kB: `351 kB`. */

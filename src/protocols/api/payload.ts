@@ -99,8 +99,8 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
 /**
  * The gzipped size of content that takes `formattedBytes` in the chosen format and `jsonBytes` as JSON.
  *
- * The binary format is assumed to save only repetition that gzip removes anyway, so the result is normally computed
- * from `jsonBytes`. It is capped at the size for `formattedBytes` of incompressible (`sealed`) content.
+ * Gzip is assumed to remove whatever the binary format would, so the estimate comes from `jsonBytes`. But gzip never
+ * does worse than on `formattedBytes` of incompressible (`sealed`) data.
  */
 const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number =>
   // The binary format stores `base64` content as raw bytes, which are as incompressible as `sealed` content.
@@ -108,9 +108,11 @@ const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: nu
     ? interpolateGzipSize('sealed', formattedBytes)
     : Math.min(interpolateGzipSize(content, jsonBytes), interpolateGzipSize('sealed', formattedBytes))
 
+/** A response body's size, and the CPU time to encode and decode it. */
 export interface EncodingCost {
   readonly wireBytes: number
   readonly uncompressedBytes: number
+  /** The server's CPU time to serialise and compress the body. */
   readonly encodeNs: number
   /** The client's CPU time to decompress and parse the body. */
   readonly decodeNs: number
@@ -119,7 +121,7 @@ export interface EncodingCost {
 const sumBy = <Item>(parts: readonly Item[], amountOf: (part: Item) => number): number =>
   parts.reduce((total, part) => total + amountOf(part), 0)
 
-/** Estimates a body's size on the wire, and the CPU time to encode and decode it. An empty body costs nothing. */
+/** An empty body costs nothing, even with `gzip`. */
 export const estimateEncodingCost = (
   jsonParts: readonly PayloadPart[],
   format: PayloadFormat,
