@@ -15,7 +15,7 @@ export type DiscoveryClientConfig = ConfigOf<typeof discoveryClientOptions>
  */
 export type PendingDiscoveryClientCall = {
   readonly id: string
-  /** The operation to perform. It travels in a `use` message, not as the stores' `Call`. */
+  /** The operation to perform, which is sent in a `use` message. */
   readonly call: ClientRequest
   /** If this node is forwarding the call as a load balancer, the caller and its connection; otherwise null. */
   readonly origin: { readonly from: NodeId; readonly conn: string } | null
@@ -44,7 +44,7 @@ export type DiscoveryClientMemory = {
      * ignored. The reply to a lookup carries no version, so it is stored as 0.
      */
     readonly version: number
-    /** Whether a call has found the addresses expired. Only for display: from then on, the card says `nothing yet`. */
+    /** Set when a call finds the addresses expired, so that the card hides them until new ones arrive. */
     readonly expired?: true
   } | null
   /** The id of the latest query to the registry. `isQueryPending` says whether its reply is still outstanding. */
@@ -63,7 +63,10 @@ export type DiscoveryClientMemory = {
   lastCalled: Address | ''
 }
 export type DiscoveryClientDisk = {
-  /** Counts the connections that this client has opened. It gives each its id and nonce, so it must survive a crash. */
+  /**
+   * How many connections this client has opened. Each connection's id and nonce come from this count, which is on disk
+   * so that neither is reused after a crash.
+   */
   opened: number
 }
 /**
@@ -80,6 +83,10 @@ const describeKnownAddresses = ({ config, cache }: DiscoveryClientMemory): strin
   return cache.addresses.join(' ') || 'none'
 }
 
+/**
+ * The card of a discovery client: the addresses that it knows and until when, the address of an open connection, and
+ * the address that it last called.
+ */
 export const discoveryClientView = ({ memory }: DiscoveryClientState): NodeView => {
   const established = Object.values(memory.connections).find(({ open }) => open)
   const untilUs = memory.cache?.untilUs ?? null

@@ -27,8 +27,8 @@ import {
   currentAddresses,
   queryRegistry,
   subscribeAtRegistry,
-  tryCacheLookupReply,
-  tryCachePushedAddresses,
+  tryAcceptLookupReply,
+  tryAcceptPushedAddresses,
 } from './discovery.ts'
 import { discoveryClientOptions } from './discovery-client-options.ts'
 import {
@@ -42,7 +42,7 @@ import {
   discoveryClientView,
   type PendingDiscoveryClientCall,
 } from './discovery-client-state.ts'
-import { acceptConnection, admitCallOrSendReset } from './instance.ts'
+import { acceptConnection, sendConnectionReset } from './instance.ts'
 import { type Address, type DiscoveryMessage, type DiscoveryMessageOf, describeDiscoveryMessage } from './messages.ts'
 
 /** How many connection resets a call survives. At the next reset, the client gives up on it. */
@@ -262,10 +262,10 @@ const receive = (
   const { memory } = state
   switch (m.t) {
     case 'records':
-      if (tryCacheLookupReply(memory, m, now, out)) resumeWaitingCalls(state, now, out)
+      if (tryAcceptLookupReply(memory, m, now, out)) resumeWaitingCalls(state, now, out)
       break
     case 'update':
-      if (tryCachePushedAddresses(memory, m, out)) resumeWaitingCalls(state, now, out)
+      if (tryAcceptPushedAddresses(memory, m, out)) resumeWaitingCalls(state, now, out)
       break
     case 'opened':
       receiveOpened(state, m, now, out)
@@ -280,7 +280,8 @@ const receive = (
       acceptConnection(memory.inbound, memory.config.name, from, m, out)
       break
     case 'use':
-      if (admitCallOrSendReset(memory.inbound, from, m, out)) startCall(state, m.call, { from, conn: m.conn }, now, out)
+      if (memory.inbound.includes(m.conn)) startCall(state, m.call, { from, conn: m.conn }, now, out)
+      else sendConnectionReset(from, m, out)
       break
     default:
       break

@@ -44,10 +44,7 @@ export const subscribeAtRegistry = ({ config }: DiscoveryClientMemory, out: Disc
   out.setTimer('renew', afterMs(SUBSCRIPTION_RENEWAL_MS))
 }
 
-/**
- * Tells the story that the service has left an address that the client knew, and where it is now. A first lookup or an
- * added address is not a move.
- */
+/** Adds a note with the service's new addresses to the trace, if an address that the client knew is gone. */
 const noteIfServiceMoved = (
   { config, cache }: DiscoveryClientMemory,
   addresses: readonly Address[],
@@ -58,7 +55,7 @@ const noteIfServiceMoved = (
 }
 
 /** Caches the addresses in the registry's reply. Returns false, and ignores the reply, if no query awaits it. */
-export const tryCacheLookupReply = (
+export const tryAcceptLookupReply = (
   memory: DiscoveryClientMemory,
   reply: DiscoveryMessageOf<'records'>,
   now: number,
@@ -78,7 +75,7 @@ export const tryCacheLookupReply = (
  * Caches the addresses that the registry has pushed. Returns false, and ignores them, if the cache has a newer version
  * or the client no longer uses a subscription.
  */
-export const tryCachePushedAddresses = (
+export const tryAcceptPushedAddresses = (
   memory: DiscoveryClientMemory,
   update: DiscoveryMessageOf<'update'>,
   out: DiscoveryClientOutbox,

@@ -47,9 +47,8 @@ const HEARTBEAT_INTERVAL_MS = 5000
 const MAX_CONNECTIONS = 200
 
 /**
- * Accepts the connection that `from` asks for, and replies with a signed proof that this node serves `name`. The
- * connection's id, which the proof calls `session`, is added to `accepted`. Beyond `MAX_CONNECTIONS`, the oldest
- * connection is forgotten.
+ * Adds the connection that `from` asks for to `accepted`, and replies with a signed proof that this node serves `name`.
+ * Beyond `MAX_CONNECTIONS`, the oldest connection is forgotten.
  */
 export const acceptConnection = (
   accepted: string[],
@@ -63,17 +62,12 @@ export const acceptConnection = (
   out.send(from, { t: 'opened', conn, op, proof: out.sign({ name, nonce, session: conn }) })
 }
 
-/** Returns whether a call arrived over one of the `accepted` connections. If it did not, sends the caller a reset. */
-export const admitCallOrSendReset = (
-  accepted: readonly string[],
-  from: NodeId,
+/** Refuses a call that has arrived over a connection that this node does not know. */
+export const sendConnectionReset = (
+  to: NodeId,
   { conn, call }: DiscoveryMessageOf<'use'>,
   out: Pick<Outbox<DiscoveryMessage, never>, 'send'>,
-): boolean => {
-  if (accepted.includes(conn)) return true
-  out.send(from, { t: 'reset', conn, op: call.id })
-  return false
-}
+): void => out.send(to, { t: 'reset', conn, op: call.id })
 
 const serviceNameOf = ({ self, config }: Memory): string => config.name || self
 
@@ -91,7 +85,10 @@ const receive = ({ disk, memory }: Instance, from: NodeId, m: DiscoveryMessage, 
       acceptConnection(memory.connections, serviceNameOf(memory), from, m, out)
       break
     case 'use': {
-      if (!admitCallOrSendReset(memory.connections, from, m, out)) break
+      if (!memory.connections.includes(m.conn)) {
+        sendConnectionReset(from, m, out)
+        break
+      }
       const { id: op, kind, key, input } = m.call
       const output = executeAndNoteWrites(disk, { op, kind, key, input }, out)
       if (disk.applied === 1) out.note('first call', { op })

@@ -7,7 +7,10 @@ import type { Signed } from '../../kernel/signature.ts'
 import { formatCall, formatOk, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import type { IdentityProofPayload } from '../shared/service-identity.ts'
 
-/** A node's name, used as a network address. The network may later route it to another node. */
+/**
+ * A node's name, used as a network address. The lab command `address(...)` can point it at another node, as when an IP
+ * address is reassigned.
+ */
 export type Address = NodeId
 
 /**
