@@ -13,7 +13,7 @@ import type { AdminDomainOutbox, AdminDomainState, InboundServiceCall } from './
 import { type PresentedCertificate, type TlsAlert, validateCertificate } from './certificate.ts'
 import { caRotationPhases, recordPeerTlsRoots } from './certificate-rotation.ts'
 import { fictionalHoursSinceStart, US_PER_FICTIONAL_HOUR } from './local-time.ts'
-import type { InterCompanyMessage, InterCompanyMessageOf } from './messages.ts'
+import type { AdminDomainMessage, AdminDomainMessageOf } from './messages.ts'
 
 /** How long to wait for the reply to a forwarded call, counted from the start of its TLS handshake. */
 const DOWNSTREAM_TIMEOUT_MS = 500
@@ -91,8 +91,7 @@ export const executeOrForwardCall = (
   const { next } = memory.config
   const { op } = pendingCall.call
   if (isRefusedByBreakingChange(state, pendingCall, now)) {
-    // The owner has made a default setting stricter on purpose, so this skips `replyAndRecordOutcome` and counts no
-    // error.
+    // To the company this refusal is intended, not an error, so it is not recorded and the dashboard stays green.
     out.note('refused by default', { op })
     reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${memory.self}` }, out)
   } else if (next === '') executeCall(state, pendingCall, now, out)
@@ -161,7 +160,7 @@ const checkPeerCertificate = (
 const receiveClientHello = (
   state: AdminDomainState,
   from: NodeId,
-  { n, op, accepts }: InterCompanyMessageOf<'client-hello'>,
+  { n, op, accepts }: AdminDomainMessageOf<'client-hello'>,
   now: number,
   out: AdminDomainOutbox,
 ): void => {
@@ -178,7 +177,7 @@ const receiveClientHello = (
 const receiveServerHello = (
   state: AdminDomainState,
   from: NodeId,
-  hello: InterCompanyMessageOf<'server-hello'>,
+  hello: AdminDomainMessageOf<'server-hello'>,
   now: number,
   out: AdminDomainOutbox,
 ): void => {
@@ -207,7 +206,7 @@ const receiveServerHello = (
 const receiveRequest = (
   state: AdminDomainState,
   from: NodeId,
-  m: InterCompanyMessageOf<'request'>,
+  m: AdminDomainMessageOf<'request'>,
   now: number,
   out: AdminDomainOutbox,
 ): void => {
@@ -224,7 +223,7 @@ const receiveRequest = (
 export const receiveAtAdminDomain = (
   state: AdminDomainState,
   from: NodeId,
-  m: InterCompanyMessage,
+  m: AdminDomainMessage,
   now: number,
   out: AdminDomainOutbox,
 ): void => {

@@ -9,9 +9,9 @@ import {
 } from '../options.ts'
 
 /**
- * The options of an administrative domain (`domain` in lab files): one company's service in a chain. The services share
- * a root CA that expires, so they have to rotate to a new one. Options whose names end in H are in hours. Points in
- * time are counted from the start of the run, unless the option says otherwise.
+ * The options of an administrative domain (`domain` in lab files): one company's service, which forwards each call to
+ * the next company's. The services share a root CA that expires, so they have to rotate to a new one. Options whose
+ * names end in H are in hours. Points in time are counted from the start of the run, unless the option says otherwise.
  */
 export const adminDomainOptions = defineOptions({
   next: nodeOption({

@@ -9,7 +9,7 @@ import type { Call } from '../shared/call.ts'
 import type { UnreplicatedStore } from '../shared/unreplicated-store.ts'
 import type { AdminDomainConfig } from './admin-domain-config.ts'
 import type { CaRotationProgress, TlsRootsByPeer } from './certificate-rotation.ts'
-import type { InterCompanyMessage } from './messages.ts'
+import type { AdminDomainMessage } from './messages.ts'
 
 /**
  * A call that this service has received and not yet replied to. It may have forwarded the call to the next service in
@@ -25,6 +25,7 @@ export type InboundServiceCall = {
   readonly call: Call
   isSentDownstream: boolean
 }
+/** What one company's service keeps on disk. */
 export type AdminDomainDisk = UnreplicatedStore & {
   rotation: CaRotationProgress
   /** Numbers the TLS handshakes that this node starts. It is on disk so that no number is reused after a crash. */
@@ -49,10 +50,7 @@ export type AdminDomainMemory = {
   results: { atUs: number; ok: boolean }[]
   // The open tickets in which customers ask the company's support to revert its breaking change.
   tickets: { readonly from: NodeId; readonly sinceUs: number; workingHoursSpent: number }[]
-  /**
-   * Whether the service accepts writes again, from all callers, because a customer's ticket has got its owner to revert
-   * a breaking change.
-   */
+  /** Whether the company has reverted its breaking change, which made the service refuse all writes. */
   isBreakingChangeReverted: boolean
 }
 /**
@@ -62,4 +60,4 @@ export type AdminDomainMemory = {
  */
 export type AdminDomainTimer = 'hour' | `wait:${string}`
 export type AdminDomainState = ProtocolState<AdminDomainDisk, AdminDomainMemory>
-export type AdminDomainOutbox = Outbox<InterCompanyMessage, AdminDomainTimer>
+export type AdminDomainOutbox = Outbox<AdminDomainMessage, AdminDomainTimer>

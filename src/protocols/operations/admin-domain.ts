@@ -44,7 +44,7 @@ import {
   isInMaintenanceWindow,
 } from './certificate-rotation.ts'
 import { fictionalHoursSinceStart, formatLocalTime, isLocalHourBetween, US_PER_FICTIONAL_HOUR } from './local-time.ts'
-import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
+import { type AdminDomainMessage, describeAdminDomainMessage } from './messages.ts'
 
 /** The local hours between which the company's support team works on customers' tickets. */
 const [WORKDAY_START_H, WORKDAY_END_H] = [9, 17]
@@ -64,13 +64,13 @@ const enterRotationPhase = (
 }
 
 /**
- * Simulates an hour's work on support tickets. Every ticket complains that the service has refused writes since
- * `newDefaultH`. After `replyH` working hours it is resolved, and the service accepts writes again.
+ * Simulates an hour's work on support tickets, each of which asks the company to revert its breaking change. A ticket
+ * is resolved, and the change reverted, after `config.replyH` working hours.
  */
 const workOnTickets = ({ memory }: AdminDomainState, now: number, out: AdminDomainOutbox): void => {
   const { zoneH, replyH } = memory.config
-  // Skip the past hour unless most of it fell within the local working day.
-  if (!isLocalHourBetween(zoneH, now - US_PER_FICTIONAL_HOUR / 2, WORKDAY_START_H, WORKDAY_END_H)) return
+  const middleOfLastHourUs = now - US_PER_FICTIONAL_HOUR / 2
+  if (!isLocalHourBetween(zoneH, middleOfLastHourUs, WORKDAY_START_H, WORKDAY_END_H)) return
   for (const ticket of memory.tickets) if (now - ticket.sinceUs >= US_PER_FICTIONAL_HOUR) ticket.workingHoursSpent += 1
   for (const { from, workingHoursSpent } of memory.tickets) {
     if (workingHoursSpent < replyH) continue
@@ -89,7 +89,7 @@ const scheduleNextHour = (now: number, out: AdminDomainOutbox): void =>
 
 const on = (
   state: AdminDomainState,
-  event: NodeEvent<InterCompanyMessage, AdminDomainTimer, Partial<AdminDomainConfig>>,
+  event: NodeEvent<AdminDomainMessage, AdminDomainTimer, Partial<AdminDomainConfig>>,
   out: AdminDomainOutbox,
 ): void => {
   const { disk, memory } = state
@@ -157,13 +157,13 @@ const view = ({ disk, memory }: AdminDomainState): NodeView => {
 }
 
 /**
- * An administrative domain (`domain` in lab files): one service in a chain of services that different companies run. It
- * forwards calls over mutual TLS, rotates its root CA on its own schedule, and resolves support tickets.
+ * One company (an administrative domain), as a single node that is both its service and its support desk. It forwards
+ * calls to the next company over mutual TLS, rotates its root CA on its own schedule, and resolves support tickets.
  */
 export const adminDomain: Protocol<
   AdminDomainDisk,
   AdminDomainMemory,
-  InterCompanyMessage,
+  AdminDomainMessage,
   AdminDomainTimer,
   Partial<AdminDomainConfig>
 > = {
@@ -185,5 +185,5 @@ export const adminDomain: Protocol<
   }),
   on,
   view,
-  describe: describeInterCompanyMessage,
+  describe: describeAdminDomainMessage,
 }

@@ -99,8 +99,7 @@ const isOldRootUnused = ({ quietH }: AdminDomainConfig, peers: TlsRootsByPeer, n
   )
 
 /**
- * The minimum time between two phase changes in a gradual root CA rotation. A daily maintenance window of up to this
- * length thus allows only one change.
+ * Limits a gradual rotation to one phase change per daily maintenance window, if the window is at most 12 hours long.
  */
 const MIN_HOURS_BETWEEN_PHASES = 12
 

@@ -5,10 +5,11 @@ import type { Signed } from '../../kernel/signature.ts'
 export type RootCa = 'old' | 'new'
 
 /**
- * The certificate that each side presents in a TLS handshake (RFC 5280: subject, issuer, validity). The sender signs it
- * to prove that it holds the key. `to` is the other side and `n` is the handshake's number. Signing those two binds the
- * proof to one handshake (CertificateVerify: RFC 8446, section 4.4.3). A root CA is assumed to issue certificates only
- * to their true subjects.
+ * The certificate that each side presents in a TLS handshake (RFC 5280: subject, issuer, validity). The CA's signature
+ * is not modelled: a root CA is assumed to issue certificates only to their true subjects.
+ *
+ * The sender signs the whole record to prove that it holds the key. The record names the receiver, `to`, and the
+ * handshake's number, `n`, so the proof fits only one handshake (CertificateVerify: RFC 8446, section 4.4.3).
  */
 export type PresentedCertificate = {
   readonly subject: NodeId

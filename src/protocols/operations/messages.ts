@@ -7,8 +7,8 @@ import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
 import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
 
 /**
- * The messages in labs about operating services across organisations, where a request passes through a chain of
- * services that belong to different companies.
+ * The messages of `admin-domain.ts` and `on-call.ts`. A request passes through the services of several companies, each
+ * of which is one administrative domain.
  *
  * Each call from one service to the next has its own TLS 1.3 handshake with client authentication (RFC 8446, section
  * 2). `n` is the number that the caller gives the handshake.
@@ -16,7 +16,7 @@ import type { PresentedCertificate, RootCa, TlsAlert } from './certificate.ts'
  * A customer's on-call team, which is a node too, sends `ticket` to report an outage to a service's owner. The reply is
  * `resolved`.
  */
-export type InterCompanyMessage =
+export type AdminDomainMessage =
   | Call
   | CallReply
   | { readonly t: 'client-hello'; readonly n: number; readonly op: RequestId; readonly accepts: readonly RootCa[] }
@@ -41,13 +41,13 @@ type CallOverTls = {
 }
 type CallReplyOverTls = { readonly t: 'response'; readonly n: number; readonly answer: CallReply }
 
-/** The `InterCompanyMessage` whose tag `t` is `Type`, such as the TLS `client-hello`. */
-export type InterCompanyMessageOf<Type extends InterCompanyMessage['t']> = Extract<InterCompanyMessage, { t: Type }>
+/** The `AdminDomainMessage` whose tag `t` is `Type`, such as the TLS `client-hello`. */
+export type AdminDomainMessageOf<Type extends AdminDomainMessage['t']> = Extract<AdminDomainMessage, { t: Type }>
 
 /** The assumed size of a certificate chain with its signature. */
 const CERTIFICATE_BYTES = 1500
 
-export const describeInterCompanyMessage = (m: InterCompanyMessage): MessageInfo => {
+export const describeAdminDomainMessage = (m: AdminDomainMessage): MessageInfo => {
   switch (m.t) {
     case 'call':
     case 'answer':

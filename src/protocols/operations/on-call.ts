@@ -20,7 +20,7 @@ import { type ConfigOf, defineOptions, nodeOption, numberOption } from '../optio
 import { clientRequestToCall } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
 import { MS_PER_FICTIONAL_HOUR, US_PER_FICTIONAL_HOUR } from './local-time.ts'
-import { describeInterCompanyMessage, type InterCompanyMessage } from './messages.ts'
+import { type AdminDomainMessage, describeAdminDomainMessage } from './messages.ts'
 
 /** The options of the team that is on call for a service (`on-call` in lab files). */
 export const onCallTeamOptions = defineOptions({
@@ -49,8 +49,8 @@ type Memory = {
   isAlarmOn: boolean
   ticket: 'none' | 'sent' | 'resolved'
   /**
-   * The total length of all finished outages, each rounded to whole hours. The team is credited `penaltyUsd` for each
-   * of these hours.
+   * The total length of all finished outages, each rounded to whole hours. The company at fault owes the team
+   * `penaltyUsd` for each of these hours (an SLA credit).
    */
   outageH: number
 }
@@ -62,7 +62,7 @@ type Memory = {
  *   support ticket.
  */
 type Timer = 'probe' | 'timeout' | 'found'
-type Out = Outbox<InterCompanyMessage, Timer>
+type Out = Outbox<AdminDomainMessage, Timer>
 
 const PROBE_TIMEOUT_MS = 500
 const CONSECUTIVE_FAILURES_FOR_ALARM = 2
@@ -100,7 +100,7 @@ const onProbeSucceeded = (memory: Memory, now: number, out: Out): void => {
   out.cancelTimer('found')
 }
 
-const receive = (memory: Memory, m: InterCompanyMessage, now: number, out: Out): void => {
+const receive = (memory: Memory, m: AdminDomainMessage, now: number, out: Out): void => {
   if (m.t === 'resolved') memory.ticket = 'resolved'
   // Only the reply to the latest probe counts. A probe's operation id ends in its number.
   else if (m.t === 'answer' && memory.isProbePending && m.op.endsWith(`#${memory.probesSent}`)) {
@@ -123,7 +123,7 @@ const onTimer = (memory: Memory, timer: Timer, now: number, out: Out): void => {
 
 const on = (
   { memory }: ProtocolState<null, Memory>,
-  event: NodeEvent<InterCompanyMessage, Timer, Partial<Config>>,
+  event: NodeEvent<AdminDomainMessage, Timer, Partial<Config>>,
   out: Out,
 ): void => {
   switch (event.type) {
@@ -167,7 +167,7 @@ const view = ({ memory }: ProtocolState<null, Memory>): NodeView => {
 }
 
 /** A service's on-call team, which probes the service every hour, raises the alarm and files support tickets. */
-export const onCallTeam: Protocol<null, Memory, InterCompanyMessage, Timer, Partial<Config>> = {
+export const onCallTeam: Protocol<null, Memory, AdminDomainMessage, Timer, Partial<Config>> = {
   name: 'on-call',
   revision: 2,
   boot: (self, _peers, _disk, config) => ({
@@ -186,5 +186,5 @@ export const onCallTeam: Protocol<null, Memory, InterCompanyMessage, Timer, Part
   }),
   on,
   view,
-  describe: describeInterCompanyMessage,
+  describe: describeAdminDomainMessage,
 }

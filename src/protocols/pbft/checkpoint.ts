@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
-import type { CheckpointMessage, PbftMessage } from './messages.ts'
+import type { PbftCheckpoint, PbftMessage } from './messages.ts'
 import {
   digestOfStateMachine,
   highWaterMark,
@@ -29,7 +29,7 @@ const stabilize = (
   disk: PbftDisk,
   n: number,
   snapshot: KvMachineState,
-  proof: readonly Signed<CheckpointMessage>[],
+  proof: readonly Signed<PbftCheckpoint>[],
   out: PbftOutbox,
 ): void => {
   disk.stable = { n, machine: snapshot, proof }
@@ -54,7 +54,7 @@ export const takeCheckpointIfDue = (state: PbftState, n: number, out: PbftOutbox
   const { disk, memory } = state
   if (n % memory.config.checkpointEvery !== 0) return
   disk.snapshots[n] = copyJson(disk.machine)
-  const signed = out.sign<CheckpointMessage>({ is: 'checkpoint', n, value: digestOfStateMachine(disk.machine) })
+  const signed = out.sign<PbftCheckpoint>({ is: 'checkpoint', n, value: digestOfStateMachine(disk.machine) })
   disk.checkpoints[n] = { ...disk.checkpoints[n], [memory.self]: signed }
   multicastToOtherReplicas(memory, { t: 'checkpoint', signed }, out)
   tryToStabilize(state, n, out)
@@ -65,7 +65,7 @@ export const takeCheckpointIfDue = (state: PbftState, n: number, out: PbftOutbox
  * if that replica has already sent one for this number. The checkpoint becomes stable once a quorum agrees with this
  * replica's own state.
  */
-export const receiveCheckpoint = (state: PbftState, signed: Signed<CheckpointMessage>, out: PbftOutbox): void => {
+export const receiveCheckpoint = (state: PbftState, signed: Signed<PbftCheckpoint>, out: PbftOutbox): void => {
   const { disk, memory } = state
   if (!isSignedByReplica(memory, signed, out) || signed.payload.is !== 'checkpoint') return
   const { n } = signed.payload

@@ -10,21 +10,22 @@ import type { KvMachineState } from '../shared/kv-machine.ts'
 
 // The messages of Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999. They are signed as in section 4,
 // and a message's signer is its sender, the paper's i. The faster MACs of section 5 are not used, because they prove
-// nothing to a third party.
+// nothing to a third party. A signature does not cover a message's tag `t`, so what a replica signs has its own tag,
+// `is`.
 
 /** The position that the primary assigns to a request: the paper's n. */
 type SequenceNumber = number
 /** A client's own count of its requests: the paper's timestamp t. */
-type ClientTimestamp = number
+type ClientRequestCounter = number
 type Digest = string
 
 /**
  * A client's request, the paper's <REQUEST, o, t, c>. Unlike a `Call`, it is signed, and is the same in every retry.
  */
 export type PbftRequest = {
+  /** The operation's id. The paper's o is `kind`, `key` and `input`. */
   readonly op: RequestId
-  /** The client's timestamp. PBFT's sequence number is always called `n`. */
-  readonly seq: ClientTimestamp
+  readonly seq: ClientRequestCounter
   readonly client: NodeId
   readonly kind: OperationKind
   readonly key: string
@@ -33,7 +34,7 @@ export type PbftRequest = {
 /** A vote to give a request a sequence number. The phase is signed too, so that a prepare cannot pass for a commit. */
 type Vote<Phase> = { readonly is: Phase; readonly view: number; readonly n: SequenceNumber; readonly value: Digest }
 /** The primary's proposal to give a request a sequence number. It also counts as the primary's vote. */
-export type PrePrepare = Vote<'pre-prepare'>
+export type PbftPrePrepare = Vote<'pre-prepare'>
 /** A backup's vote that it has accepted the pre-prepare with the same view, number and digest. */
 export type PbftPrepare = Vote<'prepare'>
 /** A replica's vote that the request is prepared: it has the pre-prepare and enough matching prepares. */
@@ -43,24 +44,23 @@ export type PbftReply = {
   readonly is: 'reply'
   readonly view: number
   readonly op: RequestId
-  /** The request's client timestamp, not its sequence number. */
-  readonly seq: ClientTimestamp
+  readonly seq: ClientRequestCounter
   readonly output: Json
 }
 /** A replica's statement of the digest of its state after executing the request `n`. */
-export type CheckpointMessage = { readonly is: 'checkpoint'; readonly n: SequenceNumber; readonly value: Digest }
+export type PbftCheckpoint = { readonly is: 'checkpoint'; readonly n: SequenceNumber; readonly value: Digest }
 
 /**
  * An element of the paper's set P: a prepared request, with the votes that prove it. `request` is null for the null
  * request, a no-op that fills a gap in the sequence numbers.
  */
 export type PreparedCertificate = {
-  readonly prePrepare: Signed<PrePrepare>
+  readonly prePrepare: Signed<PbftPrePrepare>
   readonly prepares: readonly Signed<PbftPrepare>[]
   readonly request: Signed<PbftRequest> | null
 }
 /** A replica's vote to move to `view`, with the requests that it has prepared since its last stable checkpoint. */
-export type ViewChange = {
+export type PbftViewChange = {
   readonly is: 'view-change'
   readonly view: number
   /**
@@ -68,33 +68,33 @@ export type ViewChange = {
    * paper's set C).
    */
   readonly stable: SequenceNumber
-  readonly proof: readonly Signed<CheckpointMessage>[]
+  readonly proof: readonly Signed<PbftCheckpoint>[]
   readonly prepared: readonly PreparedCertificate[]
 }
 /** The new primary's announcement that `view` has started. */
-export type NewView = {
+export type PbftNewView = {
   readonly is: 'new-view'
   readonly view: number
   /** The paper's set V: the view-change messages that justify the new view. */
-  readonly changes: readonly Signed<ViewChange>[]
+  readonly changes: readonly Signed<PbftViewChange>[]
   /** The paper's set O: the pre-prepares with which the new view starts. */
-  readonly proposals: readonly Signed<PrePrepare>[]
+  readonly proposals: readonly Signed<PbftPrePrepare>[]
 }
 
 export type PbftMessage =
   | { readonly t: 'request'; readonly signed: Signed<PbftRequest> }
   | {
       readonly t: 'pre-prepare'
-      readonly signed: Signed<PrePrepare>
+      readonly signed: Signed<PbftPrePrepare>
       /** The piggybacked client request; null for the null request that fills a gap. */
       readonly request: Signed<PbftRequest> | null
     }
   | { readonly t: 'prepare'; readonly signed: Signed<PbftPrepare> }
   | { readonly t: 'commit'; readonly signed: Signed<PbftCommit> }
   | { readonly t: 'reply'; readonly signed: Signed<PbftReply> }
-  | { readonly t: 'checkpoint'; readonly signed: Signed<CheckpointMessage> }
-  | { readonly t: 'view-change'; readonly signed: Signed<ViewChange> }
-  | { readonly t: 'new-view'; readonly signed: Signed<NewView> }
+  | { readonly t: 'checkpoint'; readonly signed: Signed<PbftCheckpoint> }
+  | { readonly t: 'view-change'; readonly signed: Signed<PbftViewChange> }
+  | { readonly t: 'new-view'; readonly signed: Signed<PbftNewView> }
   /**
    * Reports a replica's progress, so that replicas that are ahead can retransmit what the sender has missed (Castro's
    * thesis, 2001, section 2.4). `changing` means that the sender has not started `view` yet. `executed` and `stable`
@@ -116,7 +116,7 @@ export type PbftMessage =
       readonly n: SequenceNumber
       /** A snapshot of the replicated state machine. */
       readonly machine: KvMachineState
-      readonly proof: readonly Signed<CheckpointMessage>[]
+      readonly proof: readonly Signed<PbftCheckpoint>[]
     }
 
 /** The digest of a signed request, or `'null'` for the null request, a no-op that fills a gap in the sequence. */

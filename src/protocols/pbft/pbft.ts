@@ -43,10 +43,10 @@ import {
   formatPbftRequest,
   type PbftCommit,
   type PbftMessage,
+  type PbftPrePrepare,
   type PbftPrepare,
   type PbftReply,
   type PbftRequest,
-  type PrePrepare,
 } from './messages.ts'
 import {
   bootPbft,
@@ -95,8 +95,8 @@ const receiveRequest = (state: PbftState, signed: Signed<PbftRequest>, out: Pbft
   if (disk.changing || memory.isViewChangeTimerRunning) return
   // A backup relays the request to the primary, because the client may not have sent it there.
   if (!isPrimary(state)) out.send(primaryOf(memory, disk.view), { t: 'request', signed })
-  // The primary needs the timer too. If it misses the votes, the backups still execute the request and stop their
-  // timers, so only its own timeout can detect that it is stuck.
+  // The primary needs the timer too. If the prepares or commits do not reach the primary, the backups still execute the
+  // request and stop their timers, so nobody else notices that the primary is stuck.
   armViewChangeTimer(state, out)
 }
 
@@ -116,7 +116,7 @@ const propose = (state: PbftState, out: PbftOutbox): void => {
     if (proposedOps.includes(request.payload.op)) continue
     disk.lastAssigned += 1
     const n = disk.lastAssigned
-    const signed = out.sign<PrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: digestOfRequest(request) })
+    const signed = out.sign<PbftPrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: digestOfRequest(request) })
     const slot = getOrCreateSlot(disk, n)
     slot.prePrepare = signed
     slot.request = request
@@ -133,7 +133,7 @@ const isInViewAndBetweenWaterMarks = (
 /** A backup accepts its primary's first pre-prepare for each sequence number, and multicasts a prepare. */
 const receivePrePrepare = (
   state: PbftState,
-  signed: Signed<PrePrepare>,
+  signed: Signed<PbftPrePrepare>,
   request: Signed<PbftRequest> | null,
   out: PbftOutbox,
 ): void => {
@@ -160,7 +160,7 @@ const receivePrePrepare = (
   sendPrepare(state, payload, out)
 }
 
-const sendPrepare = (state: PbftState, { view, n, value }: PrePrepare, out: PbftOutbox): void => {
+const sendPrepare = (state: PbftState, { view, n, value }: PbftPrePrepare, out: PbftOutbox): void => {
   const { disk, memory } = state
   const signed = out.sign<PbftPrepare>({ is: 'prepare', view, n, value })
   getOrCreateSlot(disk, n).prepares[memory.self] = signed
@@ -354,9 +354,8 @@ const on = (state: PbftState, event: NodeEvent<PbftMessage, PbftTimer, Partial<P
 }
 
 /**
- * Names the client whose request has sequence number 1 here, as a fact for the replica's card. The list is empty once a
- * checkpoint or view change has discarded that entry. A lab uses the fact to show that replicas were told different
- * things.
+ * A fact that names the client whose request this replica has at sequence number 1, or no fact once that entry is
+ * discarded. A lab uses it to show that a Byzantine primary gave the same number to different requests.
  */
 const firstRequestFacts = ({ slots }: PbftDisk): readonly Fact[] => {
   const client = slots[1]?.request?.payload.client

@@ -6,15 +6,15 @@ import { digestOf } from '../shared/digest.ts'
 import type { KvMachineState } from '../shared/kv-machine.ts'
 import { type PbftConfig, pbftOptions } from './config.ts'
 import type {
-  CheckpointMessage,
-  NewView,
+  PbftCheckpoint,
   PbftCommit,
   PbftMessage,
+  PbftNewView,
+  PbftPrePrepare,
   PbftPrepare,
   PbftRequest,
-  PrePrepare,
+  PbftViewChange,
   PreparedCertificate,
-  ViewChange,
 } from './messages.ts'
 
 /**
@@ -22,7 +22,7 @@ import type {
  * from each replica.
  */
 export type PbftSlot = {
-  prePrepare: Signed<PrePrepare> | null
+  prePrepare: Signed<PbftPrePrepare> | null
   request: Signed<PbftRequest> | null
   prepares: { [replica: string]: Signed<PbftPrepare> }
   commits: { [replica: string]: Signed<PbftCommit> }
@@ -37,7 +37,7 @@ export type PbftSlot = {
 export type StableCheckpoint = {
   readonly n: number
   readonly machine: KvMachineState
-  readonly proof: readonly Signed<CheckpointMessage>[]
+  readonly proof: readonly Signed<PbftCheckpoint>[]
 }
 
 /**
@@ -61,18 +61,18 @@ export type PbftDisk = {
    */
   prepared: { [n: string]: PreparedCertificate }
   /** The checkpoint messages, including this replica's own, for each sequence number above the stable checkpoint. */
-  checkpoints: { [n: string]: { [replica: string]: Signed<CheckpointMessage> } }
+  checkpoints: { [n: string]: { [replica: string]: Signed<PbftCheckpoint> } }
   // This replica's own state at each checkpoint that is not stable yet, by sequence number.
   snapshots: { [n: string]: KvMachineState }
   /** Each client's latest unexecuted request, in order of arrival. */
   pending: Signed<PbftRequest>[]
   // Each replica's latest view-change message, for a view that has not started here yet.
-  viewChanges: { [replica: string]: Signed<ViewChange> }
+  viewChanges: { [replica: string]: Signed<PbftViewChange> }
   /**
    * The new-view message that started the latest view that this replica has entered. Null if it has entered none since
    * view 0, which needs no such message.
    */
-  newView: Signed<NewView> | null
+  newView: Signed<PbftNewView> | null
   /**
    * The highest sequence number known to be taken. Either this replica assigned it as primary, or it is covered by a
    * new-view message or a stable checkpoint. As primary, the replica gives the next request the number after it.
@@ -204,7 +204,7 @@ export const provesCheckpoint = (
   memory: PbftMemory,
   n: number,
   digest: string | null,
-  proof: readonly Signed<CheckpointMessage>[],
+  proof: readonly Signed<PbftCheckpoint>[],
   verifier: SignatureVerifier,
 ): boolean => {
   if (n === 0) return true

@@ -2,11 +2,11 @@ import type { Signed } from '../../kernel/signature.ts'
 import { afterMs } from '../shared/timer.ts'
 import {
   digestOfRequest,
-  type NewView,
+  type PbftNewView,
+  type PbftPrePrepare,
   type PbftRequest,
-  type PrePrepare,
+  type PbftViewChange,
   type PreparedCertificate,
-  type ViewChange,
 } from './messages.ts'
 import {
   countDistinctSigners,
@@ -41,7 +41,7 @@ export const startViewChange = (state: PbftState, view: number, out: PbftOutbox)
   out.cancelTimer('progress')
   const { n, proof } = disk.stable
   const prepared = memory.config.breakRule === 'forget-prepared' ? [] : Object.values(disk.prepared)
-  const signed = out.sign<ViewChange>({ is: 'view-change', view, stable: n, proof, prepared })
+  const signed = out.sign<PbftViewChange>({ is: 'view-change', view, stable: n, proof, prepared })
   disk.viewChanges[memory.self] = signed
   multicastToOtherReplicas(memory, { t: 'view-change', signed }, out)
   out.note('leaves the view', { for: view })
@@ -80,7 +80,11 @@ const isValidPreparedProof = (
   )
 }
 
-const isValidViewChange = (memory: PbftMemory, signed: Signed<ViewChange>, verifier: SignatureVerifier): boolean => {
+const isValidViewChange = (
+  memory: PbftMemory,
+  signed: Signed<PbftViewChange>,
+  verifier: SignatureVerifier,
+): boolean => {
   const { payload } = signed
   if (!isSignedByReplica(memory, signed, verifier) || payload.is !== 'view-change') return false
   const highWaterMark = payload.stable + 2 * memory.config.checkpointEvery
@@ -97,7 +101,7 @@ const isValidViewChange = (memory: PbftMemory, signed: Signed<ViewChange>, verif
  * Records a valid view-change message, unless this replica has already entered or passed that view. The replica may
  * then join the view change or, as the new primary, start the view.
  */
-export const receiveViewChange = (state: PbftState, signed: Signed<ViewChange>, out: PbftOutbox): void => {
+export const receiveViewChange = (state: PbftState, signed: Signed<PbftViewChange>, out: PbftOutbox): void => {
   const { disk, memory } = state
   const { view } = signed.payload
   if (view < disk.view || (view === disk.view && !disk.changing) || !isValidViewChange(memory, signed, out)) return
@@ -120,7 +124,7 @@ const joinHigherView = (state: PbftState, out: PbftOutbox): void => {
   if (higherViews.length > maxFaulty(memory.replicas)) startViewChange(state, Math.min(...higherViews), out)
 }
 
-const currentViewChanges = (state: PbftState): readonly Signed<ViewChange>[] =>
+const currentViewChanges = (state: PbftState): readonly Signed<PbftViewChange>[] =>
   Object.values(state.disk.viewChanges).filter(({ payload }) => payload.view === state.disk.view)
 
 /** Given a quorum of view-change messages, the new primary starts the view and the backups start their timers. */
@@ -130,9 +134,9 @@ const advanceViewChange = (state: PbftState, out: PbftOutbox): void => {
   if (!disk.changing || changes.length < quorumSize(memory)) return
   if (primaryOf(memory, disk.view) === memory.self) {
     const proposals = proposalsOf(changes).map(({ n, request }) =>
-      out.sign<PrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: digestOfRequest(request) }),
+      out.sign<PbftPrePrepare>({ is: 'pre-prepare', view: disk.view, n, value: digestOfRequest(request) }),
     )
-    const signed = out.sign<NewView>({ is: 'new-view', view: disk.view, changes, proposals })
+    const signed = out.sign<PbftNewView>({ is: 'new-view', view: disk.view, changes, proposals })
     multicastToOtherReplicas(memory, { t: 'new-view', signed }, out)
     enterView(state, signed, out)
   } else if (!memory.isViewChangeTimerRunning) armViewChangeTimer(state, out)
@@ -156,7 +160,7 @@ type Proposal = { readonly n: number; readonly request: Signed<PbftRequest> | nu
  * highest view, or the null request if none did. The result depends only on the view-change messages, so every replica
  * can verify it.
  */
-const proposalsOf = (changes: readonly Signed<ViewChange>[]): readonly Proposal[] => {
+const proposalsOf = (changes: readonly Signed<PbftViewChange>[]): readonly Proposal[] => {
   const minS = Math.max(...changes.map(({ payload }) => payload.stable))
   const preparedProofs = changes.flatMap(({ payload }) => payload.prepared)
   const maxS = Math.max(minS, ...preparedProofs.map(proof => proof.prePrepare.payload.n))
@@ -172,7 +176,7 @@ const proposalsOf = (changes: readonly Signed<ViewChange>[]): readonly Proposal[
 }
 
 /** Whether the new primary has a quorum of view changes and proposes exactly what follows from them. */
-const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, verifier: SignatureVerifier): boolean => {
+const isValidNewView = (memory: PbftMemory, signed: Signed<PbftNewView>, verifier: SignatureVerifier): boolean => {
   const { payload } = signed
   if (!isSignedByReplica(memory, signed, verifier) || payload.is !== 'new-view') return false
   if (signed.signer !== primaryOf(memory, payload.view)) return false
@@ -200,7 +204,7 @@ const isValidNewView = (memory: PbftMemory, signed: Signed<NewView>, verifier: S
 }
 
 /** Enters the announced view if the message is valid, unless this replica is already in that view or a later one. */
-export const receiveNewView = (state: PbftState, signed: Signed<NewView>, out: PbftOutbox): void => {
+export const receiveNewView = (state: PbftState, signed: Signed<PbftNewView>, out: PbftOutbox): void => {
   const { disk, memory } = state
   const { view } = signed.payload
   const isNewer = view > disk.view || (view === disk.view && disk.changing)
@@ -208,7 +212,7 @@ export const receiveNewView = (state: PbftState, signed: Signed<NewView>, out: P
 }
 
 /** Starts the new view with the requests of the paper's set O (`proposalsOf`), which count as pre-prepared. */
-const enterView = ({ disk, memory }: PbftState, signed: Signed<NewView>, out: PbftOutbox): void => {
+const enterView = ({ disk, memory }: PbftState, signed: Signed<PbftNewView>, out: PbftOutbox): void => {
   const { view, changes, proposals } = signed.payload
   disk.view = view
   disk.changing = false

@@ -5,7 +5,7 @@ import { sendWhenDurable } from '../shared/disk-sync.ts'
 import { forwardCalls } from '../shared/forwarding.ts'
 import { adoptEpoch, armFailoverTimer } from './failover.ts'
 import { appendAndApply, commitThrough, epochAt, lastLogEpoch } from './log.ts'
-import { compareEpochs, type Epoch, type PrimarySnapshot, type ReplicateRequest } from './messages.ts'
+import { compareEpochs, type Epoch, type ReplicateRequest, type SnapshotFromPrimary } from './messages.ts'
 import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from './state.ts'
 
 /**
@@ -37,10 +37,10 @@ export const tryFollowPrimary = (
 }
 
 /**
- * Handles `fenced`, with which the sender reports the epoch that it knows. If the `fencing` option is on and that epoch
- * is later than its own, this node adopts it, and so steps down if it was primary.
+ * With `fencing` on, adopts the epoch in a `fenced` message if it is later than this node's. A primary thereby steps
+ * down.
  */
-export const receiveFenced = (state: PrimaryBackupState, epoch: Epoch, out: PrimaryBackupOutbox): void => {
+export const receiveFencedNotice = (state: PrimaryBackupState, epoch: Epoch, out: PrimaryBackupOutbox): void => {
   if (!state.memory.config.fencing || compareEpochs(epoch, state.disk.epoch) <= 0) return
   adoptEpoch(state, epoch, out)
   armFailoverTimer(state, out)
@@ -86,10 +86,10 @@ const canAppend = ({ disk }: PrimaryBackupState, m: ReplicateRequest): boolean =
  * Replaces this node's state with the primary's. Writes that only this node had are discarded, and each gets a `rolled
  * back` note in the trace.
  */
-export const receivePrimarySnapshot = (
+export const receiveSnapshotFromPrimary = (
   state: PrimaryBackupState,
   from: NodeId,
-  m: PrimarySnapshot,
+  m: SnapshotFromPrimary,
   out: PrimaryBackupOutbox,
 ): void => {
   const { disk, memory } = state
@@ -113,7 +113,7 @@ export const receivePrimarySnapshot = (
  * Adds a `rolled back` note to the trace for every local write that the snapshot lacks. Of the writes that have been
  * trimmed from the log, only each key's latest is still known and can get a note.
  */
-const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: PrimarySnapshot, out: PrimaryBackupOutbox): void => {
+const noteRolledBackWrites = (disk: PrimaryBackupDisk, m: SnapshotFromPrimary, out: PrimaryBackupOutbox): void => {
   const isShared = (index: number): boolean =>
     index <= m.index && compareEpochs(epochAt(m.epochs, index), epochAt(disk.epochStarts, index)) === 0
   const firstLogIndex = disk.log[0]?.index ?? disk.lastLogIndex + 1

@@ -37,7 +37,8 @@ export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out
   if (successionRank(state) === null) return
   const { disk, memory } = state
   const { of: silentPrimary } = disk.epoch
-  // The epoch is this node's own if a manual failover has deposed it, and it has not heard from its successor.
+  // A node must not suspect itself. After an operator has replaced it as primary, `disk.epoch` still names it until it
+  // hears from its successor.
   if (silentPrimary !== memory.self && memory.suspected !== silentPrimary) {
     memory.suspected = silentPrimary
     out.note(NOTE_TEXTS.suspect, { node: silentPrimary })

@@ -15,10 +15,7 @@ import type { PrimaryBackupDisk, PrimaryBackupOutbox, PrimaryBackupState } from 
 const MIN_RETAINED_ENTRIES = 128
 /** Trimming copies the log, so it waits until it can drop this many entries at once. */
 const MIN_ENTRIES_TO_TRIM = 128
-/**
- * How far behind the end of the log a backup may lag and still keep the primary from trimming the entries that it
- * lacks. A backup that lags further may need a snapshot.
- */
+/** The primary keeps up to this many entries for a lagging backup. A backup that lags further may need a snapshot. */
 const MAX_ENTRIES_RETAINED_FOR_BACKUPS = 1024
 
 /** The epoch in which the entry at `index` was written; null for index 0, before the first entry. */

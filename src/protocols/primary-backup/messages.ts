@@ -48,8 +48,8 @@ export type ReplicateRequest = {
 /** A backup's acknowledgement that it has all entries up to `index`. With `awaitSync`, they are also durable. */
 export type ReplicateAck = { readonly t: 'replicated'; readonly epoch: Epoch; readonly index: number }
 /**
- * A backup's rejection of `replicate`, because the backup's log is too short or has diverged. `index` and `lastEpoch`
- * identify the last entry in that log.
+ * A backup's rejection of `replicate`. The tag is `behind` whether the backup's log is too short or has diverged.
+ * `index` and `lastEpoch` identify the last entry in that log.
  */
 export type LogMismatchReply = {
   readonly t: 'behind'
@@ -58,13 +58,13 @@ export type LogMismatchReply = {
   readonly lastEpoch: Epoch | null
 }
 /** Tells a deposed primary that the later `epoch` exists. */
-type Fenced = { readonly t: 'fenced'; readonly epoch: Epoch }
+type FencedNotice = { readonly t: 'fenced'; readonly epoch: Epoch }
 /**
  * The primary's full state, which replaces the backup's. `index` is the end of the primary's log, and `epochs` says
  * where each epoch starts in that log. `tail` holds the uncommitted entries. The state machine (`machine`) already
  * includes them, because nodes apply an entry as soon as they append it.
  */
-export type PrimarySnapshot = {
+export type SnapshotFromPrimary = {
   readonly t: 'snapshot'
   readonly epoch: Epoch
   readonly index: number
@@ -80,8 +80,8 @@ export type PrimaryBackupMessage =
   | ReplicateRequest
   | ReplicateAck
   | LogMismatchReply
-  | Fenced
-  | PrimarySnapshot
+  | FencedNotice
+  | SnapshotFromPrimary
 
 /** Formats an epoch as its number and its primary: `e2@n1`. */
 export const formatEpoch = ({ n, of: primary }: Epoch): string => `e${n}@${primary}`

@@ -44,7 +44,7 @@ import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
 import { relayReply, takeUnsentCalls } from '../shared/forwarding.ts'
-import { receiveFenced, receivePrimarySnapshot, receiveReplicate, tryFollowPrimary } from './backup.ts'
+import { receiveFencedNotice, receiveReplicate, receiveSnapshotFromPrimary, tryFollowPrimary } from './backup.ts'
 import { commitAndReplyToWrites, receivePrimaryBackupCall } from './clients.ts'
 import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
 import { applyManualFailover, armFailoverTimer, replaceSilentPrimary } from './failover.ts'
@@ -91,7 +91,7 @@ const receive = (state: PrimaryBackupState, from: NodeId, m: PrimaryBackupMessag
       receiveReplicate(state, from, m, out)
       break
     case 'snapshot':
-      receivePrimarySnapshot(state, from, m, out)
+      receiveSnapshotFromPrimary(state, from, m, out)
       break
     case 'replicated':
     case 'behind':
@@ -99,7 +99,7 @@ const receive = (state: PrimaryBackupState, from: NodeId, m: PrimaryBackupMessag
       commitAndReplyToWrites(state, out)
       break
     case 'fenced':
-      receiveFenced(state, m.epoch, out)
+      receiveFencedNotice(state, m.epoch, out)
       break
     default:
       assertNever(m)

@@ -123,9 +123,9 @@ export const sendHeartbeatsToBackups = (state: PrimaryBackupState, out: PrimaryB
 }
 
 /**
- * Pauses serving clients if this primary has heard from no backup for `selfDemoteMs` (0 for never), because another
- * node may have taken over. The node keeps its epoch, and resumes when a backup replies. Clients cannot tell the pause
- * from a demotion, and the trace too says `steps down` for both.
+ * Stops serving clients if this primary has heard from no backup for `selfDemoteMs` (0 for never), because another node
+ * may have taken over. To clients and in the trace (`steps down`), this looks like a demotion. But the node keeps its
+ * epoch, and resumes when a backup replies.
  */
 export const stopServingIfIsolated = (
   { disk, memory }: PrimaryBackupState,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import type { Json } from '../../../src/kernel/json.ts'
 import type { Signed } from '../../../src/kernel/signature.ts'
-import type { NewView } from '../../../src/protocols/pbft/messages.ts'
+import type { PbftNewView } from '../../../src/protocols/pbft/messages.ts'
 import { bootPbft, type PbftDisk, type PbftOutbox } from '../../../src/protocols/pbft/state.ts'
 import { receiveNewView } from '../../../src/protocols/pbft/view-change.ts'
 import { signPayload, verifySignature } from '../../../src/sim/seal.ts'
@@ -12,7 +12,7 @@ import { setupOf } from './pbft-runs.ts'
 const SEED = 1
 
 /** The announcement of view 1 by n2, from a run in which a write has prepared in view 0. */
-const honestNewView = (): NewView => {
+const honestNewView = (): PbftNewView => {
   const run = new Laboratory(setupOf({}, { seed: SEED }))
   run.ask('alice', 'write', 'x', 1)
   run.run(100).crash('n1').ask('alice', 'write', 'x', 2)
@@ -31,6 +31,6 @@ test.each([
   expect(proposals).toHaveLength(1)
   const backup = bootPbft(nodeId('n3'), ['n1', 'n2', 'n4'].map(nodeId), undefined, { checkpointEvery: 3 })
   const out = { verify: (signed: Signed<Json>) => verifySignature(SEED, signed), cancelTimer() {}, note() {} }
-  receiveNewView(backup, sign({ ...honest, proposals }) as Signed<NewView>, out as unknown as PbftOutbox)
+  receiveNewView(backup, sign({ ...honest, proposals }) as Signed<PbftNewView>, out as unknown as PbftOutbox)
   expect(backup.disk.view).toBe(view)
 })
