@@ -303,8 +303,8 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // For a key without a value, the node's card shows the fact that is labelled with that key. These facts make it show
-  // a held-back write there, such as `held: 5`.
+  // If the key `x` has no value, `{x}` on a card falls back to the fact labelled `x`. These facts use that to show a
+  // held-back write, as in `held: 5`.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',

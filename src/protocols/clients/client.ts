@@ -218,15 +218,16 @@ const receiveRedirect = (
   now: number,
   out: Out,
 ): void => {
-  if (to !== null && !memory.config.stick && operation.redirects < MAX_REDIRECTS) {
+  const canFollow = to !== null && !memory.config.stick && operation.redirects < MAX_REDIRECTS
+  if (canFollow) {
     operation.redirects += 1
     memory.server = to
     sendAttempt(memory, operation, to, now, out)
     return
   }
   out.cancelTimer(`timeout:${operation.request.id}`)
-  // The client cannot follow the redirect, but the operation has not definitely failed. If the network duplicated the
-  // call, the server may yet become leader and accept the duplicate.
+  // The server did not execute the call, yet this is no definite failure: a network duplicate of the call could reach
+  // the server after it has become leader.
   retryOrGiveUp(memory, operation, from, 'no server would take it', now, out)
 }
 

@@ -61,8 +61,8 @@ type Message = Call | CallReply | TimeMessage | { readonly t: 'copy'; readonly w
 /** `ask` sends the next request to the time server. `commit` fires when the commit wait of a pending write ends. */
 type Timer = 'ask' | 'commit'
 /**
- * The write with the highest timestamp for each key, in the order in which they were applied. The node's card shows the
- * timestamp of the list's last entry.
+ * One write per key: the one with the highest timestamp. The most recently applied write comes last, and the node's
+ * card shows its timestamp.
  */
 type Disk = { writes: Write[] }
 type Memory = {

@@ -20,9 +20,9 @@
  * section 3.2.1). So a change is ordered after every change that its replica had seen (Kulkarni et al., "Logical
  * Physical Clocks", 2014).
  *
- * One kind of write may have to be retried. Overwriting a counter, set or text is stored as a difference from the value
- * that the client has read. If the client read at another replica, this one may lack some of the changes behind that
- * value, and cannot compute the difference yet.
+ * Overwriting a counter, set or text is stored as a difference from the value that the client has read. If the client
+ * read at another replica, this one may lack some of the changes behind that value. It then cannot compute the
+ * difference, and asks the client to retry.
  *
  * Replies do not wait for the disk. Changes are never garbage-collected here; real stores drop them once every replica
  * has them.

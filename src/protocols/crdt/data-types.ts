@@ -8,18 +8,16 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
-/** One update operation on a CRDT. Its field names appear in messages and on disk, so they cannot change. */
-export type CrdtChange = {
-  /**
-   * The change's unique id: the idempotency key of the client's request, so that a request accepted by two replicas
-   * counts once. Without such a key, it is the replica's id and a sequence number (a dot).
-   */
-  readonly name: string
-  /** The data type for which the change was made. */
-  readonly type: CrdtTypeName
-  /** The effect: a register's new value, the amount to add to a counter, a `SetChange` or a `TextChange`. */
-  readonly does: Json
-}
+/**
+ * The idempotency key of the client's request, so that a request accepted by two replicas counts once. Without such a
+ * key, it is the replica's id and a sequence number (a dot).
+ */
+type ChangeId = string
+/** A register's new value, the amount to add to a counter, a `SetChange` or a `TextChange`. */
+type ChangeEffect = Json
+
+/** One update operation on a CRDT of the data type `type`. */
+export type CrdtChange = { readonly name: ChangeId; readonly type: CrdtTypeName; readonly does: ChangeEffect }
 
 /**
  * Returns the changes to a key that were made for `dataType`, in timestamp order. `item` holds each change as one of
@@ -27,7 +25,7 @@ export type CrdtChange = {
  * switched during the run.
  */
 export const crdtChangesOf = (item: VersionedItem | null, dataType: CrdtTypeName): readonly CrdtChange[] => {
-  const byId = new Map<string, CrdtChange>()
+  const byId = new Map<ChangeId, CrdtChange>()
   for (const { value } of item?.versions ?? []) {
     const change = value as CrdtChange
     const { name: id } = change
@@ -54,7 +52,7 @@ interface DataType {
     request: UpdateRequest,
     seenByClient: readonly CrdtChange[],
     knownToReplica: readonly CrdtChange[],
-  ): Json | undefined
+  ): ChangeEffect | undefined
   /** Short labels for the changes, such as `+milk` for each element added to a set and `-milk` for each one removed. */
   describe?(changes: readonly CrdtChange[]): readonly string[]
 }
@@ -63,8 +61,8 @@ interface DataType {
 export const isWholeValueWrite = ({ kind }: UpdateRequest): boolean => kind === 'write' || kind === 'put'
 
 /**
- * A last-writer-wins register (Shapiro et al., section 3.2.1). A change's payload, `does`, is the whole new value. The
- * changes are in timestamp order, so the last one wins.
+ * A last-writer-wins register (Shapiro et al., section 3.2.1). A change's effect is the whole new value. The changes
+ * are in timestamp order, so the last one wins.
  */
 const register: DataType = {
   valueOf: changes => changes.at(-1)?.does ?? null,

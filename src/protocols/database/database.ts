@@ -43,10 +43,10 @@ import { parseNameValuePairs } from '../shared/name-value.ts'
 import { afterMs } from '../shared/timer.ts'
 import { type LockRequest, newlyGrantedLockRequests } from './locks.ts'
 import {
-  type CommitNumber,
   type DatabaseMessage,
   describeDatabaseMessage,
-  type OriginId,
+  type LocalCommitNumber,
+  type OriginReplicaId,
   type ReplicatedTransaction,
   type VersionVector,
 } from './messages.ts'
@@ -70,17 +70,17 @@ export const databaseOptions = defineOptions({
 type Config = ConfigOf<typeof databaseOptions>
 
 /** A committed value, and the operation that wrote it. `op` is null for a key's initial value. */
-type Version = { readonly value: number; readonly op: RequestId | null; readonly at: CommitNumber }
+type Version = { readonly value: number; readonly op: RequestId | null; readonly at: LocalCommitNumber }
 
 type Disk = {
-  originId: OriginId
+  originId: OriginReplicaId
   // False on a blank disk. A node that restarts and finds it false knows that it has lost its disk.
   isInitialised: boolean
-  lastCommitNumber: CommitNumber
+  lastCommitNumber: LocalCommitNumber
   // The recent versions of each key that has been written, oldest first.
   versions: { [key: string]: readonly Version[] }
   /** All known transactions, grouped by the replica that committed them, in commit order. */
-  transactionsByOrigin: { [origin: OriginId]: readonly ReplicatedTransaction[] }
+  transactionsByOrigin: { [origin: OriginReplicaId]: readonly ReplicatedTransaction[] }
   /**
    * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` must
    * be ignored, even after a restart, because nobody would release that lock. No reply depends on this record, so
@@ -127,8 +127,8 @@ const latestVersion = (state: Node, key: string): Version => versionsOf(state, k
 /**
  * Makes a committed transaction visible, atomically, by adding its deltas to the current values.
  *
- * A local commit overwrites the previous value, but a peer's delta builds on it. `keeps: true` tells the detectors not
- * to count the previous write as overwritten.
+ * The deltas of a local commit lead to exactly the values that its client wrote, so it overwrites the previous write. A
+ * peer's deltas add to that write, and `keeps: true` tells the detectors so.
  */
 const applyTransaction = (
   state: Node,
@@ -265,10 +265,9 @@ const replicateToPeers = (state: Node, out: Out): void => {
 const transactionId = ({ database, n }: ReplicatedTransaction): string => `${database}/${n}`
 
 /**
- * Compensates for a negative value of `key`. It reverts the transaction that subtracted from the key last, by commit
- * timestamp, and notifies that transaction's client. It repeats this while the value is negative, but stops at a
- * transaction from another replica, which only that replica may revert. Replicas that know the same transactions agree
- * on their order.
+ * Reverts the latest withdrawal from `key` and notifies its client, and repeats this while the value is negative. Stops
+ * at a withdrawal that another replica committed, because only that replica may revert it. Replicas that know the same
+ * withdrawals agree on which is the latest, since they sort by commit time and id.
  */
 const revertLatestWithdrawals = (state: Node, key: string, now: number, out: Out): void => {
   const transactions = Object.values(state.disk.transactionsByOrigin).flat()

@@ -7,21 +7,21 @@ import { messageInfo } from '../shared/call-message.ts'
  * Identifies the replica that committed a transaction. It is the node's name, with a new suffix after each loss of the
  * disk, because the replica's sequence numbers (`ReplicatedTransaction.n`) then start again at 1.
  */
-export type OriginId = string
+export type OriginReplicaId = string
 
 /**
- * A transaction's position in the order in which one replica applied it, among its own and its peers'. Unlike
- * `ReplicatedTransaction.n`, it differs between replicas. The initial data has number 0.
+ * A transaction's position among all those that one replica has applied, its peers' included. The initial data has
+ * number 0.
  */
-export type CommitNumber = number
+export type LocalCommitNumber = number
 
 /** For each replica, how many of the transactions committed there are known to the vector's owner. */
-export type VersionVector = { readonly [origin: OriginId]: number }
+export type VersionVector = { readonly [origin: OriginReplicaId]: number }
 
 /** A committed transaction, as sent to the other replicas. It carries deltas, which can be applied in any order. */
 export type ReplicatedTransaction = {
   /** The origin: the replica that committed the transaction. */
-  readonly database: OriginId
+  readonly database: OriginReplicaId
   /** The transaction's sequence number at its origin, from 1. */
   readonly n: number
   readonly op: RequestId
@@ -47,16 +47,22 @@ type Replication = { readonly t: 'entries'; readonly entries: readonly Replicate
 /** Sent in reply to `Replication`, and after a restart. */
 type VersionVectorReport = { readonly t: 'known'; readonly known: VersionVector }
 
+/** The messages of the transactional database (`database.ts`) and its client (`database-client.ts`). */
 export type DatabaseMessage =
   /**
    * `at` identifies the transaction's snapshot by the number of the last commit in it. The first `read` has `at: null`,
    * and its reply supplies the number for all later messages. So `at` is null in a `commit` only if nothing was read.
    */
-  | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: CommitNumber | null })
-  | (TransactionRef & { readonly t: 'value'; readonly key: string; readonly value: number; readonly at: CommitNumber })
+  | (TransactionRef & { readonly t: 'read'; readonly key: string; readonly at: LocalCommitNumber | null })
+  | (TransactionRef & {
+      readonly t: 'value'
+      readonly key: string
+      readonly value: number
+      readonly at: LocalCommitNumber
+    })
   | (TransactionRef & {
       readonly t: 'commit'
-      readonly at: CommitNumber | null
+      readonly at: LocalCommitNumber | null
       readonly reads: readonly string[]
       readonly writes: { readonly [key: string]: number }
     })
@@ -66,6 +72,10 @@ export type DatabaseMessage =
    * In reply to `read`, the version that its snapshot needs is no longer kept.
    */
   | (TransactionRef & { readonly t: 'conflict' })
+  /**
+   * A client with the option `locks` sends `lock` and waits for `locked` before its first read. It sends `unlock` when
+   * it is done or gives up.
+   */
   | { readonly t: 'lock'; readonly op: RequestId; readonly keys: readonly string[] }
   | { readonly t: 'locked' | 'unlock'; readonly op: RequestId }
   | CompensationNotice

@@ -120,10 +120,11 @@ const suspectIfSilent = (memory: Memory, now: number, out: Out): void => {
 
 const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out): void => {
   const { latest } = memory
-  // Ignore a duplicate or overtaken heartbeat, unless the node has restarted. A suspected node is another exception,
-  // because this detector trusts a node again as soon as it hears anything from it.
-  if (latest?.starts === beat.starts && beat.number <= latest.number && !memory.suspects) return
-  if (latest?.starts === beat.starts) {
+  const isSameIncarnation = latest?.starts === beat.starts
+  const isStale = isSameIncarnation && beat.number <= latest.number
+  // Any heartbeat ends a suspicion, even a duplicate or overtaken one.
+  if (isStale && !memory.suspects) return
+  if (isSameIncarnation) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)
     memory.interArrivalTimesUs = [...memory.interArrivalTimesUs, interArrivalUs].slice(-INTER_ARRIVAL_WINDOW_SIZE)
     recordRoundTrip(memory.smoothed, interArrivalUs)

@@ -10,10 +10,12 @@
  * released. Nothing then depends on time, but a slow holder blocks the others and a dead one blocks them for ever,
  * which is the problem that leases solve.
  *
- * Locks and tokens are on disk. After a crash the service gives each lease its full duration again, because the lease
- * may only just have been granted (Gray and Cheriton, section 2). This node stands for a replicated service. Its disk
- * must be instantaneous, because a grant does not wait for the sync. When a lock becomes free, the service notifies the
- * waiters and they request it afresh, because a holder counts its lease from the time of its request.
+ * A real lock service is replicated; here it is one node, with its locks and tokens on disk. It needs `syncMs: 0`,
+ * because a grant does not wait for the sync. After a crash the service gives each lease its full duration again,
+ * because the lease may only just have been granted (Gray and Cheriton, section 2).
+ *
+ * When a lock becomes free, the service notifies the waiters, and they request it afresh. A holder counts its lease
+ * from the time of its request, so a lease granted for the old request would be partly or wholly over.
  */
 
 import { assertNever } from '../../kernel/assert-never.ts'
@@ -55,7 +57,7 @@ export type LockServiceMemory = {
   // For each lock, the nodes to notify when it becomes free.
   waiting: { [key: string]: NodeId[] }
 }
-/** `term:<key>` fires when the lease on that key expires. "Term" is Gray and Cheriton's word for a lease's duration. */
+/** `term:<key>` fires when the lease on `key` expires, after `termMs`. */
 export type LockServiceTimer = `term:${string}`
 type LockServiceState = ProtocolState<LockServiceDisk, LockServiceMemory>
 type Out = Outbox<LeaseMessage, LockServiceTimer>

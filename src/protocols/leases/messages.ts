@@ -12,7 +12,7 @@ type FencingToken = number
 type WriteId = RequestId | null
 
 /** Messages between a holder and the lock service. */
-export type LockMessage =
+export type LockServiceMessage =
   /** Requests the lock. If `token` is not null, it requests a renewal of the lease with that fencing token instead. */
   | { readonly t: 'acquire'; readonly key: string; readonly n: RequestNumber; readonly token: FencingToken | null }
   /**
@@ -68,9 +68,9 @@ export type FencedStoreMessage =
   | { readonly t: 'refused'; readonly op: RequestId; readonly n: RequestNumber; readonly fence: FencingToken }
 
 /** Every message in a lab on leases: those of clients, of the lock service and of the store. */
-export type LeaseMessage = Call | CallReply | LockMessage | FencedStoreMessage
+export type LeaseMessage = Call | CallReply | LockServiceMessage | FencedStoreMessage
 
-const lockLabel = (m: LockMessage): string => {
+const lockLabel = (m: LockServiceMessage): string => {
   switch (m.t) {
     case 'acquire':
       return m.token === null ? 'acquire' : `renew, token ${m.token}`

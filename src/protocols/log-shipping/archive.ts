@@ -108,10 +108,10 @@ export const receiveRecord = (
 }
 
 /**
- * Stores a sender's report that it has sent `count` records, which shows the archive whether the latest ones are
- * missing. With `sequence: ask`, also schedules a request for them.
+ * Stores a sender's report that it has sent `count` records, which reveals whether the latest ones are missing. With
+ * `sequence: ask`, also schedules a request to resend the missing records.
  */
-export const receiveSentCount = (
+export const receiveRecordCountReport = (
   state: LogShippingState,
   from: NodeId,
   count: number,
@@ -175,7 +175,8 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
   }))
 }
 
-export const viewOfArchive = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
+/** The card of an archive node: how many records it keeps, and how many are missing, damaged or repeated. */
+export const archiveView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const anomalies = anomalyFacts(disk, config)
   // `KeyCopy.version` is only a label. A log has no version, so the label shows the anomalies, such as `missing 2`.
   const anomalyLabel = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')

@@ -3,7 +3,7 @@ import { booleanOption, type ConfigOf, defineOptions, enumOption, nodeOption, nu
 import type { LogShippingMessage } from './messages.ts'
 import type { LogRecord, ReceivedSeqs } from './records.ts'
 
-/** The options of all three roles. `to` and `reportTo` also select the node's role: see `roleOf`. */
+/** The options of all three roles. `to` and `reportTo` also select the node's role: see `logShippingRoleOf`. */
 export const logShippingOptions = defineOptions({
   to: nodeOption({
     default: '',
@@ -75,5 +75,5 @@ export type LogShippingOutbox = Outbox<LogShippingMessage, LogShippingTimer>
  * Infers a node's role from its options. A sender of records has `to`. An archive, which stores the records, has only
  * `reportTo`. The monitor, which watches both, has neither.
  */
-export const roleOf = ({ to, reportTo }: LogShippingConfig): 'sender' | 'archive' | 'monitor' =>
+export const logShippingRoleOf = ({ to, reportTo }: LogShippingConfig): 'sender' | 'archive' | 'monitor' =>
   to !== '' ? 'sender' : reportTo !== '' ? 'archive' : 'monitor'

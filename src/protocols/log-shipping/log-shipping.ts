@@ -28,13 +28,13 @@ import type { Fact, NodeView } from '../../kernel/view.ts'
 import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   ARCHIVE_HEARTBEAT_INTERVAL_MS,
+  archiveView,
   receiveRecord,
-  receiveSentCount,
+  receiveRecordCountReport,
   replyWithRecordCount,
   requestMissingRecords,
   sendHeartbeat,
   updateResendRequestTimer,
-  viewOfArchive,
 } from './archive.ts'
 import {
   type LogShippingConfig,
@@ -44,7 +44,7 @@ import {
   type LogShippingState,
   type LogShippingTimer,
   logShippingOptions,
-  roleOf,
+  logShippingRoleOf,
 } from './log-shipping-state.ts'
 import { describeLogShippingMessage, type LogShippingMessage } from './messages.ts'
 import {
@@ -79,7 +79,7 @@ const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, o
       break
     case 'sent':
       state.memory.reportedCounts.sent = Math.max(state.memory.reportedCounts.sent, m.count)
-      if (roleOf(state.memory.config) === 'archive') receiveSentCount(state, from, m.count, out)
+      if (logShippingRoleOf(state.memory.config) === 'archive') receiveRecordCountReport(state, from, m.count, out)
       break
     case 'alive':
       receiveHeartbeat(state, from, m.kept, out)
@@ -118,7 +118,7 @@ const onTimer = (state: LogShippingState, timer: LogShippingTimer, out: LogShipp
 const setTimers = (state: LogShippingState, out: LogShippingOutbox): void => {
   const { disk, memory } = state
   const { reportTo, retransmitMs } = memory.config
-  const role = roleOf(memory.config)
+  const role = logShippingRoleOf(memory.config)
   if (role === 'archive') out.setTimer('heartbeat', afterMs(ARCHIVE_HEARTBEAT_INTERVAL_MS))
   if (role === 'sender' && reportTo !== '') out.setTimer('count', afterMs(SENT_COUNT_REPORT_INTERVAL_MS))
   if (retransmitMs > 0)
@@ -156,8 +156,8 @@ const on = (
 }
 
 const view = ({ disk, memory }: LogShippingState): NodeView => {
-  const role = roleOf(memory.config)
-  if (role === 'archive') return viewOfArchive(disk, memory.config)
+  const role = logShippingRoleOf(memory.config)
+  if (role === 'archive') return archiveView(disk, memory.config)
   const { sent, kept } = memory.reportedCounts
   const countFacts = (counts: { readonly [label: string]: number }): readonly Fact[] =>
     Object.entries(counts).map(([label, count]) => numberFact(label, count))
@@ -171,7 +171,7 @@ const view = ({ disk, memory }: LogShippingState): NodeView => {
   return { role, values: {}, facts }
 }
 
-/** A sender, archive or monitor of a log-shipping system, according to its options (see `roleOf`). */
+/** A sender, archive or monitor of a log-shipping system, according to its options (see `logShippingRoleOf`). */
 export const logShipping: Protocol<
   LogShippingDisk,
   LogShippingMemory,

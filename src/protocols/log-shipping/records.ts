@@ -17,10 +17,9 @@ export type LogRecord = {
 
 const BODY_PREFIX = 'line '
 
-/** The body that a sender gives its record number `seq`, such as `line 7`. */
-export const bodyOfRecord = (seq: number): string => `${BODY_PREFIX}${seq}`
+export const generateRecordBody = (seq: number): string => `${BODY_PREFIX}${seq}`
 
-/** The `seq` that `bodyOfRecord` wrote, as it now reads. It is text, because the body may be damaged. */
+/** The sequence number in a record's body: `7` for `line 7`. It stays text, because the body may be damaged. */
 export const seqTextInBody = ({ body }: Pick<LogRecord, 'body'>): string => body.replace(BODY_PREFIX, '')
 
 /**
