@@ -13,6 +13,7 @@ export type KeyAction =
   // Enter: goes to the next page or question, or opens what is selected.
   | 'next'
   | 'previous'
+  // Tab: switches to the next `StageMode`, or to the exercise screen's next mode.
   | 'next-view'
   | 'search'
   | 'toggle-playback'
@@ -38,7 +39,7 @@ export type KeyAction =
   | 'show-task'
   | 'next-failing-run'
   | 'inspect-step'
-  // Goes on to the next exercise of a series, or to the next item on a workshop's agenda.
+  // Goes on to the next exercise of a project, or to the next activity of a workshop's plan.
   | 'next-part'
   | 'show-solution'
   // Lets the learner choose a finding, such as a stale read, and varies the current run's seed and faults in search of
@@ -70,10 +71,7 @@ const bind = (scope: KeyScope, keys: string, action: KeyAction, description: str
   description,
 })
 
-/**
- * The fixed key bindings. The keys' actions, the help menu and the search results for keys come from this table. A lab
- * may bind any letter that is not in `reservedKeys`.
- */
+/** The fixed key bindings. The keys' actions, the help menu and the search results for keys come from this table. */
 export const keymap: readonly KeyBinding[] = [
   bind('everywhere', '?', 'help', 'this list'),
   bind('everywhere', 'escape', 'leave', 'leave this screen; it never quits'),
@@ -127,7 +125,6 @@ export const keymap: readonly KeyBinding[] = [
 export const keyActionOf = (key: string, scopes: readonly KeyScope[]): KeyAction | undefined =>
   keymap.find(binding => scopes.includes(binding.scope) && binding.keys.includes(key))?.action
 
-/** The keys that a lab must not bind. */
 export const reservedKeys: readonly string[] = keymap
   .filter(({ scope }) => scope === 'everywhere' || scope === 'lab')
   .flatMap(({ keys }) => keys)
@@ -140,5 +137,5 @@ const KEY_LABELS: { readonly [key: string]: string } = {
   right: '→',
 }
 
-/** Formats a key's name for display, for example `escape` as esc and `up` as ↑. */
+/** For example, `escape` becomes esc and `up` becomes ↑. */
 export const formatKey = (key: string): string => KEY_LABELS[key] ?? key

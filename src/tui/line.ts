@@ -2,7 +2,8 @@ import type { Style, Theme } from './theme.ts'
 import { isNarrowCodeUnit, stringWidth } from './width.ts'
 
 /**
- * A piece of text in one style. It contains no control characters. Only the input of `wrapText` may contain newlines.
+ * A piece of text in one style. It has no control characters, except that a span passed to `wrapText` may have
+ * newlines.
  */
 export interface TextSpan {
   readonly text: string

@@ -3,8 +3,7 @@ import { ASCII_GLYPHS, type Glyphs, toAscii, UNICODE_GLYPHS } from './glyphs.ts'
 import { stringWidth } from './width.ts'
 
 /**
- * The meaning of a piece of text. The theme decides how it looks. A `Tint` is one of the tones that a lab's panels may
- * use.
+ * The meaning of a piece of text. The theme decides how it looks.
  * - `ok`, `unknown`, `bad`: outcomes and verdicts
  * - `fresh`: just changed (bold)
  * - `dim`: past or secondary, such as a caption
@@ -16,6 +15,8 @@ import { stringWidth } from './width.ts'
  * - `highlight`: mentioned by the page's text
  * - `filled`: turns the colour of the tone that it is combined with into the background
  * - a `CategoricalColour`: a colour that tells one value, term or version from another
+ *
+ * A lab's panels may use only some of these tones (`Tint` in lab/panels/label.ts).
  */
 export type Tone =
   | 'plain'

@@ -104,7 +104,7 @@ export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line
   ])
 }
 
-/** Like `wrapAfterPrefix`, but for a plain marker, such as a bullet or a time, which it dims. */
+/** Wraps text with a dim `marker`, such as a bullet or a time, before its first row. Later rows are indented. */
 export const wrapAfterMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
   wrapText(text, columns - indent, columns).map((row, at) => [
     { text: at === 0 ? marker : ' '.repeat(indent), style: 'dim' },

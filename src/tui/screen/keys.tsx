@@ -11,8 +11,8 @@ export interface KeyHint {
   /** Replaces the label when the footer is full. */
   readonly short?: string
   /**
-   * Decides which hint is dropped when the footer's bottom row is full (default 0). The lowest priority goes first, and
-   * among equals the rightmost hint.
+   * When the footer's bottom row is full, the hint with the lowest priority is dropped, and among equals the rightmost.
+   * Default 0.
    */
   readonly priority?: number
   /** If the key changes one of the lab's knobs, the knob's current value. */

@@ -1,9 +1,10 @@
-/** The size of a terminal or a screen, in cells. */
+/** A number of columns and rows: those of the terminal, or the room for one part of a screen. */
 export interface Size {
   readonly columns: number
   readonly rows: number
 }
 
+/** What the `Layout` of a whole screen depends on. */
 export interface ScreenSize extends Size {
   /** Whether the screen is on a workshop's projector, which shows one pane at a time however much room there is. */
   readonly isProjected?: boolean

@@ -13,7 +13,7 @@ export interface MenuEntry {
   readonly endsGroup?: boolean
 }
 
-/** Menu entries, each with the description that the stage shows while it is highlighted. */
+/** The pane beside the menu shows the `about` text of the highlighted entry. */
 export type DescribedMenuEntries = readonly (MenuEntry & { readonly about: string })[]
 
 /** What a `Menu` sends when the arrows move to an entry (`highlighted`) or enter picks it (`chosen`). */

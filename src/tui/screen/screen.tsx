@@ -37,8 +37,8 @@ interface ScreenProps {
   /** A lesser remark in the footer, above `notice`, if there is room: for example, which lesson a question is from. */
   readonly aside?: string | null
   /**
-   * Asked when the footer needs extra rows. If true, the panes shrink to `rows`. If false or omitted, they first move
-   * up into the blank row below the title.
+   * Whether the panes' content fits in this many rows. If it does, a footer that grows takes its rows from the panes,
+   * and leaves the blank row below the title alone.
    */
   readonly contentFitsIn?: (rows: number) => boolean
   /** The hints for this page's own keys. If omitted, as in a menu, the panes are one row taller. */
@@ -55,8 +55,9 @@ const NO_STAGE: readonly Line[] = []
 const USUAL_FOOTER_ROWS = 2
 
 /**
- * Lays out the footer, and computes how many rows it leaves for the panes. A tall footer drops its aside, pushes the
- * panes up into the blank row below the title, and only then shortens them.
+ * Lays out the footer, and computes how many rows it leaves for the panes. A footer with more than `USUAL_FOOTER_ROWS`
+ * moves the panes up into the blank row below the title. If that is not enough, it omits `aside`, and finally shortens
+ * the panes.
  */
 const layOutFooter = ({ context, keys, aside = null, notice = context.notice, contentFitsIn }: FooterProps) => {
   const { size, theme } = context

@@ -28,8 +28,8 @@ const DIGIT_BY_AZERTY_SYMBOL = new Map(pairs('&"\'(-§_', '1345668'))
 
 /**
  * Works out which key the user intended despite caps lock or another keyboard layout: `Q` and the Russian `й` both
- * become `q`. `id` is a `Key.id`. Named keys such as `enter`, and keys that already have a meaning (`isBound`), are
- * left unchanged.
+ * become `q`. `id` is a `TerminalKey.id`. Named keys such as `enter`, and keys that already have a meaning
+ * (`isBound`), are left unchanged.
  */
 export const resolveIntendedKey = (id: string, isBound: (id: string) => boolean): IntendedKey => {
   if ([...id].length > 1 || isBound(id)) return { id }
