@@ -22,8 +22,8 @@ export interface ChartBar {
 type Table = readonly (readonly string[])[]
 
 /**
- * The current values of one chart, such as a `LabChart`. It has exactly one of bars, a table and rates, so `bars` is
- * empty for the other two.
+ * The current values of one chart: `bars`, a `table`, or `rates` (counts over time). `bars` is empty if `table` or
+ * `rates` is set.
  */
 export interface ChartView {
   readonly title: string
@@ -141,7 +141,10 @@ const chartRows = ({ bars, table = [], rates }: ChartView, rowsPerRatePlot: numb
 /** The maximum width of a chart, in terminal columns. Any wider, and it is hard to match a label to its number. */
 const MAX_CHART_WIDTH = 80
 
-/** The panel for `show: bars`. `timeText` goes at the right end of the first heading. */
+/**
+ * The panel for a lab file's `charts`. A page asks for it with `show: bars`, even if they are tables or rates, and
+ * picks among them with `chart=ID`. `timeText` goes at the right end of the first heading.
+ */
 export const chartsPanel = (charts: readonly ChartView[], timeText: string): Panel => ({
   heightRange: () => ({
     min: charts[0] ? chartRows(charts[0], 2) - charts[0].bars.length : 0,

@@ -4,16 +4,13 @@ export interface Point {
   readonly y: number
 }
 
-/** The size of a `Box` or a canvas, in terminal cells. A whole screen has a `Size`, in columns and rows. */
+/** The size of a `CellBox` or a canvas, in terminal cells. */
 export interface BoxSize {
   readonly width: number
   readonly height: number
 }
 
-/**
- * A rectangle of terminal cells, whose upper left cell is at `x` and `y`. It is plain geometry, unrelated to Ink's
- * `Box` component.
- */
+/** A rectangle of terminal cells, whose upper left cell is at `x` and `y`. */
 export type Box = Point & BoxSize
 
 export const oneRowBox = ({ x, y }: Point, width = 1): Box => ({ x, y, width, height: 1 })

@@ -15,7 +15,7 @@ import {
   withSession,
 } from './stage-run.ts'
 
-/** The run after a key press, with a notice for the learner if there is one. */
+/** The run after one of the lab's letters or a run control such as undo, with any notice for the learner. */
 export interface LabKeyResult {
   readonly run: StageRun
   readonly notice?: string

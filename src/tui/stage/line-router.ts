@@ -1,25 +1,9 @@
+import { directionMaskAt, HORIZONTAL_MASK, maskOf, VERTICAL_MASK } from './directions.ts'
 import type { Box, BoxSize, Point } from './free-space.ts'
 
-/** Directions are numbered clockwise, so `direction ^ 2` is the opposite one. */
-export const [UP, RIGHT, DOWN, LEFT] = [0, 1, 2, 3] as const
+/** One step's change of column and row, indexed by direction. */
 const DX = [0, 1, 0, -1]
 const DY = [-1, 0, 1, 0]
-
-/** The direction (`UP`, `RIGHT`, `DOWN` or `LEFT`) of a step from a cell to its neighbour. */
-export const directionOf = (from: Point, to: Point): number =>
-  to.x > from.x ? RIGHT : to.x < from.x ? LEFT : to.y > from.y ? DOWN : UP
-
-/**
- * The directions from a path's cell at `index` to its two neighbours on the path, as a mask with the bit `1 <<
- * direction` set for each. `index` must not be the first or last, because those cells have only one neighbour.
- */
-export const directionMaskAt = (path: readonly Point[], index: number): number =>
-  (1 << directionOf(path[index]!, path[index - 1]!)) | (1 << directionOf(path[index]!, path[index + 1]!))
-
-/** The direction mask of a cell that a line passes straight through from top to bottom. */
-export const VERTICAL_MASK: number = (1 << UP) | (1 << DOWN)
-/** The direction mask of a cell that a line passes straight through from left to right. */
-export const HORIZONTAL_MASK: number = (1 << LEFT) | (1 << RIGHT)
 
 /**
  * A cell where a link's line may start or end on the map: on the border of a machine's card, or next to a client's
@@ -28,10 +12,7 @@ export const HORIZONTAL_MASK: number = (1 << LEFT) | (1 << RIGHT)
 export interface LineAnchor extends Point {
   /** The direction in which a line leaves the anchor: `UP`, `RIGHT`, `DOWN` or `LEFT`. */
   readonly outward: number
-  /**
-   * An extra cost for a line that starts or ends here, in the units of `ROUTING_COST`. It makes the router prefer other
-   * anchors.
-   */
+  /** An extra cost for a line that starts or ends here, which makes the router prefer other anchors. */
   readonly cost: number
 }
 
@@ -43,7 +24,7 @@ export interface LineAnchor extends Point {
  * - `shared` is the cost of a step along an existing line of the same bundle (a set of lines that may merge).
  * - `crossing` and `overlap` are added for meeting a line of another bundle. An overlap is the last resort.
  */
-export const ROUTING_COST = { column: 3, row: 6, shared: 1, bend: 10, crossing: 40, overlap: 400 } as const
+export const LINE_ROUTING_COSTS = { column: 3, row: 6, shared: 1, bend: 10, crossing: 40, overlap: 400 } as const
 
 const UNREACHED_COST = 2 ** 30
 
@@ -55,8 +36,8 @@ const remainingCostHeuristic = (
   const [xs, ys] = [targets.map(({ x }) => x), targets.map(({ y }) => y)]
   const [left, right, top, bottom] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)]
   const [column, row] = canMergeWithExistingLine
-    ? [ROUTING_COST.shared, ROUTING_COST.shared]
-    : [ROUTING_COST.column, ROUTING_COST.row]
+    ? [LINE_ROUTING_COSTS.shared, LINE_ROUTING_COSTS.shared]
+    : [LINE_ROUTING_COSTS.column, LINE_ROUTING_COSTS.row]
   return (x, y) => column * Math.max(0, left - x, x - right) + row * Math.max(0, top - y, y - bottom)
 }
 
@@ -71,7 +52,7 @@ export class LineRouter {
    * The extra cost of entering a cell: at `2 * cell` for a vertical move, and at `2 * cell + 1` for a horizontal one.
    */
   readonly #penalties: Uint16Array
-  /** For each cell, a bit mask of the directions in which the lines routed so far leave it. */
+  /** For each cell, the direction mask of the lines routed so far. */
   readonly #directionMasks: Uint8Array
   /**
    * For each cell and direction, the bundle whose line first left the cell that way, indexed by `4 * cell + direction`.
@@ -123,17 +104,18 @@ export class LineRouter {
     if (this.#directionMasks[cell] === 0 || this.#isShared(cell, entry, exit, bundle)) return 0
     let otherBundlesMask = 0
     for (let direction = 0; direction < 4; direction++)
-      if ((this.#bundleByExit[4 * cell + direction] ?? bundle) !== bundle) otherBundlesMask |= 1 << direction
+      if ((this.#bundleByExit[4 * cell + direction] ?? bundle) !== bundle) otherBundlesMask |= maskOf(direction)
     if (otherBundlesMask === 0) return 0
     return entry === exit && otherBundlesMask === (exit & 1 ? VERTICAL_MASK : HORIZONTAL_MASK)
-      ? ROUTING_COST.crossing
-      : ROUTING_COST.overlap
+      ? LINE_ROUTING_COSTS.crossing
+      : LINE_ROUTING_COSTS.overlap
   }
 
   /** The cost of entering a cell while moving in the direction `entry`, and leaving it in the direction `exit`. */
   #costOf(cell: number, entry: number, exit: number, bundle: string): number {
-    if (this.#directionMasks[cell] !== 0 && this.#isShared(cell, entry, exit, bundle)) return ROUTING_COST.shared
-    const step = (exit & 1 ? ROUTING_COST.column : ROUTING_COST.row) + (entry === exit ? 0 : ROUTING_COST.bend)
+    if (this.#directionMasks[cell] !== 0 && this.#isShared(cell, entry, exit, bundle)) return LINE_ROUTING_COSTS.shared
+    const step =
+      (exit & 1 ? LINE_ROUTING_COSTS.column : LINE_ROUTING_COSTS.row) + (entry === exit ? 0 : LINE_ROUTING_COSTS.bend)
     return step + this.#penalties[2 * cell + (entry & 1)]! + this.#conflictOf(cell, entry, exit, bundle)
   }
 

@@ -1,7 +1,7 @@
 import type { LinkEnds, MapView } from './map-view.ts'
 import { connectedGroupsOf, type PartitionWall } from './walls.ts'
 
-/** Two nodes (machines or clients) that need a line between them on the map. */
+/** Two nodes (servers or clients) that need a line between them on the map. */
 export interface MapLink extends LinkEnds {
   /**
    * Whether the link is cut, and how.
@@ -26,15 +26,16 @@ export interface MapLink extends LinkEnds {
 export const linkIdOf = ({ from, to }: LinkEnds): string => (from < to ? `${from} ${to}` : `${to} ${from}`)
 
 /**
- * The fewest fully connected machines that are joined by one shared line (a bus). With that many, a line for each pair
- * would be a tangle.
+ * If at least this many machines are fully connected, they share one line (a bus), because a line for each pair would
+ * be a tangle.
  */
 const MIN_BUS_MACHINES = 4
 /** If a machine has at least this many links, they leave it as one line, which then fans out. */
 const MIN_FAN_LINKS = 3
 /**
- * A bus implies that all its machines reach each other, so only this many two-way cuts among them are drawn as
- * exceptions. With more, every link on the map gets a line of its own, and those cuts get only captions (`n1 ╳ n4`).
+ * Up to this many two-way cuts among a bus's machines get lines of their own beside it. With more, the bus would
+ * wrongly suggest that its machines reach each other. Those cuts then get captions (`n1 ╳ n4`) instead of lines, and no
+ * links are bundled.
  */
 const MAX_CUT_LINES = 3
 
@@ -112,7 +113,7 @@ const bundleFans = (links: readonly MapLink[], minLinks: number): readonly MapLi
  */
 export const linksOnMap = (view: MapView, wall: PartitionWall | null): readonly MapLink[] => {
   const cuts = new Set(view.cuts.map(({ from, to }) => `${from} ${to}`))
-  const relevantCuts = view.cuts.filter(({ isBetweenNonNeighbours }) => !isBetweenNonNeighbours)
+  const relevantCuts = view.cuts.filter(({ isLinkUnused }) => !isLinkUnused)
   const sideOf = (id: string): boolean | undefined => wall?.sideByNode.get(id)
   const found = new Map<string, MapLink>()
   for (const pair of [
@@ -156,7 +157,7 @@ interface LinksByCategory {
   readonly others: MapLink[]
 }
 
-/** Bundles each category of links, and orders them for routing. If there are too many cuts, nothing is bundled. */
+/** Bundles each category of links and orders them for routing, unless the buses have more than `MAX_CUT_LINES` cuts. */
 const inRoutingOrder = (
   groups: LinksByCategory,
   links: readonly MapLink[],

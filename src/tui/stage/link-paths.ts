@@ -1,13 +1,14 @@
 import { createKeyedCache, type KeyedCache } from '../keyed-cache.ts'
 import { stringWidth } from '../width.ts'
+import { DOWN, LEFT, RIGHT, UP } from './directions.ts'
 import { type Box, expandBox, type Point } from './free-space.ts'
-import { DOWN, LEFT, type LineAnchor, LineRouter, RIGHT, ROUTING_COST, UP } from './line-router.ts'
+import { LINE_ROUTING_COSTS, type LineAnchor, LineRouter } from './line-router.ts'
 import { bundleLinks, linkIdOf, linksOnMap, type MapLink } from './link-bundles.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
 
-export interface RoutedLink extends MapLink {
+export interface PlacedLink extends MapLink {
   /**
    * The cells from the edge of `from` to the edge of `to`, inclusive. Empty if a caption replaces the line
    * (`isCaptionOnly`), or if no path exists.
@@ -15,8 +16,8 @@ export interface RoutedLink extends MapLink {
   readonly path: readonly Point[]
 }
 
-/** The links on the map, keyed by `linkIdOf`. */
-export type RoutedLinks = ReadonlyMap<string, RoutedLink>
+/** Keyed by `linkIdOf`. */
+export type PlacedLinks = ReadonlyMap<string, PlacedLink>
 
 /**
  * The cells on a card's border where a link may end, each with a cost that `LineRouter` minimises. The cheapest cells
@@ -64,8 +65,8 @@ const createRouter = (placement: MapPlacement, wall: PartitionWall | null, textB
 }
 
 /**
- * The extra cost, in `ROUTING_COST` units, of attaching a link to a node at a different cell from the previous link of
- * its bundle. The links of a bundle merge into one line, so two attachments to the same node would form a loop.
+ * The extra cost of attaching a link to a node at a different cell from the previous link of its bundle. The links of a
+ * bundle merge into one line, so two attachments to the same node would form a loop.
  */
 const SECOND_ANCHOR_COST = 90
 
@@ -74,7 +75,7 @@ const routeInOrder = (
   view: MapView,
   placement: MapPlacement,
   router: LineRouter,
-): RoutedLinks => {
+): PlacedLinks => {
   const anchors = new Map([
     ...view.cards.map(({ id, name }) => [id, cardAnchors(placement.cards.get(id)!, name)] as const),
     ...[...placement.clients].map(([id, box]) => [id, clientAnchors(box)] as const),
@@ -92,19 +93,19 @@ const routeInOrder = (
     const [a, b] = [anchors.get(from)?.[0], anchors.get(to)?.[0]]
     return a && b ? Math.abs(a.x - b.x) + 4 * Math.abs(a.y - b.y) : 0
   }
-  // Within a bundle, the lowest rank is routed first. The longest uncut link of a bus becomes its trunk, and its cut
-  // links follow the uncut ones, so that none of its uncut links branches off a cut one.
+  // A link can branch off those of its bundle that were routed before it. So a bus starts with its uncut links, and
+  // none of them hangs off a cut one. They go longest first, to form a trunk. All other links go shortest first.
   const rank = (link: MapLink): number => (link.isBus && link.state === 'uncut' ? -lengthOf(link) : lengthOf(link))
-  const routedLinks = new Map<string, RoutedLink>()
+  const placedLinks = new Map<string, PlacedLink>()
   for (const bundle of new Set(links.map(link => link.bundle)))
     for (const link of links.filter(candidate => candidate.bundle === bundle).sort((a, b) => rank(a) - rank(b))) {
       const path = link.isCaptionOnly
         ? []
         : router.connect(anchorsOf(link.from, bundle), anchorsOf(link.to, bundle), bundle)
       joined.set(`${link.from} ${bundle}`, path[0]).set(`${link.to} ${bundle}`, path.at(-1))
-      routedLinks.set(linkIdOf(link), { ...link, path })
+      placedLinks.set(linkIdOf(link), { ...link, path })
     }
-  return routedLinks
+  return placedLinks
 }
 
 const MAX_ATTEMPTS = 4
@@ -119,38 +120,38 @@ const untangle = (
   view: MapView,
   placement: MapPlacement,
   newRouter: () => LineRouter,
-): RoutedLinks => {
-  const attempts: { readonly routedLinks: RoutedLinks; readonly cost: number }[] = []
+): PlacedLinks => {
+  const attempts: { readonly placedLinks: PlacedLinks; readonly cost: number }[] = []
   const promoted = new Set<string>()
   for (let order = links; attempts.length < MAX_ATTEMPTS; ) {
     const router = newRouter()
-    const routedLinks = routeInOrder(order, view, placement, router)
+    const placedLinks = routeInOrder(order, view, placement, router)
     const conflicts = [...router.conflictCostByBundle].sort((a, b) => b[1] - a[1])
     const cost = conflicts.reduce((sum, [, conflictCost]) => sum + conflictCost, 0)
-    attempts.push({ routedLinks, cost })
+    attempts.push({ placedLinks, cost })
     const [worst] = conflicts.find(([bundle]) => !promoted.has(bundle)) ?? []
-    if (worst === undefined || cost <= ROUTING_COST.crossing) break
+    if (worst === undefined || cost <= LINE_ROUTING_COSTS.crossing) break
     promoted.add(worst)
     order = order.toSorted((a, b) => Number(b.bundle === worst) - Number(a.bundle === worst))
   }
-  return attempts.sort((a, b) => a.cost - b.cost)[0]!.routedLinks
+  return attempts.sort((a, b) => a.cost - b.cost)[0]!.placedLinks
 }
 
-const caches = new WeakMap<MapPlacement, KeyedCache<RoutedLinks>>()
+const caches = new WeakMap<MapPlacement, KeyedCache<PlacedLinks>>()
 
 /**
  * Finds the cells of every link's line on the map, avoiding the cards, the clients' names and `textBoxes`. `wall` is
  * the line drawn for a partition, if any. Results are cached for each `placement` object.
  */
-export const findLinkPaths = (
+export const layOutLinks = (
   view: MapView,
   placement: MapPlacement,
   wall: PartitionWall | null,
   textBoxes: readonly Box[],
-): RoutedLinks => {
+): PlacedLinks => {
   const links = linksOnMap(view, wall)
   const key = JSON.stringify([links, wall?.box, textBoxes])
-  const cache = caches.get(placement) ?? createKeyedCache<RoutedLinks>()
+  const cache = caches.get(placement) ?? createKeyedCache<PlacedLinks>()
   caches.set(placement, cache)
   return cache(key, () =>
     untangle(bundleLinks(links, view), view, placement, () => createRouter(placement, wall, textBoxes)),

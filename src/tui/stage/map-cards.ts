@@ -2,9 +2,9 @@ import { plainText, takeColumns } from '../line.ts'
 import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { wrapText } from '../wrap-text.ts'
+import { directionOf } from './directions.ts'
 import type { Box, Point } from './free-space.ts'
-import { directionOf } from './line-router.ts'
-import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
+import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
 import type { MapCard, MapClient, MapView } from './map-view.ts'
 import { cardTextWidth } from './place-cards.ts'
 
@@ -67,19 +67,19 @@ const borderStyle = ({ id, selected, fault, isLeader }: MapCard, { highlightedId
  * a junction such as `├` wherever a link meets it.
  */
 export const drawMapCard = (context: MapDrawContext, card: MapCard, box: Box): void => {
-  const { canvas, theme, view, routedLinks, placement } = context
+  const { canvas, theme, view, placedLinks, placement } = context
   const { x, y } = box
   const statusGlyph = statusGlyphOf(card, theme)
   const kind = statusGlyph === '' ? 'light' : 'heavy'
   const style = borderStyle(card, view)
   drawBoxBorder(context, box, kind, style)
-  for (const { from, to, path } of routedLinks.values()) {
+  for (const { from, to, path } of placedLinks.values()) {
     const [anchor, next] = from === card.id ? path : to === card.id ? [path.at(-1), path.at(-2)] : []
     if (anchor && next)
       canvas.text(anchor.x, anchor.y, BORDERS[kind].charAt(FIRST_JOINT_INDEX + directionOf(anchor, next)), style)
   }
   const mark = card.letter ?? statusGlyph
-  writeColoured(
+  drawMapText(
     context,
     { x: x + 1, y },
     mark === '' ? ` ${card.name} ` : ` ${mark} ${card.name} `,
@@ -89,11 +89,11 @@ export const drawMapCard = (context: MapDrawContext, card: MapCard, box: Box): v
   // If there is no room for a zone's frame, each of its cards shows the zone's name instead.
   const zone = view.zones?.find(({ nodes }) => nodes.includes(card.id))
   if (zone && !placement.frames.some(({ label }) => label === zone.label))
-    writeColoured(context, { x: x + 1, y: y + box.height - 1 }, takeColumns(zone.label, box.width - 2), 'plain')
+    drawMapText(context, { x: x + 1, y: y + box.height - 1 }, takeColumns(zone.label, box.width - 2), 'plain')
   const textStyle: Style =
     card.fault === 'down' || view.dimmedIds?.includes(card.id) ? 'dim' : card.hasJustChanged ? 'fresh' : 'plain'
   for (const [row, line] of fitCardLines(card.lines, box, theme).entries())
-    writeColoured(context, { x: x + (stringWidth(line) > cardTextWidth(box) ? 1 : 2), y: y + 1 + row }, line, textStyle)
+    drawMapText(context, { x: x + (stringWidth(line) > cardTextWidth(box) ? 1 : 2), y: y + 1 + row }, line, textStyle)
 }
 
 /** Draws a client's name and status text on the map. `statusAt` is undefined if there is no room for the status. */
@@ -103,18 +103,13 @@ export const drawMapClient = (
   nameAt: Point,
   statusAt: Point | undefined,
 ): void => {
-  writeColoured(
-    context,
-    nameAt,
-    client.name,
-    client.selected ? ['title', 'accent'] : nameStyle(context.view, client.id),
-  )
+  drawMapText(context, nameAt, client.name, client.selected ? ['title', 'accent'] : nameStyle(context.view, client.id))
   // A downward link starts just below the name, in the row of the status text. Draw a vertical line in that cell, so
   // that the link still reaches the name when the status text is blank.
-  const ends = [...context.routedLinks.values()].map(({ from, to, path }) =>
+  const ends = [...context.placedLinks.values()].map(({ from, to, path }) =>
     from === client.id ? path[0] : to === client.id ? path.at(-1) : undefined,
   )
   const below = ends.find(end => end?.y === nameAt.y + 1)
   if (below) context.canvas.text(below.x, below.y, context.theme.glyph.vertical, 'dim')
-  if (statusAt) writeColoured(context, statusAt, client.statusText, client.style)
+  if (statusAt) drawMapText(context, statusAt, client.statusText, client.style)
 }

@@ -2,7 +2,7 @@ import type { Canvas } from '../canvas.ts'
 import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import type { FreeSpace, Point } from './free-space.ts'
-import type { RoutedLinks } from './link-paths.ts'
+import type { PlacedLinks } from './link-paths.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 import type { PartitionWall } from './walls.ts'
@@ -17,14 +17,14 @@ export interface MapDrawContext {
   readonly canvas: Canvas
   readonly space: FreeSpace
   readonly placement: MapPlacement
-  readonly routedLinks: RoutedLinks
+  readonly placedLinks: PlacedLinks
   readonly wall: PartitionWall | null
 }
 
 const isWordCharacter = (character: string): boolean => /[\p{L}\p{N}]/u.test(character)
 
-/** Writes text on the map in `style`, except that whole words listed in the lab file's `colours` get their colour. */
-export const writeColoured = ({ canvas, view }: MapDrawContext, { x, y }: Point, text: string, style: Style): void => {
+/** Whole words that are listed in the lab file's `colours` get their colour in addition to `style`. */
+export const drawMapText = ({ canvas, view }: MapDrawContext, { x, y }: Point, text: string, style: Style): void => {
   canvas.text(x, y, text, style)
   for (const [value, hue] of Object.entries(view.colours ?? {}))
     for (let at = text.indexOf(value); at >= 0 && value !== ''; at = text.indexOf(value, at + 1))

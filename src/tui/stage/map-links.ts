@@ -1,89 +1,89 @@
 import { memoizeLast } from '../memoize-last.ts'
 import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
+import {
+  DASHED_LINE_GLYPHS,
+  directionMaskAt,
+  directionOf,
+  HORIZONTAL_MASK,
+  SOLID_LINE_GLYPHS,
+  VERTICAL_MASK,
+} from './directions.ts'
 import { type Box, expandBox, oneRowBox, type Point } from './free-space.ts'
-import { directionMaskAt, directionOf, HORIZONTAL_MASK, VERTICAL_MASK } from './line-router.ts'
 import { linkIdOf } from './link-bundles.ts'
-import type { RoutedLink, RoutedLinks } from './link-paths.ts'
+import type { PlacedLink, PlacedLinks } from './link-paths.ts'
 import type { MapDrawContext } from './map-draw-context.ts'
 
-/**
- * A cell of the map, with the links whose lines pass through it. `directionMask` has a bit for each direction in which
- * a line leaves the cell.
- */
+/** A cell of the map, with the links whose lines pass through it. */
 interface LineCell extends Point {
-  readonly linksThrough: { readonly linkId: string; readonly routedLink: RoutedLink; readonly directionMask: number }[]
+  readonly linksThrough: { readonly linkId: string; readonly placedLink: PlacedLink; readonly directionMask: number }[]
 }
 
 /** Packs a position into one number, assuming that a map is less than 1024 columns wide. */
 const cellKey = ({ x, y }: Point): number => y * 1024 + x
 
-const cellsOf = memoizeLast((links: RoutedLinks): ReadonlyMap<number, LineCell> => {
+const cellsOf = memoizeLast((links: PlacedLinks): ReadonlyMap<number, LineCell> => {
   const cells = new Map<number, LineCell>()
-  for (const [linkId, routedLink] of links)
-    for (const [index, point] of routedLink.path.slice(1, -1).entries()) {
+  for (const [linkId, placedLink] of links)
+    for (const [index, point] of placedLink.path.slice(1, -1).entries()) {
       const cell = cells.get(cellKey(point)) ?? { ...point, linksThrough: [] }
-      cell.linksThrough.push({ linkId, routedLink, directionMask: directionMaskAt(routedLink.path, index + 1) })
+      cell.linksThrough.push({ linkId, placedLink, directionMask: directionMaskAt(placedLink.path, index + 1) })
       cells.set(cellKey(point), cell)
     }
   return cells
 })
 
-const linksThroughCell = ({ routedLinks }: MapDrawContext, point: Point): LineCell['linksThrough'] =>
-  cellsOf(routedLinks).get(cellKey(point))?.linksThrough ?? []
-
-/** Box-drawing characters, indexed by a bit mask of directions: up is 1, right 2, down 4 and left 8. */
-const SOLID_GLYPHS = '   ╰ │╭├ ╯─┴╮┤┬┼'
-const DASHED_GLYPHS = '   ╰ ╎╭├ ╯╌┴╮┤┬┼'
+const linksThroughCell = ({ placedLinks }: MapDrawContext, point: Point): LineCell['linksThrough'] =>
+  cellsOf(placedLinks).get(cellKey(point))?.linksThrough ?? []
 
 /**
  * Draws the lines of all links: bright if in use, dimmed if idle, and in the accent colour if selected. Links can share
  * cells, and a cell is dashed and red only if all the links that are visible in it are cut.
  */
-export const drawMapLinks = ({ canvas, view, routedLinks }: MapDrawContext): void => {
+export const drawMapLinks = ({ canvas, view, placedLinks }: MapDrawContext): void => {
   const busy = new Set(
     [...view.uncutLinks.filter(({ hasRecentTraffic }) => hasRecentTraffic), ...view.messages].map(linkIdOf),
   )
   const selected = view.selectableLinks.filter(link => link.selected).map(linkIdOf)
-  for (const { x, y, linksThrough } of cellsOf(routedLinks).values()) {
+  for (const { x, y, linksThrough } of cellsOf(placedLinks).values()) {
     // Where two lines cross without merging, the vertical one hides the horizontal one, so that they do not seem to
     // join.
-    const topBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.routedLink.bundle
+    const topBundle = linksThrough.find(({ directionMask }) => directionMask === VERTICAL_MASK)?.placedLink.bundle
     const visibleLinks =
       topBundle === undefined
         ? linksThrough
         : linksThrough.filter(
-            ({ routedLink, directionMask }) => routedLink.bundle === topBundle || directionMask !== HORIZONTAL_MASK,
+            ({ placedLink, directionMask }) => placedLink.bundle === topBundle || directionMask !== HORIZONTAL_MASK,
           )
-    const uncut = visibleLinks.filter(({ routedLink }) => routedLink.state === 'uncut')
+    const uncut = visibleLinks.filter(({ placedLink }) => placedLink.state === 'uncut')
     const directionMask = visibleLinks.reduce((all, pass) => all | pass.directionMask, 0)
     const style: Style = uncut.length === 0 ? 'bad' : uncut.some(({ linkId }) => busy.has(linkId)) ? 'strong' : 'dim'
     const isSelected = visibleLinks.some(({ linkId }) => selected.includes(linkId))
     canvas.text(
       x,
       y,
-      (uncut.length > 0 ? SOLID_GLYPHS : DASHED_GLYPHS).charAt(directionMask),
+      (uncut.length > 0 ? SOLID_LINE_GLYPHS : DASHED_LINE_GLYPHS).charAt(directionMask),
       isSelected ? 'accent' : style,
     )
   }
 }
 
 /** The indexes of all of a path's cells except its two ends, those nearest to `index` first. */
-export const innerIndexesByDistance = (path: readonly Point[], index: number): readonly number[] =>
+export const innerPathIndexesNearestTo = (path: readonly Point[], index: number): readonly number[] =>
   [...path.keys()].slice(1, -1).sort((a, b) => Math.abs(a - index) - Math.abs(b - index))
 
-const innerIndexesFromMiddle = (path: readonly Point[]): readonly number[] =>
-  innerIndexesByDistance(path, (path.length - 1) / 2)
+const innerPathIndexesFromMiddle = (path: readonly Point[]): readonly number[] =>
+  innerPathIndexesNearestTo(path, (path.length - 1) / 2)
 
 /**
  * Whether text can go in the box's first row without hiding a link. The text may cover a horizontal stretch of
  * `ownLink`, the link that it labels, or of any link that is merged with `ownLink`.
  */
-export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ownLink?: RoutedLink): boolean => {
+export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ownLink?: PlacedLink): boolean => {
   for (let column = x; column < x + width; column++)
     if (
       linksThroughCell(context, { x: column, y }).some(
-        ({ routedLink, directionMask }) => routedLink.bundle !== ownLink?.bundle || directionMask !== HORIZONTAL_MASK,
+        ({ placedLink, directionMask }) => placedLink.bundle !== ownLink?.bundle || directionMask !== HORIZONTAL_MASK,
       )
     )
       return false
@@ -91,17 +91,18 @@ export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ow
 }
 
 /**
- * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. Each increase
- * in `distance` moves the boxes below the cell down by a row, and all the others up.
+ * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. A larger
+ * `distance` tries rows that are further from the cell.
  */
 export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): readonly Box[] => {
   const half = Math.floor(width / 2)
   const shifts = Array.from({ length: width }, (_, shift) => shift).sort(
     (a, b) => Math.abs(a - half) - Math.abs(b - half),
   )
+  const [rowAbove, rowBeside, rowBelow] = [y - distance, y - distance + 1, y + distance]
   return [
-    ...[x + 2, x - width - 1].map(left => oneRowBox({ x: left, y: y - distance + 1 }, width)),
-    ...[y - distance, y + distance].flatMap(row => shifts.map(shift => oneRowBox({ x: x - shift, y: row }, width))),
+    ...[x + 2, x - width - 1].map(left => oneRowBox({ x: left, y: rowBeside }, width)),
+    ...[rowAbove, rowBelow].flatMap(row => shifts.map(shift => oneRowBox({ x: x - shift, y: row }, width))),
   ]
 }
 
@@ -114,7 +115,7 @@ const drawMarker = ({ canvas, space }: MapDrawContext, point: Point, marker: str
  * Writes a caption such as `n1 ╳ n4` near a link's middle. It is used when a marker, such as a cut's cross, cannot go
  * on the line itself, because every cell is taken or is shared with another link.
  */
-const drawLinkCaption = (context: MapDrawContext, { path, from }: RoutedLink, text: string, style: Style): void => {
+const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, text: string, style: Style): void => {
   const { canvas, space, placement } = context
   const { x, y } = path[path.length >> 1] ?? placement.cards.get(from) ?? { x: 0, y: 0 }
   const wanted = oneRowBox({ x: x - (stringWidth(text) >> 1), y }, stringWidth(text) + 1)
@@ -131,35 +132,35 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: RoutedLink, te
 }
 
 /**
- * Marks each cut link with a cross, plus an arrow if only one direction is cut. Links across a drawn partition need no
- * cross. Merged links that are cut in the same way share one. A link with no suitable cell for its cross gets a caption
+ * Marks each cut link with a cross, plus an arrow if only one direction is cut. A `partitioned` link needs no cross.
+ * Links of one `bundle` that are cut in the same way share a cross. If no cell suits the cross, the link gets a caption
  * that names its ends.
  */
 export const markCutLinks = (context: MapDrawContext): void => {
   const { cut, up, right, down, left } = context.theme.glyph
-  const marked = new Set<RoutedLink>()
-  for (const routedLink of context.routedLinks.values()) {
-    const { from, to, state, bundle, path } = routedLink
-    if (state === 'uncut' || state === 'partitioned' || marked.has(routedLink)) continue
-    const isCutAlike = ({ routedLink: otherLink }: LineCell['linksThrough'][number]): boolean =>
+  const marked = new Set<PlacedLink>()
+  for (const placedLink of context.placedLinks.values()) {
+    const { from, to, state, bundle, path } = placedLink
+    if (state === 'uncut' || state === 'partitioned' || marked.has(placedLink)) continue
+    const isCutAlike = ({ placedLink: otherLink }: LineCell['linksThrough'][number]): boolean =>
       otherLink.state === state &&
       otherLink.bundle === bundle &&
       (state === 'cut' || otherLink.from === from || otherLink.to === to)
     const canHoldMarker = (point: Point): boolean =>
       context.space.isFree(oneRowBox(point)) && linksThroughCell(context, point).every(isCutAlike)
-    const [index] = innerIndexesFromMiddle(path)
+    const [index] = innerPathIndexesFromMiddle(path)
       .filter(
         at => canHoldMarker(path[at]!) && (state === 'cut' || (at + 2 < path.length && canHoldMarker(path[at + 1]!))),
       )
       .sort((a, b) => linksThroughCell(context, path[b]!).length - linksThroughCell(context, path[a]!).length)
     const [point, next, after] = index === undefined ? [] : path.slice(index)
     if (point === undefined) {
-      const captionedLinks = routedLink.isCaptionOnly
-        ? [...context.routedLinks.values()].filter(candidate => candidate.isCaptionOnly && candidate.from === from)
-        : [routedLink]
+      const captionedLinks = placedLink.isCaptionOnly
+        ? [...context.placedLinks.values()].filter(candidate => candidate.isCaptionOnly && candidate.from === from)
+        : [placedLink]
       drawLinkCaption(
         context,
-        routedLink,
+        placedLink,
         `${from} ${cut}${state === 'cut' ? '' : right} ${captionedLinks.map(grouped => grouped.to).join(', ')}`,
         'bad',
       )
@@ -168,25 +169,25 @@ export const markCutLinks = (context: MapDrawContext): void => {
     }
     drawMarker(context, point, cut, 'bad')
     if (state === 'cut-one-way') drawMarker(context, next!, [up, right, down, left][directionOf(next!, after!)]!, 'bad')
-    for (const pass of linksThroughCell(context, point)) marked.add(pass.routedLink)
+    for (const pass of linksThroughCell(context, point)) marked.add(pass.placedLink)
   }
 }
 
 /**
- * Marks each selectable link with its letter or, if it has none, with the cursor. A link that has no cell to itself
- * gets a caption that names its ends instead.
+ * Marks each link with the letter that selects it or, while no letters are offered, the selected link with a pointer. A
+ * link that has no cell to itself gets a caption that names its ends.
  */
 export const markSelectableLinks = (context: MapDrawContext): void => {
   const { dash, pointer } = context.theme.glyph
   for (const link of context.view.selectableLinks) {
-    const routedLink = context.routedLinks.get(linkIdOf(link))
-    if (routedLink === undefined) continue
+    const placedLink = context.placedLinks.get(linkIdOf(link))
+    if (placedLink === undefined) continue
     const marker = link.letter ?? pointer
-    const unsharedCell = innerIndexesFromMiddle(routedLink.path)
-      .map(index => routedLink.path[index]!)
+    const unsharedCell = innerPathIndexesFromMiddle(placedLink.path)
+      .map(index => placedLink.path[index]!)
       .find(point => linksThroughCell(context, point).length === 1 && context.space.isFree(oneRowBox(point)))
     if (unsharedCell) drawMarker(context, unsharedCell, marker, 'key')
-    else drawLinkCaption(context, routedLink, `${marker} ${link.from}${dash}${link.to}`, 'key')
+    else drawLinkCaption(context, placedLink, `${marker} ${link.from}${dash}${link.to}`, 'key')
   }
 }
 
@@ -195,17 +196,17 @@ export const markSelectableLinks = (context: MapDrawContext): void => {
  * delay. Links that merge into one line and have the same delay share a label.
  */
 export const labelLinkDelays = (context: MapDrawContext): void => {
-  const { canvas, view, routedLinks, space } = context
+  const { canvas, view, placedLinks, space } = context
   const delays = new Map(view.uncutLinks.map(link => [linkIdOf(link), link.delay]))
   const tried = new Set<string>()
   for (const [linkId, delay] of delays) {
-    const routedLink = routedLinks.get(linkId)
-    if (delay === undefined || routedLink === undefined || tried.has(`${routedLink.bundle} ${delay}`)) continue
+    const placedLink = placedLinks.get(linkId)
+    if (delay === undefined || placedLink === undefined || tried.has(`${placedLink.bundle} ${delay}`)) continue
     const width = stringWidth(delay)
     const hasOnlyThisDelay = (point: Point): boolean =>
       linksThroughCell(context, point).every(pass => delays.get(pass.linkId) === delay)
-    const points = innerIndexesFromMiddle(routedLink.path)
-      .map(index => routedLink.path[index]!)
+    const points = innerPathIndexesFromMiddle(placedLink.path)
+      .map(index => placedLink.path[index]!)
       .filter(hasOnlyThisDelay)
     const centred = (rows: number): readonly Box[] =>
       points.map(({ x, y }) => oneRowBox({ x: x - (width >> 1), y: y + rows }, width))
@@ -215,8 +216,8 @@ export const labelLinkDelays = (context: MapDrawContext): void => {
         [...centred(1), ...centred(-1), ...beside],
         box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, expandBox(box, 1, 0)),
       ) ??
-      space.takeFirst(centred(0), box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, box, routedLink))
+      space.takeFirst(centred(0), box => space.isFree(expandBox(box, 1, 0)) && isClearOfLinks(context, box, placedLink))
     if (place) canvas.text(place.x, place.y, delay, 'dim')
-    if (points.length > 0) tried.add(`${routedLink.bundle} ${delay}`)
+    if (points.length > 0) tried.add(`${placedLink.bundle} ${delay}`)
   }
 }

@@ -1,17 +1,17 @@
 import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
+import { directionOf } from './directions.ts'
 import { type Box, boxesOverlap, expandBox, oneRowBox, type Point } from './free-space.ts'
-import { directionOf } from './line-router.ts'
 import { linkIdOf } from './link-bundles.ts'
-import type { RoutedLink } from './link-paths.ts'
-import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
-import { innerIndexesByDistance, isClearOfLinks, placesForLabel } from './map-links.ts'
+import type { PlacedLink } from './link-paths.ts'
+import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
+import { innerPathIndexesNearestTo, isClearOfLinks, placesForLabel } from './map-links.ts'
 import type { MapMessage } from './map-view.ts'
 
 /** A message that was drawn on the map, with the cell of its arrowhead. */
 export interface DrawnMessage {
   readonly message: MapMessage
-  readonly routedLink: RoutedLink
+  readonly placedLink: PlacedLink
   readonly head: Point
 }
 
@@ -29,14 +29,14 @@ const styleOf = ({ state, selected, letter }: MapMessage): Style =>
  * Draws a message's arrowhead on its link, in the free cell that best matches how far it has travelled. A message lost
  * to a partition is drawn on the line that marks the partition. Returns the cell, or undefined if nothing was drawn.
  */
-const drawArrowhead = (context: MapDrawContext, message: MapMessage, routedLink: RoutedLink): Point | undefined => {
+const drawArrowhead = (context: MapDrawContext, message: MapMessage, placedLink: PlacedLink): Point | undefined => {
   const { canvas, space, wall, theme, view } = context
-  const path = routedLink.from === message.from ? routedLink.path : routedLink.path.toReversed()
+  const path = placedLink.from === message.from ? placedLink.path : placedLink.path.toReversed()
   if (path.length === 0) return undefined
   const wallIndex =
     wall && message.state === 'lost' ? path.findIndex(point => boxesOverlap(oneRowBox(point), wall.box)) : -1
   const wanted = 1 + Math.round(message.progress * (path.length - 3))
-  const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : innerIndexesByDistance(path, wanted)
+  const indexes = view.messages.length > CROWDED_MAP_MESSAGES ? [wanted] : innerPathIndexesNearestTo(path, wanted)
   const index = wallIndex > 0 ? wallIndex : indexes.find(at => space.isFree(oneRowBox(path[at]!)))
   // A message that is selected, or is offered for selection under a `letter`, must be drawn even if its link has no
   // free cell.
@@ -62,7 +62,7 @@ const drawArrowhead = (context: MapDrawContext, message: MapMessage, routedLink:
  */
 const placeLabel = (
   context: MapDrawContext,
-  { message, head, routedLink }: DrawnMessage,
+  { message, head, placedLink }: DrawnMessage,
   labels: readonly Box[],
 ): Box | undefined => {
   const { space } = context
@@ -74,7 +74,7 @@ const placeLabel = (
   return (
     space.takeFirst(around, box => isClear(box) && space.isFree(expandBox(box, 1, 0))) ??
     space.takeFirst(around, isClear) ??
-    space.takeFirst([...inline, ...around], box => isApart(box) && isClearOfLinks(context, box, routedLink)) ??
+    space.takeFirst([...inline, ...around], box => isApart(box) && isClearOfLinks(context, box, placedLink)) ??
     space.takeFirst([...placesForLabel(head, width, 2), ...placesForLabel(head, width, 3)], isClear)
   )
 }
@@ -86,21 +86,21 @@ const placeLabel = (
  */
 export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[] => {
   const drawn = context.view.messages.flatMap(message => {
-    const routedLink = context.routedLinks.get(linkIdOf(message))
-    const head = routedLink && drawArrowhead(context, message, routedLink)
-    return routedLink && head ? [{ message, routedLink, head }] : []
+    const placedLink = context.placedLinks.get(linkIdOf(message))
+    const head = placedLink && drawArrowhead(context, message, placedLink)
+    return placedLink && head ? [{ message, placedLink, head }] : []
   })
   const written = new Map<string, Box>()
   const labels: Box[] = []
   for (const drawnMessage of drawn.slice(0, MAX_LABELLED_MESSAGES)) {
     const { label, state } = drawnMessage.message
-    const key = `${drawnMessage.routedLink.bundle} ${state} ${label}`
+    const key = `${drawnMessage.placedLink.bundle} ${state} ${label}`
     const sameLabel = written.get(key)
     const isNearSameLabel =
       sameLabel !== undefined && boxesOverlap(expandBox(sameLabel, 12, 2), oneRowBox(drawnMessage.head))
     const place = label === '' || isNearSameLabel ? undefined : placeLabel(context, drawnMessage, labels)
     if (place === undefined) continue
-    writeColoured(context, place, label, styleOf(drawnMessage.message))
+    drawMapText(context, place, label, styleOf(drawnMessage.message))
     written.set(key, place)
     labels.push(place)
   }

@@ -31,19 +31,16 @@ const faultOf = (session: Session, id: NodeId): MapCard['fault'] => {
   return misbehaves ? 'misbehaving' : null
 }
 
-/**
- * The learner's selection on the map. While the sandbox lets the learner select by typing a letter, `letters` says what
- * each letter selects. Otherwise it is empty.
- */
-export interface MapSelectionState {
+/** While the sandbox lets the learner select by typing a letter, `letters` says what each letter selects. */
+export interface SelectionOnMap {
   readonly selection: SelectableMapItem | null
   readonly letters: ReadonlyMap<string, SelectableMapItem>
 }
 
-const NOTHING_SELECTED: MapSelectionState = { selection: null, letters: new Map() }
+const NOTHING_SELECTED: SelectionOnMap = { selection: null, letters: new Map() }
 
-const selectionStateOf = (
-  { selection, letters }: MapSelectionState,
+const selectionMarksOf = (
+  { selection, letters }: SelectionOnMap,
   target: SelectableMapItem,
 ): { readonly selected: boolean; readonly letter: string | null } => {
   if (selection === null && letters.size === 0) return { selected: false, letter: null }
@@ -72,10 +69,10 @@ const withClockOffset = (session: Session, id: NodeId): NodeView => {
 const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): NodeView => {
   if (session.status(id) !== 'paused') return view
   const inboxLength = session.world.nodes[id]?.inbox.filter(({ type }) => type === 'message').length ?? 0
-  // Change the `queue` fact only if it is a plain number. Any other format may show a limit, and a full queue would
-  // reject some of the waiting messages.
+  // A queue with a limit, shown as `3/5`, is left alone, because it may reject some of the inbox.
+  const showsLimit = ({ value, amount }: Fact): boolean => value !== `${amount}`
   const addInbox = (fact: Fact): Fact =>
-    fact.label === FACT_LABELS.queue && fact.amount !== undefined && fact.value === `${fact.amount}`
+    fact.label === FACT_LABELS.queue && fact.amount !== undefined && !showsLimit(fact)
       ? numberFact(fact.label, fact.amount + inboxLength)
       : fact
   return { ...view, facts: view.facts.map(addInbox) }
@@ -84,12 +81,7 @@ const withInboxAddedToQueue = (view: NodeView, session: Session, id: NodeId): No
 /** The default text on a machine's card if the card has nothing else to show. */
 const STATUS_TEXTS = { up: 'up', paused: 'frozen', down: 'dead' } as const
 
-const cardOf = (
-  session: Session,
-  id: NodeId,
-  selectionState: MapSelectionState,
-  cardTemplates: Lab['cards'],
-): MapCard => {
+const cardOf = (session: Session, id: NodeId, selectionState: SelectionOnMap, cardTemplates: Lab['cards']): MapCard => {
   const { lab, event } = session
   const view = withInboxAddedToQueue(withClockOffset(session, id), session, id)
   const fault = faultOf(session, id)
@@ -104,7 +96,7 @@ const cardOf = (
     isLeader: view.authority !== undefined,
     fault,
     hasJustChanged: event?.effects.some(effect => effect.type === 'note' && effect.node === id) === true,
-    ...selectionStateOf(selectionState, { type: 'node', node: id }),
+    ...selectionMarksOf(selectionState, { type: 'node', node: id }),
   }
 }
 
@@ -138,7 +130,7 @@ const requestStateOf = (op: Operation | undefined): string =>
 const mapClientOf = (
   session: Session,
   id: NodeId,
-  selectionState: MapSelectionState,
+  selectionState: SelectionOnMap,
   cardTemplates: Lab['cards'],
 ): MapClient => {
   const { lab } = session
@@ -162,26 +154,23 @@ const mapClientOf = (
         ? 'frozen'
         : sanitizeLine(lab.valueLabels[state] ?? (customText || (readText ?? REQUEST_STATE_TEXTS[state] ?? state))),
     style: isStale ? 'bad' : (REQUEST_STATE_STYLES[state] ?? 'plain'),
-    ...selectionStateOf(selectionState, { type: 'node', node: id }),
+    ...selectionMarksOf(selectionState, { type: 'node', node: id }),
   }
 }
 
 /**
- * The id under which a node is drawn: its own or, for a client in a crowd, that of the crowd's first member.
- * `resolveMapPositions` gives all members of a crowd the same position object.
+ * The id under which a node is drawn. Three or more numbered clients, such as c1 to c9, are drawn as one crowd, under
+ * the id of the first. `resolveMapPositions` gives all members of a crowd the same position object.
  */
 const representativeOf = ({ lab, clients }: Session, id: string): string => {
   const spot = lab.map[id]
   return clients.find(other => lab.map[other] === spot) ?? id
 }
 
-/**
- * The clients on the map. Clients that share a position are drawn as a single entry, whose status says how many of them
- * are waiting.
- */
+/** The clients on the map. A crowd is a single entry, whose status says how many of its clients are waiting. */
 const mapClientsOf = (
   session: Session,
-  selectionState: MapSelectionState,
+  selectionState: SelectionOnMap,
   cardTemplates: Lab['cards'],
 ): readonly MapClient[] => {
   const representatives = session.clients.filter(id => representativeOf(session, id) === id)
@@ -234,7 +223,7 @@ const lostMessagesOf = (run: DrawableRun): readonly MapMessage[] => {
     }))
 }
 
-const messagesOf = (run: DrawableRun, selectionState: MapSelectionState): readonly MapMessage[] => {
+const messagesOf = (run: DrawableRun, selectionState: SelectionOnMap): readonly MapMessage[] => {
   const { session, showsBackgroundTraffic } = run
   const { nowUs } = session
   const travelling = session.messagesInFlight
@@ -248,7 +237,7 @@ const messagesOf = (run: DrawableRun, selectionState: MapSelectionState): readon
         progress: latencyUs > 0 ? Math.max(0, Math.min(1, (nowUs - message.sentUs) / latencyUs)) : 0.5,
         label: messageLabelOf(session, message.info),
         state: arrivesUs === null ? 'held' : 'in-flight',
-        ...selectionStateOf(selectionState, { type: 'message', message: message.id }),
+        ...selectionMarksOf(selectionState, { type: 'message', message: message.id }),
       }
     })
   return [...lostMessagesOf(run), ...travelling]
@@ -260,10 +249,7 @@ const zonesOf = ({ lab, settings }: Session): readonly Zone[] => {
   return zones.map(zone => ({ ...zone, label: sanitizeLine(zone.label) }))
 }
 
-/**
- * The machines to dim while the page's text highlights a node. A machine is dimmed if it has played no part in the run:
- * it has had no traffic, has no fault, and is not highlighted itself.
- */
+/** The servers that have no highlight, no fault and no traffic so far. Empty if the page highlights no node. */
 const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[]): readonly string[] => {
   const { lab, servers, counters } = session
   if (!lab.nodes.some(({ id }) => highlightedNames.includes(id))) return []
@@ -277,7 +263,7 @@ const dimmedMachinesOf = (session: Session, highlightedNames: readonly string[])
  */
 export const buildMapViewOfRun = (
   run: DrawableRun,
-  selectionState: MapSelectionState = NOTHING_SELECTED,
+  selectionState: SelectionOnMap = NOTHING_SELECTED,
   showList: readonly ShowEntry[] = [],
   highlightedNames: readonly string[] = [],
 ): MapView => {
@@ -302,7 +288,7 @@ export const buildMapViewOfRun = (
     cuts: cuts.map(withRepresentatives),
     selectableLinks: servers.flatMap((from, index) =>
       servers.slice(index + 1).flatMap(to => {
-        const { selected, letter } = selectionStateOf(selectionState, { type: 'link', from, to })
+        const { selected, letter } = selectionMarksOf(selectionState, { type: 'link', from, to })
         return selected || letter !== null ? [{ from, to, selected, letter }] : []
       }),
     ),

@@ -9,7 +9,10 @@ import { countRowsOfCards, minMapRows } from './place-cards.ts'
 
 /** The lines of text to reserve in each machine's card if the view has no `maxCardLines`. */
 const DEFAULT_CARD_LINES = 4
-/** With more lettered links than this, some probably overlap on the map, so all the letters go in a legend instead. */
+/**
+ * A link shows the letter that selects it on its line. With more such letters than this, they would probably overlap,
+ * so they go in a legend instead.
+ */
 const MAX_LETTERS_ON_LINES = 3
 
 /** Memoized, because the map often stays unchanged for many frames while another panel is animating. */
@@ -31,10 +34,7 @@ const legendOf = ({ selectableLinks }: MapView, width: number): readonly Line[] 
   )
 }
 
-/**
- * Divides the panel's rows between the map and the legend, if there is one. The links' letters then appear only in the
- * legend.
- */
+/** Divides the panel's rows between the map and any legend, and takes the legend's letters off the map. */
 const splitOffLegend = (
   view: MapView,
   width: number,

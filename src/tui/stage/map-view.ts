@@ -63,10 +63,13 @@ export interface LinkEnds {
   readonly to: string
 }
 
-/** A link that is cut in the direction from `from` to `to`. */
+/** Says that a link is cut from `from` to `to`. A link that is cut both ways has two of these. */
 export interface MapCut extends LinkEnds {
-  /** True if the nodes would not be linked even without the cut, and have no recent traffic. */
-  readonly isBetweenNonNeighbours?: boolean
+  /**
+   * Whether the two nodes neither usually talk to each other nor have recent traffic. The map omits such a cut, unless
+   * it has no other cut or partition to show.
+   */
+  readonly isLinkUnused?: boolean
 }
 
 /** A link between two nodes that are configured to talk to each other, or have exchanged messages. It may be slow. */
@@ -101,7 +104,7 @@ export interface MapView {
   readonly zones?: readonly Zone[]
   /** The nodes that the page's text mentions. */
   readonly highlightedIds?: readonly string[]
-  /** The machines that have played no part in the run so far. Empty unless the page's text highlights a node. */
+  /** The nodes that have played no part in the run so far. Empty unless `highlightedIds` has a node. */
   readonly dimmedIds?: readonly string[]
   /** The colours that the lab assigns to values, wherever they appear in the map's text. */
   readonly colours?: { readonly [value: string]: CategoricalColour }

@@ -3,9 +3,9 @@ import type { Line } from '../line.ts'
 import { createTheme, type Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { type Box, type BoxSize, boxesOverlap, expandBox, FreeSpace, oneRowBox } from './free-space.ts'
-import { findLinkPaths } from './link-paths.ts'
+import { layOutLinks } from './link-paths.ts'
 import { drawBoxBorder, drawMapCard, drawMapClient } from './map-cards.ts'
-import { type MapDrawContext, writeColoured } from './map-draw-context.ts'
+import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
 import { drawMapLinks, labelLinkDelays, markCutLinks, markSelectableLinks } from './map-links.ts'
 import { type DrawnMessage, drawMapMessages } from './map-messages.ts'
 import type { MapClient, MapView } from './map-view.ts'
@@ -46,10 +46,8 @@ const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, h
     canvas.text(x, row, width > 1 ? glyph.double.repeat(width) : glyph.doubleVertical, 'bad')
 }
 
-/**
- * Draws the map onto the returned `canvas`. The result also says where the nodes, the links and the messages were put.
- */
-export const drawMapWithPositions = (
+/** Draws the map onto the returned `canvas`, and also returns where it put the nodes, links and messages. */
+export const drawMapAndReturnLayout = (
   originalView: MapView,
   size: BoxSize,
   theme: Theme,
@@ -61,7 +59,7 @@ export const drawMapWithPositions = (
   const names = [...placement.clients.values()].map(box => expandBox(oneRowBox(box, box.width), 1, 0))
   const space = new FreeSpace(size, [...placement.cards.values(), ...names, ...captions.map(({ box }) => box)])
   const statuses = view.clients.map(client => placeStatus(client, placement.clients.get(client.id)!, space))
-  const routedLinks = findLinkPaths(view, placement, wall, [
+  const placedLinks = layOutLinks(view, placement, wall, [
     ...captions.map(({ box }) => box),
     ...statuses.flatMap(box => box ?? []),
   ])
@@ -71,13 +69,13 @@ export const drawMapWithPositions = (
     canvas: new Canvas(size.width, size.height, theme),
     space,
     placement,
-    routedLinks,
+    placedLinks,
     wall,
   }
   for (const { box } of placement.frames) drawBoxBorder(context, box, 'dashed', 'dim')
   drawMapLinks(context)
   if (wall) drawWall(context, space.take(wall.box))
-  for (const { box, text, style } of captions) writeColoured(context, box, text, style)
+  for (const { box, text, style } of captions) drawMapText(context, box, text, style)
   for (const card of view.cards) drawMapCard(context, card, placement.cards.get(card.id)!)
   for (const [index, client] of view.clients.entries())
     drawMapClient(context, client, placement.clients.get(client.id)!, statuses[index])
@@ -90,14 +88,14 @@ export const drawMapWithPositions = (
 
 /** Draws the cluster: machines as cards in fixed positions, clients beside them, and the messages in flight. */
 export const drawMap = (view: MapView, width: number, height: number, theme: Theme): Line[] =>
-  drawMapWithPositions(view, { width, height }, theme).canvas.lines()
+  drawMapAndReturnLayout(view, { width, height }, theme).canvas.lines()
 
 /**
  * The id of the machine, client or message at this cell of the map, or null. A message within one column of the cell
  * takes precedence over a node. Lost messages are ignored.
  */
 export const hitTestMap = (view: MapView, width: number, height: number, x: number, y: number): string | null => {
-  const { placement, messages } = drawMapWithPositions(
+  const { placement, messages } = drawMapAndReturnLayout(
     view,
     { width, height },
     createTheme({ colour: false, unicode: true }),

@@ -85,7 +85,8 @@ const pairsWithRecentTraffic = (
   includesBackgroundTraffic: boolean,
 ): ReadonlySet<string> => {
   const messages = messagesInFlight.map(({ message }) => message)
-  // Read only the events that survive a rewind, so that the map looks the same however the learner reached this moment.
+  // `trace` holds only the latest events, and after a rewind as few as `MIN_RETAINED_EVENTS`. Never look further back,
+  // so that the map is the same however the learner reached this moment.
   for (const { atUs, effects, cause } of trace.slice(-MIN_RETAINED_EVENTS).reverse()) {
     if (atUs < nowUs - RECENT_TRAFFIC_US || (cause.type === 'act' && cause.kind === 'configure')) break
     for (const effect of effects) if (effect.type === 'sent') messages.push(effect.message)
@@ -105,7 +106,8 @@ const isFullyMeshed = ({ role, term }: NodeView): boolean =>
  *
  * - They have the same role in the lab file, and a machine with that role `isFullyMeshed`.
  * - The configuration of one names the other.
- * - They have exchanged messages, and no knob can configure their link.
+ * - They have exchanged messages. This does not count if a knob can make them neighbours, because their link must
+ *   vanish when that knob changes.
  *
  * A client that is attached to a server (`at`) is always linked to that server, and to other servers only while it has
  * traffic with them. Background traffic counts as recent traffic only with `includesBackgroundTraffic`.
@@ -117,32 +119,29 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
     spec.nodes.map(({ id, config }) => [id, neighbourCandidatesIn(world.nodes[id]?.config ?? config)]),
   )
   const paths = spec.nodes.map(({ id, config }) => hopsIn(world.nodes[id]?.config ?? config))
-  const follows = (a: NodeId, b: NodeId): boolean =>
+  const areConsecutiveHops = (a: NodeId, b: NodeId): boolean =>
     paths.some(hops => hops.some((hop, at) => hop === a && hops[at + 1] === b))
-  const neighboursUnderAnyKnobValue = configurableNeighboursOf(lab, spec)
+  const configurableNeighbours = configurableNeighboursOf(lab, spec)
+  const canBeConfiguredToCall = (a: NodeId, b: NodeId): boolean => configurableNeighbours.get(a)?.has(b) ?? false
   const activePairs = pairsWithRecentTraffic(session, includesBackgroundTraffic)
   const fullyMeshedRoles = new Set(servers.filter(id => isFullyMeshed(session.view(id))).map(id => nodes.get(id)?.role))
   const hasSent = (from: NodeId, to: NodeId): boolean => (world.links[from]?.[to]?.sent ?? 0) > 0
   const areLinked = (a: NodeId, b: NodeId): boolean => {
     if (nodes.get(a)?.role === nodes.get(b)?.role && fullyMeshedRoles.has(nodes.get(a)?.role)) return true
     if (configured.get(a)?.includes(b) || configured.get(b)?.includes(a)) return true
-    if (follows(a, b) || follows(b, a)) return true
-    // A link that a knob can configure follows only the current configuration, which was checked above.
-    return (
-      (hasSent(a, b) || hasSent(b, a)) &&
-      !neighboursUnderAnyKnobValue.get(a)?.has(b) &&
-      !neighboursUnderAnyKnobValue.get(b)?.has(a)
-    )
+    if (areConsecutiveHops(a, b) || areConsecutiveHops(b, a)) return true
+    if (canBeConfiguredToCall(a, b) || canBeConfiguredToCall(b, a)) return false
+    return hasSent(a, b) || hasSent(b, a)
   }
   const uncutLinks: UncutLink[] = []
   const cuts: MapCut[] = []
   const add = (from: NodeId, to: NodeId, isLinked: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
     const hasRecentTraffic = activePairs.has(linkIdOf({ from, to }))
-    const isBetweenNonNeighbours = !isLinked && !hasRecentTraffic
-    if (isForwardCut) cuts.push({ from, to, isBetweenNonNeighbours })
-    if (isBackwardCut) cuts.push({ from: to, to: from, isBetweenNonNeighbours })
-    if (!isBetweenNonNeighbours && !isForwardCut && !isBackwardCut)
+    const isLinkUnused = !isLinked && !hasRecentTraffic
+    if (isForwardCut) cuts.push({ from, to, isLinkUnused })
+    if (isBackwardCut) cuts.push({ from: to, to: from, isLinkUnused })
+    if (!isLinkUnused && !isForwardCut && !isBackwardCut)
       uncutLinks.push({
         from,
         to,
@@ -152,11 +151,9 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
   }
   for (const [index, a] of servers.entries())
     for (const b of servers.slice(index + 1)) {
-      // If `a` can be configured to call `b` but not the reverse, `a` becomes `from`, and vice versa. The map merges
-      // links with the same `from` or the same `to`, so calls into a machine then share one line, and calls out of it
-      // share another.
-      const [from, to] =
-        neighboursUnderAnyKnobValue.get(b)?.has(a) && !neighboursUnderAnyKnobValue.get(a)?.has(b) ? [b, a] : [a, b]
+      // Make the caller `from`. The map merges links with the same `from` or the same `to`, so calls into a machine
+      // then share one line, and calls out of it share another.
+      const [from, to] = canBeConfiguredToCall(b, a) && !canBeConfiguredToCall(a, b) ? [b, a] : [a, b]
       add(from, to, areLinked(a, b))
     }
   for (const client of clients) {

@@ -21,9 +21,7 @@ export interface HeightRange {
 export interface Panel {
   /** An optional panel appears only if the mandatory panels can have their ideal height. */
   readonly isOptional?: boolean
-  /**
-   * The panel's rank when height is shared out (default 0). Lower ranks are served first. The upper panel wins a tie.
-   */
+  /** When height is shared out, the lowest number is served first, and among equals the upper panel. Default 0. */
   readonly allocationOrder?: number
   heightRange(width: number): HeightRange
   /** Returns at most `height` lines of at most `width` columns, even if that is less than the panel asked for. */

@@ -30,10 +30,7 @@ export interface MapPlacement {
 /** The size of a client on the map: a name, and below it a status such as `booked ✓`. */
 export const CLIENT_BOX_SIZE: BoxSize = { width: 9, height: 2 }
 
-/**
- * The widths of a card, in columns. The space between cards takes priority over their width: a card wider than
- * `default` needs a larger gap, and a card wider than `roomy` a larger one still (see `gapFor`).
- */
+/** A card's width, in columns. A card grows only as far as it leaves room for the gap that `gapFor` demands. */
 const CARD_WIDTH = { min: 10, default: 12, roomy: 14, max: 20 }
 
 /**
@@ -59,7 +56,7 @@ const boundsOf = (boxes: readonly Box[]): Box => {
 /**
  * The rows that the map needs in addition to its cards. Place names take one row, and the frames around zones take two.
  */
-export const mapMarginRows = ({ placeNames, zones = [] }: MapView): number =>
+const countMarginRows = ({ placeNames, zones = [] }: MapView): number =>
   (placeNames.length > 0 ? 1 : 0) + (zones.length > 0 ? 2 : 0)
 
 /** The number of rows of cards on the map (at least 1). */
@@ -71,10 +68,10 @@ const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
   const { zones = [] } = view
   const inset = zones.length > 0 ? 1 : 0
   const padding = size.width < 58 ? inset : 2 * inset
-  const top = mapMarginRows(view) - inset
+  const top = countMarginRows(view) - inset
   const boxAt = (spot: MapPosition, extent: BoxSize): Box => ({
     x: padding + Math.round(spot.x * Math.max(0, size.width - 2 * padding - extent.width)),
-    y: top + Math.round(spot.y * Math.max(0, size.height - mapMarginRows(view) - extent.height)),
+    y: top + Math.round(spot.y * Math.max(0, size.height - countMarginRows(view) - extent.height)),
     ...extent,
   })
   const cards = new Map(view.cards.map(({ id, spot }) => [id, boxAt(spot, card)]))
@@ -148,7 +145,7 @@ const findBestPlacement = (view: MapView, size: BoxSize, lines: number): MapPlac
     }) ?? CARD_WIDTH.min
   // With all cards in one row, a client's link that skips a card has to pass above or below it.
   const reservesBypass = countRowsOfCards(view) === 1 && view.cards.length > 1 && view.clients.length > 1
-  const rowsForCards = size.height - mapMarginRows(view) - (reservesBypass ? 2 : 0)
+  const rowsForCards = size.height - countMarginRows(view) - (reservesBypass ? 2 : 0)
   const tallest = Math.min(lines + 2, Math.floor(rowsForCards / countRowsOfCards(view)))
   const placement =
     descending(tallest, 4)
@@ -177,7 +174,7 @@ const placementCache = createKeyedCache<MapPlacement>()
 
 /**
  * Positions the servers' cards, the clients and the zones' frames on a map of at most this size. It returns the same
- * object for the same layout, because `findLinkPaths` uses that object as a cache key.
+ * object for the same layout, because `layOutLinks` uses that object as a cache key.
  */
 export const layOutMap = (view: MapView, { width, height }: BoxSize): MapPlacement => {
   const lines = Math.max(1, ...view.cards.map(card => card.lines.length))
@@ -201,7 +198,7 @@ export const minMapRows = (view: MapView, width: number): number =>
     const gaps = (rowsOfCards - 1) * (hasCrowdedRow ? 2 : 1)
     const min = Math.max(
       4,
-      3 * rowsOfCards + gaps + mapMarginRows(view) + (rowsOfCards > 2 ? 0 : 2 * clientOnlyRows.size),
+      3 * rowsOfCards + gaps + countMarginRows(view) + (rowsOfCards > 2 ? 0 : 2 * clientOnlyRows.size),
     )
     const fits = (height: number): boolean => {
       const size = { width: Math.min(width, maxWidthOf(view)), height }

@@ -20,11 +20,10 @@ interface PlaybackTimers {
   readonly sinceStoryLineMs: number
 }
 
-/** A `Playback` that is playing. While `spaceKeepsPlaying`, space does not pause it (see `SPACE_KEEPS_PLAYING_MS`). */
-export type PlayingRun<Run> = Run & PlaybackTimers & { readonly playing: true; readonly spaceKeepsPlaying: boolean }
+/** While `spaceKeepsPlaying`, space does not pause playback (see `SPACE_KEEPS_PLAYING_MS`). */
+export type ActivePlayback<Run> = Run & PlaybackTimers & { readonly playing: true; readonly spaceKeepsPlaying: boolean }
 
-/** A `Playback` that is paused. */
-export type PausedRun<Run> = Run & {
+export type PausedPlayback<Run> = Run & {
   readonly playing: false
   /**
    * True if the run ran out of things to show, and false if the learner paused it. Only an auto-paused run resumes when
@@ -34,15 +33,15 @@ export type PausedRun<Run> = Run & {
 }
 
 /** A run with its playback state. `Run` is what is being played: a live simulation, or a position in a replay. */
-export type Playback<Run> = PlayingRun<Run> | PausedRun<Run>
+export type Playback<Run> = ActivePlayback<Run> | PausedPlayback<Run>
 
 /** How far a run should advance in one tick (one frame of the animation). */
 export interface AdvanceOptions {
-  /** The most simulated time by which to advance, in microseconds. */
+  /** The simulated time to cover, in microseconds. */
   readonly us: number
   /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
   readonly isFastForwarding: boolean
-  /** Starts at 1, and grows while the learner watches. `us` has already been multiplied by it. */
+  /** The most story lines that a replay may add, at least 1. A live simulation has no such limit. */
   readonly speedup: number
 }
 
@@ -57,16 +56,13 @@ export interface PlaybackDriver<Run> {
   fixedPaceUsPerS(run: Run): number
   /** The latencies of the visible messages in flight. */
   latenciesUs(run: Run): readonly number[]
-  /** Advances by at most `options.us`. `isAtVisibleEvent` says that the run reached a new event that is shown. */
+  /** Advances the run by one tick. `isAtVisibleEvent` says that the run reached a new event that is shown. */
   advance(run: Run, options: AdvanceOptions): { readonly run: Run; readonly isAtVisibleEvent: boolean }
   /** Whether there is nothing more to see. */
-  isDone(run: PlayingRun<Run>): boolean
+  isDone(run: ActivePlayback<Run>): boolean
   /** Steps to the next or previous event that shows on the screen. */
   stepEvent(run: Run, direction: 1 | -1): Run
-  /**
-   * Moves to the next or previous story line. If there is none, a driver may return the same object, and playback is
-   * then not paused.
-   */
+  /** Steps to the next or previous story line. A step pauses playback, unless it returns `run` itself. */
   stepStoryLine(run: Run, direction: 1 | -1): Run
 }
 
@@ -77,14 +73,14 @@ export const startPlayback = <Run>(
   driver: PlaybackDriver<Run>,
   run: Run,
   spaceKeepsPlaying = false,
-): PlayingRun<Run> => ({
+): ActivePlayback<Run> => ({
   ...driver.withoutPlaybackState(run),
   ...ZERO_TIMERS,
   spaceKeepsPlaying,
   playing: true,
 })
 
-export const pausePlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): PausedRun<Run> => ({
+export const pausePlayback = <Run>(driver: PlaybackDriver<Run>, run: Run): PausedPlayback<Run> => ({
   ...driver.withoutPlaybackState(run),
   playing: false,
   autoPaused: false,
@@ -130,7 +126,7 @@ const MIN_PACED_LATENCY_US = 200
  * The driver's fixed pace or, if that is 0, the pace at which the fastest visible message takes `MESSAGE_TRAVEL_S`.
  * Null if no message is visible either.
  */
-const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: PlayingRun<Run>): number | null => {
+const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: ActivePlayback<Run>): number | null => {
   const fixed = driver.fixedPaceUsPerS(run)
   if (fixed > 0) return fixed
   const latencies = driver.latenciesUs(run)
@@ -143,21 +139,20 @@ const paceUsPerS = <Run>(driver: PlaybackDriver<Run>, run: PlayingRun<Run>): num
 
 const advanceAtPace = <Run>(
   driver: PlaybackDriver<Run>,
-  run: PlayingRun<Run>,
-  elapsedMs: number,
+  run: ActivePlayback<Run>,
+  realMs: number,
   speedup: number,
-): PlayingRun<Run> => {
+): ActivePlayback<Run> => {
+  const elapsedMs = realMs * speedup
+  const maxStoryLines = Math.floor(speedup)
   const pace = paceUsPerS(driver, run)
   if (pace !== null) {
-    const next = driver.advance(run, {
-      us: Math.max(1, Math.round((pace * elapsedMs) / 1000)),
-      isFastForwarding: false,
-      speedup,
-    })
+    const us = Math.max(1, Math.round((pace * elapsedMs) / 1000))
+    const next = driver.advance(run, { us, isFastForwarding: false, speedup: maxStoryLines })
     return { ...run, ...next.run, quietMs: 0, sinceStoryLineMs: run.sinceStoryLineMs + elapsedMs }
   }
   const us = Math.round((QUIET_US_PER_S * 2 ** Math.min(6, run.quietMs / 500) * elapsedMs) / 1000)
-  const next = driver.advance(run, { us, isFastForwarding: true, speedup })
+  const next = driver.advance(run, { us, isFastForwarding: true, speedup: maxStoryLines })
   return { ...run, ...next.run, quietMs: next.isAtVisibleEvent ? 0 : run.quietMs + elapsedMs }
 }
 
@@ -189,9 +184,9 @@ const MAX_SPEED_DOUBLINGS_WITH_BACKGROUND_TRAFFIC = 4
  */
 export const tickPlaybackWithoutAutoPause = <Run>(
   driver: PlaybackDriver<Run>,
-  run: PlayingRun<Run>,
+  run: ActivePlayback<Run>,
   elapsedMs: number,
-): PlayingRun<Run> => {
+): ActivePlayback<Run> => {
   const watchedMs = run.watchedMs + elapsedMs
   const spaceKeepsPlaying = run.spaceKeepsPlaying && watchedMs <= SPACE_KEEPS_PLAYING_MS
   const maxDoublings = driver.showsBackgroundTraffic(run)
@@ -200,16 +195,13 @@ export const tickPlaybackWithoutAutoPause = <Run>(
   const speedup = 2 ** Math.min(maxDoublings, Math.max(0, (watchedMs - SPEEDUP_AFTER_MS) / SPEED_DOUBLING_MS))
   if (run.readingLeftMs > 0)
     return { ...run, watchedMs, spaceKeepsPlaying, readingLeftMs: run.readingLeftMs - elapsedMs * speedup }
-  const next = { ...advanceAtPace(driver, run, elapsedMs * speedup, speedup), watchedMs, spaceKeepsPlaying }
+  const next = { ...advanceAtPace(driver, run, elapsedMs, speedup), watchedMs, spaceKeepsPlaying }
   const hasNewStoryLine = driver.storyLineCount(next) > driver.storyLineCount(run) && driver.fixedPaceUsPerS(run) === 0
   return hasNewStoryLine ? { ...next, readingLeftMs: READING_MS, sinceStoryLineMs: 0 } : { ...next, readingLeftMs: 0 }
 }
 
-/**
- * Whether a run seems to be in an endless loop. Playback has reached its top speed, and has shown messages for
- * `REPETITIVE_AFTER_MS` without a new story line.
- */
-export const seemsToLoopForever = ({ watchedMs, sinceStoryLineMs }: PlaybackTimers): boolean =>
+/** Whether playback is at top speed, and has shown messages for `REPETITIVE_AFTER_MS` without a new story line. */
+export const hasPlaybackBecomeRepetitive = ({ watchedMs, sinceStoryLineMs }: PlaybackTimers): boolean =>
   watchedMs > SPEEDUP_AFTER_MS + MAX_SPEED_DOUBLINGS * SPEED_DOUBLING_MS && sinceStoryLineMs > REPETITIVE_AFTER_MS
 
 /** Advances a run if it is playing, and pauses it once there is nothing more to see or read. */

@@ -62,8 +62,8 @@ export const describeRates = ({ series, intervalUs }: RatesView): readonly strin
 const MAX_SERIES_ROWS = 5
 
 /**
- * Trims a long idle period from the end of the series, so that the chart stops scrolling when the last non-zero count
- * reaches its middle. It never trims into the lab's duration, or into the first chart's width of intervals.
+ * Trims a long idle period from the end of the series, so that scrolling stops when the last non-zero count is in the
+ * middle of the chart. It keeps at least `width` intervals, and all intervals up to the lab's end time.
  */
 const withoutIdleTail = (view: RatesView, width: number): RatesView => {
   const idle = Math.min(...view.series.map(({ counts }) => counts.length - 1 - counts.findLastIndex(Boolean)))

@@ -12,7 +12,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
  */
 type DiagramOrChart = 'panel' | 'lanes' | 'tradeoff' | 'bars'
 
-/** A part of the stage, filled by one or more `Panel`s. Each entry of a page's `show:` asks for at most one. */
+/** A part of the stage, filled by one or more `Panel`s. An entry of a page's `show:` asks for at most one section. */
 export type StageSection = 'map' | 'story' | DiagramOrChart
 
 /** Whether the section is neither the map nor the story. */
@@ -33,29 +33,28 @@ export const requestedSections = (showList: readonly ShowEntry[]): readonly Stag
   ...new Set(showList.map(sectionOf).filter(name => name !== undefined)),
 ]
 
-/**
- * The sections of the stage that a page cannot do without. The rest appear only if there is room.
- *
- * These are the requested sections, except beside `lanes`, `tradeoff` or `bars`. There, the first release drew at most
- * two sections, and just those are mandatory, so that old pages look as their authors saw them. The rule depends only
- * on the `show:` list, so it applies to new pages too, unless they have a `panel=NAME`.
- */
-export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
-  const requested = requestedSections(showList)
-  if (requested.includes('panel')) return requested
-  const main = (['lanes', 'tradeoff', 'bars'] as const).find(name => requested.includes(name))
-  if (main === undefined) return requested
+/** The one or two sections that netsplit's first release drew for a list with this diagram or chart. */
+const legacySections = (main: DiagramOrChart, showList: readonly ShowEntry[]): readonly StageSection[] => {
   const isChart = main !== 'lanes'
   if (isChart && showList.includes('map')) return ['map', main]
-  // In the first release, the logs replaced a chart.
+  // `logs`, a form of the story, took the chart's place.
   if (isChart && showList.includes('logs')) return ['story']
   return showList.includes('story') ? [main, 'story'] : [main]
 }
 
 /**
- * Whether the lab's panel of this name is a fixed picture, which does not depend on the run (`kind: still` in the lab
- * file).
+ * The sections that get their rows first. The others appear only if there is room.
+ *
+ * Normally these are all the requested sections. A list that has `lanes`, `tradeoff` or `bars` but no `panel=NAME` gets
+ * only its `legacySections`, so that old pages look as their authors saw them.
  */
+export const mandatorySections = (showList: readonly ShowEntry[]): readonly StageSection[] => {
+  const requested = requestedSections(showList)
+  const main = (['lanes', 'tradeoff', 'bars'] as const).find(name => requested.includes(name))
+  return main === undefined || requested.includes('panel') ? requested : legacySections(main, showList)
+}
+
+/** Whether the lab's panel of this name is a still picture, which does not depend on the run. */
 export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
   definition.panels?.[panel]?.kind === 'still'
 

@@ -9,7 +9,7 @@ import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { FreeSpace } from './free-space.ts'
 
-/** A node's lane: the vertical line that stands for it in a diagram in which time runs downwards. */
+/** A node's vertical line, in the sequence diagram beside the story or in the space-time diagram (`show: lanes`). */
 export interface Lane {
   readonly id: string
   readonly name: string
@@ -19,7 +19,7 @@ export interface Lane {
  * The cut links at one moment, as a sequence diagram shows them. Every number is an index into the diagram's list of
  * lanes.
  */
-interface LaneCuts {
+interface CutMarkers {
   /**
    * The network partitions. Each is drawn as a vertical divider between two lanes, and given as the index of the lane
    * just left of the divider.
@@ -39,13 +39,9 @@ export interface SequenceDiagramView {
    * the side nearer the server that it is attached to.
    */
   readonly lanes: readonly Lane[]
-  /** Keyed by the default label, `MessageInfo.word`. */
+  /** The texts to write on arrows instead of a message's `MessageInfo.word`. They are the lab's `valueLabels`. */
   readonly arrowLabelOverrides?: { readonly [word: string]: string }
-  /**
-   * Works out how to show these cut links among the lanes: as dividers for partitions, and as markers for the remaining
-   * links.
-   */
-  laneCutsOf(cuts: CutLinks): LaneCuts
+  laneCutsOf(cuts: CutLinks): CutMarkers
 }
 
 /**
@@ -60,7 +56,7 @@ export const computeLaneCuts = (
   lanes: readonly Lane[],
   servers: readonly string[],
   homeServerOf: (id: string) => string,
-): LaneCuts => {
+): CutMarkers => {
   if (cuts.size === 0) return { partitions: [], links: [] }
   const isCut = (a: string, b: string): boolean => cuts.has(`${a}>${b}`)
   const laneOf = (id: string): number => lanes.findIndex(lane => lane.id === id)
@@ -185,9 +181,9 @@ const drawLane = (
  * facing the sender.
  */
 const cutColumnsOf = (
-  { partitions, links }: LaneCuts,
+  { partitions, links }: CutMarkers,
   columns: readonly number[],
-): Record<keyof LaneCuts, readonly number[]> => ({
+): Record<keyof CutMarkers, readonly number[]> => ({
   partitions: partitions.map(left => Math.round(((columns[left] ?? 0) + (columns[left + 1] ?? 0)) / 2)),
   links: links.map(({ from, to }) => (columns[to] ?? 0) + Math.sign(from - to)),
 })

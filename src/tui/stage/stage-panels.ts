@@ -6,7 +6,7 @@ import type { PanelPageContext } from '../../lab/panels/data-source.ts'
 import type { Layout } from '../screen/layout.ts'
 import { chartsOfRun, chartsPanel } from './charts.ts'
 import { sequenceDiagramOfRun, spaceTimeViewOfRun } from './diagrams-of-run.ts'
-import { buildMapViewOfRun, type MapSelectionState } from './map-of-run.ts'
+import { buildMapViewOfRun, type SelectionOnMap } from './map-of-run.ts'
 import { mapPanel } from './map-panel.ts'
 import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
@@ -21,7 +21,7 @@ import {
 import { minSequenceDiagramWidth } from './sequence-diagram.ts'
 import { spaceTimePanel } from './space-time-diagram.ts'
 import type { DrawableRun } from './stage-run.ts'
-import { storyPanel } from './story-panel.ts'
+import { MIN_STORY_ROWS, storyPanel } from './story-panel.ts'
 import type { StoryView } from './story-rows.ts'
 import { shownTradeoffPoints, tradeoffPanel } from './tradeoff.ts'
 
@@ -35,11 +35,8 @@ export interface StageContext {
   /** The names of nodes and values that the page's text highlights. The panels highlight them too. */
   readonly highlightedNames: readonly string[]
   /** What the learner has selected on the map, and the letters that they can type to select something else. */
-  readonly selectionState?: MapSelectionState
-  /**
-   * Whether to fill spare rows with panels that the page did not ask for (default: `layout.isTall`). A page that shows
-   * the run then gets the story, and also the map if it shows a diagram or chart.
-   */
+  readonly selectionState?: SelectionOnMap
+  /** Whether to fill spare rows with sections that the page did not ask for (default: `layout.isTall`). */
   readonly fillsSpareRows?: boolean
   /** The minimum height of the story panel, in rows. Other panels shrink to make room for it. */
   readonly minStoryRows?: number
@@ -53,7 +50,7 @@ const asksFor = ({ showList }: StageContext, section: StageSection): boolean =>
   requestedSections(showList).includes(section)
 const hasDiagramOrChart = ({ showList }: StageContext): boolean => requestedSections(showList).some(isDiagramOrChart)
 
-/** The height of the map in an 80x24 terminal. The texts on the machines' cards are written to fit this height. */
+/** The map's usual height, which it has in an 80x24 terminal. Lab authors write their cards' texts to fit it. */
 const DEFAULT_MAP_ROWS = 11
 
 /** The most rows for a map that has no diagram or chart next to it. A taller map would only have longer links. */
@@ -61,13 +58,10 @@ const MAX_MAP_ROWS = 21
 
 const TWO_LINE_CARD_ROWS = 4
 
-/**
- * The map's height if each row of nodes, even one with only clients, is as tall as a card with two lines of text, and
- * one row is left spare.
- */
+/** Room for a two-line card at each level of nodes, even one with only clients, but at most `DEFAULT_MAP_ROWS`. */
 const heightForTwoLineCards = ({ cards, clients }: MapView): number => {
-  const nodeRowCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
-  return Math.min(DEFAULT_MAP_ROWS, TWO_LINE_CARD_ROWS * nodeRowCount + 1)
+  const levelCount = new Set([...cards, ...clients].map(({ spot }) => spot.y)).size
+  return Math.min(DEFAULT_MAP_ROWS, TWO_LINE_CARD_ROWS * levelCount + 1)
 }
 
 const maxMapRows = (context: StageContext, view: MapView): number => {
@@ -77,13 +71,11 @@ const maxMapRows = (context: StageContext, view: MapView): number => {
   return Math.min(MAX_MAP_ROWS, asksFor(context, 'story') ? Math.max(DEFAULT_MAP_ROWS, Math.round(rows * 0.6)) : rows)
 }
 
-const MIN_STORY_ROWS = 4
-
 /**
- * On a screen that shows one pane at a time, a map without a diagram or chart takes all the rows that the story can
- * spare, up to its maximum height. Elsewhere this is undefined, and the map has its usual minimum.
+ * The map's minimum height on a single-pane screen with no diagram or chart: all the rows that the story can spare.
+ * Undefined on any other screen, where the map has its usual minimum.
  */
-const mapMinHeightOverride = (context: StageContext): number | undefined =>
+const singlePaneMinMapRows = (context: StageContext): number | undefined =>
   context.layout.isSideBySide || hasDiagramOrChart(context) ? undefined : context.layout.rows - MIN_STORY_ROWS
 
 const pageContextOf = ({ run: { setupEndUs, session }, highlightedNames }: StageContext): PanelPageContext => ({
@@ -105,7 +97,7 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
     const view = buildMapViewOfRun(context.run, context.selectionState, context.showList, context.highlightedNames)
     // A map that only fills spare rows is worth showing only if two lines of text fit on each card.
     const minCardLines = asksFor(context, 'map') ? 1 : 2
-    return [mapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: mapMinHeightOverride(context) })]
+    return [mapPanel(view, maxMapRows(context, view), { minCardLines, minPanelRows: singlePaneMinMapRows(context) })]
   },
   panel: context =>
     namesInShowList(context.showList, 'panel')
@@ -132,10 +124,8 @@ const SECTION_BUILDERS: { readonly [Section in StageSection]: (context: StageCon
 const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection[]
 
 /**
- * The sections to show in addition to those that the page asks for. A page that does not show the run gets none.
- *
- * The map has no spoken form, so a screen reader gets the story, unless the space-time diagram (`lanes`) already lists
- * the events. For other users, see `StageContext.fillsSpareRows`.
+ * The sections to show in addition to those that the page asks for. The map has no spoken form, so a screen reader gets
+ * the story, unless the space-time diagram (`lanes`) already lists the events.
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
   const { showList, run, layout, fillsSpareRows = layout.isTall } = context
@@ -145,16 +135,13 @@ const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly
   return hasDiagramOrChart(context) ? ['map', 'story'] : ['story']
 }
 
-/**
- * A section's rank when height is shared out, where 0 is served first. Diagrams and charts have rank 0, the map 1, and
- * the story 2.
- *
- * With the stage beside the prose, the map moves up to rank 0, because charts shrink more gracefully than the map. It
- * stays at 1 if the page shows one of the lab's own diagrams (`panel=NAME`).
- */
+/** A section's `Panel.allocationOrder`: first the diagrams and charts, then the map, then the story. */
 const allocationOrderOf = (context: StageContext, section: StageSection): number => {
   if (section === 'story') return 2
-  return section === 'map' && (asksFor(context, 'panel') || !context.layout.isSideBySide) ? 1 : 0
+  // Charts shrink more gracefully than cards, so the map goes before them, except on a single-pane screen. The lab's
+  // own diagrams always go before the map.
+  const mapGoesFirst = context.layout.isSideBySide && !asksFor(context, 'panel')
+  return section === 'map' && !mapGoesFirst ? 1 : 0
 }
 
 /**

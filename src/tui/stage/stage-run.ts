@@ -9,13 +9,13 @@ import { isBackgroundTraffic, isVisibleEvent } from '../../lab/story/background-
 import type { StoryLine } from '../../lab/story/story.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import {
+  type ActivePlayback,
   type AdvanceOptions,
-  type PausedRun,
+  hasPlaybackBecomeRepetitive,
+  type PausedPlayback,
   type Playback,
   type PlaybackDriver,
-  type PlayingRun,
   pausePlayback,
-  seemsToLoopForever,
   startPlayback,
   tickPlayback,
   tickPlaybackWithoutAutoPause,
@@ -57,15 +57,15 @@ const withoutPlaybackState = ({
   setupEndUs,
 })
 
-/** Starts or resumes playback. For `spaceKeepsPlaying`, see `PlayingRun`. */
-export const playStageRun = (run: StageRunData, spaceKeepsPlaying = false): PlayingRun<StageRunData> =>
+/** Starts or resumes playback. For `spaceKeepsPlaying`, see `ActivePlayback`. */
+export const playStageRun = (run: StageRunData, spaceKeepsPlaying = false): ActivePlayback<StageRunData> =>
   startPlayback(labPlaybackDriver, run, spaceKeepsPlaying)
 
 /** Pauses playback as the learner would, so `autoPaused` becomes false. */
-export const pauseStageRun = (run: StageRunData): PausedRun<StageRunData> => pausePlayback(labPlaybackDriver, run)
+export const pauseStageRun = (run: StageRunData): PausedPlayback<StageRunData> => pausePlayback(labPlaybackDriver, run)
 
-/** Unlike `pauseStageRun`, this keeps the `autoPaused` flag of a run that is already paused. */
-export const pauseStageRunIfPlaying = (run: StageRun): PausedRun<StageRunData> =>
+/** For a pause that the learner did not ask for. An auto-paused run stays so, and a lab key still resumes it. */
+export const pauseStageRunIfPlaying = (run: StageRun): PausedPlayback<StageRunData> =>
   run.playing ? pauseStageRun(run) : run
 
 /** Whether playback paused by itself because there was nothing more to see. */
@@ -92,8 +92,8 @@ export const createStageRun = (
 ): StageRun => openSession(Session.create(lab, inputs), inputs.commands ?? [], showsBackgroundTraffic, setupEndUs)
 
 /**
- * Restarts the run, paused where the learner first started watching. Ignores the settings of knobs that have no key,
- * because only the script sets those, and the restart replays the script.
+ * Restarts the run, paused where the learner first started watching. Ignores the knobs that the learner cannot change
+ * from the keyboard, because only the script sets those, and the restart replays the script.
  */
 export const restartStageRun = (
   { session, script, showsBackgroundTraffic, setupEndUs }: StageRun,
@@ -152,15 +152,12 @@ const latenciesUs = ({ session, showsBackgroundTraffic }: StageRunData): readonl
       : [arrivesUs - message.sentUs],
   )
 
-/**
- * Playback pauses by itself if no client awaits a reply and nothing visible has happened for this long. Like `quietMs`,
- * this is real time multiplied by the speed-up.
- */
+/** Playback pauses by itself once `PlaybackTimers.quietMs` passes this, unless a client awaits a reply. */
 const AUTO_PAUSE_MS = 2500
 
 /**
- * Replaces `AUTO_PAUSE_MS` while a scheduled command has yet to fire. Idle playback accelerates, so this covers about a
- * simulated minute. A command that has not fired by then is assumed to be waiting for the learner to act.
+ * Replaces `AUTO_PAUSE_MS` while a scheduled command has yet to fire. Idle playback speeds up, so about a simulated
+ * minute passes in this time. A command that still waits then probably has a condition that only the learner can meet.
  */
 const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
 
@@ -168,7 +165,7 @@ const AUTO_PAUSE_WITH_PENDING_MS = 2 * AUTO_PAUSE_MS
  * Whether nothing worth watching will happen until the learner acts. Simulated time should then stop, or cache entries
  * and the like would expire while the learner reads.
  */
-const shouldAutoPause = ({ session, quietMs }: PlayingRun<StageRunData>): boolean => {
+const shouldAutoPause = ({ session, quietMs }: ActivePlayback<StageRunData>): boolean => {
   const waiting = session.commandLog.filter(({ state }) => state === 'waiting')
   const timed = waiting.filter(({ command }) => command.when.type === 'at')
   const hasTimedKeyPress = timed.some(({ command }) => command.do.verb === 'key')
@@ -212,9 +209,9 @@ const advance = (
  * Advances a playing run by `elapsedMs` of real time. Unlike `tickStageRun`, it plays on if nothing is left to show.
  */
 export const tickStageRunWithoutAutoPause = (
-  run: PlayingRun<StageRunData>,
+  run: ActivePlayback<StageRunData>,
   elapsedMs: number,
-): PlayingRun<StageRunData> => tickPlaybackWithoutAutoPause(labPlaybackDriver, run, elapsedMs)
+): ActivePlayback<StageRunData> => tickPlaybackWithoutAutoPause(labPlaybackDriver, run, elapsedMs)
 
 /** Advances a playing run by `elapsedMs` of real time, and pauses it once there is nothing more to see. */
 export const tickStageRun = (run: StageRun, elapsedMs: number, shouldEndTick?: TickEndCondition): StageRun =>
@@ -230,9 +227,9 @@ const seekPastEvent = (session: Session, eventIndex: number): Session => session
 const MAX_EVENTS_PER_ARROW_PRESS = 5000
 
 /**
- * Moves to the next or previous event that shows on the map, and pauses. A step back also stops at events that show
- * only in the story, so it does not always undo a step forwards. A step forwards leaves the run where it is if neither
- * a visible event nor the end of the run comes within `MAX_EVENTS_PER_ARROW_PRESS` events.
+ * Moves to the next or previous event that shows on the map, and pauses. Going back, it also stops at each story line.
+ * Going forwards, it stays where it is if neither such an event nor the run's end is within
+ * `MAX_EVENTS_PER_ARROW_PRESS` events.
  */
 export const stepToVisibleEvent = (run: StageRunData, direction: 1 | -1): StageRun => {
   const isVisible = (event: TraceEvent): boolean => isVisibleEvent(event, run.showsBackgroundTraffic)
@@ -282,7 +279,7 @@ export const labPlaybackDriver: PlaybackDriver<StageRunData> = {
   fixedPaceUsPerS: ({ session }) => workloadPaceUsPerS(session),
   latenciesUs,
   advance,
-  isDone: run => run.session.ended || shouldAutoPause(run) || seemsToLoopForever(run),
+  isDone: run => run.session.ended || shouldAutoPause(run) || hasPlaybackBecomeRepetitive(run),
   stepEvent: stepToVisibleEvent,
   stepStoryLine,
 }

@@ -12,7 +12,7 @@ import { describeStory, drawStory, type StoryView, storyHeading, storyRows } fro
 const MAX_STORY_TEXT_COLUMNS = 56
 const MAX_LANE_COLUMNS = 14
 
-const drawTimelineRows = memoizeLast(
+const drawRowsWithSequenceDiagram = memoizeLast(
   (
     lines: StoryView['lines'],
     current: number,
@@ -41,10 +41,7 @@ const drawTimelineRows = memoizeLast(
   },
 )
 
-/**
- * Draws what the footer calls the timeline: the story, with a sequence diagram whose arrows line up with its lines. It
- * is neither the space-time diagram (`show: lanes`) nor a lab's panel of `kind: timeline`.
- */
+/** Each arrow lines up with its story line. The footer calls this the timeline. */
 export const drawTimeline = (
   story: StoryView,
   diagram: SequenceDiagramView,
@@ -53,19 +50,18 @@ export const drawTimeline = (
   theme: Theme,
 ): Line[] => [
   storyHeading(story, width, theme),
-  ...drawTimelineRows(story.lines, story.current, diagram, width, height - 1, theme),
+  ...drawRowsWithSequenceDiagram(story.lines, story.current, diagram, width, height - 1, theme),
 ]
 
-/** Fits a heading and three rows of text. */
-const MIN_STORY_ROWS = 4
-/** Fits a heading, the lanes' names and four rows of text. */
-const MIN_TIMELINE_ROWS = 6
+/** Room for a heading and three rows of text. */
+export const MIN_STORY_ROWS = 4
+/** Room for a heading, a row of node names and four rows of text. */
+const MIN_ROWS_WITH_SEQUENCE_DIAGRAM = 6
 
-/** The story as a panel. With a `diagram`, it is the timeline (see `drawTimeline`). */
 export const storyPanel = (
   story: StoryView,
   diagram: SequenceDiagramView | null,
-  minRows = diagram === null ? MIN_STORY_ROWS : MIN_TIMELINE_ROWS,
+  minRows = diagram === null ? MIN_STORY_ROWS : MIN_ROWS_WITH_SEQUENCE_DIAGRAM,
 ): Panel => ({
   heightRange: () => ({ min: minRows, ideal: Math.max(minRows, MIN_STORY_ROWS), max: Number.POSITIVE_INFINITY }),
   draw: (width, height, theme) =>

@@ -105,10 +105,10 @@ export const storyRows = (
 }
 
 /**
- * The story for a screen reader, up to the current line. It has no running clock or moving marker, so that only new
- * lines change the text. After a rewind, it ends with `back at` and the current line.
+ * The story up to the current line. It has no running clock or moving marker, so that only new lines change the text.
+ * After a rewind, it ends with `back at` and the current line.
  *
- * If no line has happened yet, all are given, because that is how a prediction lists what will happen.
+ * If no line has happened yet, all are given, because a prediction's page shows the planned commands as such a story.
  */
 export const describeStory = ({ title, lines, current }: StoryView, { glyph }: Theme): Line[] => {
   const sentences = lines.slice(0, current < 0 ? lines.length : current + 1).map(storyLine => {

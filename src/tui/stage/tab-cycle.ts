@@ -6,8 +6,7 @@ import { layoutOf, type Pane, type ScreenSize } from '../screen/layout.ts'
 import { isDiagramOrChart, requestedSections, showsRun } from './requested-sections.ts'
 
 /**
- * What the stage shows. The `tab` key cycles through these modes. The help calls them views, and the footer uses these
- * names.
+ * What the stage shows. The `tab` key cycles through the modes, which the help calls views.
  *
  * - `page`: the panels that the lesson's page, or the sandbox, asks for.
  * - `map`: the map and the story, instead of a diagram or chart.
@@ -61,7 +60,7 @@ export const tabHints = (
   isSideBySide: boolean,
 ): readonly KeyHint[] => {
   if (destination === null) return []
-  // The page's prose and panels are both visible, and `tab` only adds another form of the story.
+  // The hint may be dropped early if prose and panels are already visible, and `tab` only adds the sequence diagram.
   const isExtra = isSideBySide && stageMode === 'page' && destination.stageMode === 'timeline'
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }

@@ -14,10 +14,7 @@ interface ShownPoint extends TradeoffChartPoint {
   readonly isChosen: boolean
 }
 
-/**
- * The lab's `estimateTradeoffChartPoints`, with the one for the knob's current value marked. Empty if it has no
- * tradeoff chart.
- */
+/** The points of the lab's tradeoff chart. Empty if the lab has no such chart. */
 export const shownTradeoffPoints = ({ lab, settings }: Session): readonly ShownPoint[] =>
   estimateTradeoffChartPoints(lab, settings).map(point => ({
     ...point,

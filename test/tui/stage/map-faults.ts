@@ -1,7 +1,7 @@
 import { plainText } from '../../../src/tui/line.ts'
+import { directionMaskAt } from '../../../src/tui/stage/directions.ts'
 import { type BoxSize, boxesOverlap, expandBox, oneRowBox, type Point } from '../../../src/tui/stage/free-space.ts'
-import { directionMaskAt } from '../../../src/tui/stage/line-router.ts'
-import { drawMapWithPositions } from '../../../src/tui/stage/map.ts'
+import { drawMapAndReturnLayout } from '../../../src/tui/stage/map.ts'
 import type { MapView } from '../../../src/tui/stage/map-view.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 
@@ -9,14 +9,14 @@ const theme = createTheme({ colour: false, unicode: true })
 
 /** Lines that miss an end, break off or run into an unrelated line, and text that something covers. */
 export const mapFaults = (view: MapView, size: BoxSize): readonly string[] => {
-  const { canvas, placement, routedLinks, messages } = drawMapWithPositions(view, size, theme)
+  const { canvas, placement, placedLinks, messages } = drawMapAndReturnLayout(view, size, theme)
   const rows = canvas.lines().map(plainText)
   const faults = new Set<string>()
   const touches = (id: string, point: Point | undefined): boolean =>
     point !== undefined &&
     boxesOverlap(placement.cards.get(id) ?? expandBox(placement.clients.get(id)!, 1, 0), oneRowBox(point))
   const taken = new Map<string, { readonly bundle: string; readonly directionMask: number }>()
-  for (const [name, { from, to, bundle, path, isCaptionOnly }] of routedLinks) {
+  for (const [name, { from, to, bundle, path, isCaptionOnly }] of placedLinks) {
     if (isCaptionOnly) continue
     if (!touches(from, path[0]) || !touches(to, path.at(-1))) faults.add(`${name} misses an end`)
     for (const [index, { x, y }] of path.slice(1, -1).entries()) {
@@ -31,9 +31,9 @@ export const mapFaults = (view: MapView, size: BoxSize): readonly string[] => {
       taken.set(`${x} ${y}`, { bundle, directionMask: arms })
     }
   }
-  for (const { head, routedLink } of messages)
-    if (!routedLink.path.some(({ x, y }) => x === head.x && y === head.y))
-      faults.add(`a message is off ${routedLink.bundle}`)
+  for (const { head, placedLink } of messages)
+    if (!placedLink.path.some(({ x, y }) => x === head.x && y === head.y))
+      faults.add(`a message is off ${placedLink.bundle}`)
   const texts = [
     ...view.cards.map(({ name }) => name),
     ...view.clients.flatMap(({ name, statusText }) => [name, statusText]),

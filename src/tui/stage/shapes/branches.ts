@@ -16,7 +16,7 @@ const BRANCH_ROWS = 4
  * chain of at least 4.
  */
 const FOLD_THRESHOLDS = [8, 4]
-/** The tree nodes nearest the root are replaced by a count such as `7 earlier` only if at least this many can go. */
+/** Folding the root end into a count such as `7 earlier` saves space only if it hides at least this many columns. */
 const MIN_FOLDED_ANCESTORS = 4
 
 /**
@@ -69,8 +69,8 @@ const countColumn = (depth: number, text: string): TreeColumn => ({
  * Fits the tree's columns into `width`. It takes these steps in order, and stops as soon as the columns fit:
  *
  * 1. Replace the common ancestors by a count.
- * 2. Shrink the nodes to small squares.
- * 3. Replace each sequence of nodes without a label, fork or tip by a count.
+ * 2. Shrink the tree nodes to small squares (`■`).
+ * 3. Replace each sequence of tree nodes without a label, fork or tip by a count.
  * 4. Drop the columns nearest the root.
  */
 const fitColumns = (branches: readonly BranchRow[], width: number): readonly TreeColumn[] => {
@@ -79,14 +79,12 @@ const fitColumns = (branches: readonly BranchRow[], width: number): readonly Tre
     columns[0]!.depth > 0 ? [countColumn(-1, `${columns[0]!.depth - 1} earlier`), ...columns] : columns
   const isTooWide = (): boolean => all().reduce((sum, column) => sum + column.width, -1) > width
   const firstUnfoldable = columns.findIndex(({ mustStayVisible }) => mustStayVisible)
-  // Remove columns from the root end. They are replaced by a count such as `7 earlier`, which saves space only if it
-  // stands for several columns.
   if (firstUnfoldable > MIN_FOLDED_ANCESTORS && isTooWide()) {
     columns.splice(0, MIN_FOLDED_ANCESTORS)
     while (isTooWide() && !columns[0]!.mustStayVisible) columns.shift()
   }
-  // Shrink all nodes to one-character squares (`■`). With mixed sizes, some parts of a branch would look longer than
-  // they are.
+  // Shrink every column, even if fewer would do. With mixed sizes, a branch's length would not show how many tree nodes
+  // it has.
   if (isTooWide())
     for (const [index, column] of columns.entries())
       if (column.form === 'full') columns[index] = { ...column, form: 'small', width: 2 }

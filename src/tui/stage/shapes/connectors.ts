@@ -1,5 +1,7 @@
 import type { Canvas } from '../../canvas.ts'
 import { prominenceOf, type Style } from '../../theme.ts'
+import { directionOf, maskOf, SOLID_LINE_GLYPHS } from '../directions.ts'
+import type { Point } from '../free-space.ts'
 
 /** A `Point` on the canvas, written as a pair. */
 export type PointTuple = readonly [x: number, y: number]
@@ -14,36 +16,26 @@ export interface Connector {
 }
 
 /**
- * The box-drawing characters, indexed by a bit mask of the cell's sides that a line touches: 1 up, 2 down, 4 left, 8
- * right.
- */
-const JOINTS = ' │││─╯╮┤─╰╭├─┴┬┼'
-
-const [UP, DOWN, LEFT, RIGHT] = [1, 2, 4, 8]
-
-const sideBit = (dx: number, dy: number): number => (dy === 0 ? (dx < 0 ? LEFT : RIGHT) : dy < 0 ? UP : DOWN)
-
-/**
  * Draws the connectors, with corners where they bend and joints where they meet. A cell that several connectors share
  * gets the most prominent of their styles.
  */
 export const drawConnectors = (canvas: Canvas, connectors: readonly Connector[]): void => {
-  const touched = new Map<string, number>()
-  const touch = (x: number, y: number, added: number, style: Style): void => {
-    const sides = (touched.get(`${x} ${y}`) ?? 0) | added
-    touched.set(`${x} ${y}`, sides)
-    canvas.text(x, y, JOINTS.charAt(sides), style)
+  const directionMaskByCell = new Map<string, number>()
+  const drawTowards = (cell: Point, neighbour: Point, style: Style): void => {
+    const key = `${cell.x} ${cell.y}`
+    const mask = (directionMaskByCell.get(key) ?? 0) | maskOf(directionOf(cell, neighbour))
+    directionMaskByCell.set(key, mask)
+    canvas.text(cell.x, cell.y, SOLID_LINE_GLYPHS.charAt(mask), style)
   }
   for (const { cells, style } of connectors.toSorted((a, b) => prominenceOf(a.style) - prominenceOf(b.style))) {
     let [x, y] = cells[0]!
     for (const [toX, toY] of cells)
       while (x !== toX || y !== toY) {
-        const dx = Math.sign(toX - x)
-        const dy = dx === 0 ? Math.sign(toY - y) : 0
-        touch(x, y, sideBit(dx, dy), style)
-        x += dx
-        y += dy
-        touch(x, y, sideBit(-dx, -dy), style)
+        const previous = { x, y }
+        if (x === toX) y += Math.sign(toY - y)
+        else x += Math.sign(toX - x)
+        drawTowards(previous, { x, y }, style)
+        drawTowards({ x, y }, previous, style)
       }
   }
 }

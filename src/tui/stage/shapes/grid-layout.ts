@@ -149,10 +149,7 @@ const visibleRange = (shape: GridShape, widths: readonly number[], room: number)
   return [first, last]
 }
 
-/**
- * Adds a remark to a row. It starts beside the row at column `right` if there is room, or else below the row at column
- * `left`.
- */
+/** Adds a row's `note`: beside the row at column `right` if there is room, or else below it at column `left`. */
 const withNote = (row: PlacedRow, note: Label | undefined, left: number, right: number, width: number): PlacedRow => {
   if (note === undefined || note.text === '') return row
   const beside = width - right >= Math.min(MIN_NOTE_WIDTH, widthOf([note]))

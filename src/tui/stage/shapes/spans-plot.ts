@@ -5,7 +5,7 @@ import { sanitizeLine } from '../../sanitize.ts'
 import type { Style, Theme } from '../../theme.ts'
 import { stringWidth } from '../../width.ts'
 import { chipOfLabel } from './label.ts'
-import { maxTextWidth, type PlacedSpanBar, type SpansScale } from './spans-scale.ts'
+import { maxTextWidth, type PlacedSpanBar, type TimeSpansScale } from './spans-scale.ts'
 
 /**
  * A canvas that tracks which cells are taken, so that `tryPut` can place a label without covering anything.
@@ -57,8 +57,8 @@ export interface BarSubrow {
 const fitsText = ({ left, right, lines }: PlacedSpanBar): boolean => maxTextWidth(lines) + 2 <= right - left
 
 /**
- * A bar's text with its `note` right-aligned inside the bar, or undefined if the note has to go outside. Only a dim
- * note can go inside, because it loses its own colour there.
+ * A bar's text with its `note` right-aligned inside the bar, or undefined if the note has to go outside. Text inside a
+ * bar takes the bar's colour, so a note that has a colour of its own (any but `dim`) stays outside.
  */
 const textWithNote = ({ bar, left, right, lines: [text = '', second] }: PlacedSpanBar): string | undefined => {
   const note = sanitizeLine(bar.note?.text ?? '')
@@ -95,13 +95,13 @@ const drawBar = (plot: PlotCanvas, placed: PlacedSpanBar, top: number, theme: Th
 /**
  * Draws a subrow's bars and `marks` in the `height` screen lines from `top`.
  *
- * Labels outside the bars compete for space. The bars' remarks (`note`) are placed first, and then any bar's own `text`
- * that does not fit inside it. In both groups, later bars go first.
+ * Labels outside the bars compete for space. Each bar's `note` is placed first, and then any bar's own `text` that
+ * does not fit inside it. In both groups, later bars go first.
  */
 export const drawBarSubrow = (
   plot: PlotCanvas,
   subrow: BarSubrow,
-  scale: SpansScale,
+  scale: TimeSpansScale,
   top: number,
   height: number,
   theme: Theme,
@@ -111,8 +111,8 @@ export const drawBarSubrow = (
     const text = sanitizeLine(label?.text ?? '')
     if (text === '') return false
     const columnLeftOfBar = left - stringWidth(text) - 1
-    // If the plot's edge pushes a label left of its bar, an arrow points at the bar, or the label would seem to belong
-    // to a neighbour.
+    // If the plot's right edge pushes a label to the left of its bar, add an arrow that points at the bar. Without it,
+    // the label would seem to belong to a neighbour.
     const isShifted = rowBelowBars > y && plot.clampColumn(left, text) < left && columnLeftOfBar >= 0
     const candidatePlaces: readonly (readonly [number, number, string])[] = [
       [right + 1, y, text],

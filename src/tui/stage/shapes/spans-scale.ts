@@ -15,7 +15,7 @@ export interface PlacedSpanBar {
  * Maps bars (time intervals) and moments to the columns of a plot. A bar that is out of view has no entry in
  * `placedBars`. For a moment that is out of view, `columnOf` returns undefined.
  */
-export interface SpansScale {
+export interface TimeSpansScale {
   readonly placedBars: ReadonlyMap<SpanBar, PlacedSpanBar>
   /**
    * How many bars are left out. On a time axis, these are the bars that ended before the axis starts. On an axis that
@@ -43,7 +43,7 @@ const columnsPerUs = ({ fromUs, toUs, unitUs, endAfterBreakUs }: TimeAxis, colum
  * A scale that is linear in time, `width` columns wide. If the axis skips from `toUs` to `endAfterBreakUs`, all times
  * in between share one column, and `endAfterBreakUs` is at the right edge.
  */
-export const timeScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): SpansScale => {
+export const linearScale = ({ rows }: SpansShape, axis: TimeAxis, width: number): TimeSpansScale => {
   const { fromUs, endAfterBreakUs } = axis
   const toUs = endAfterBreakUs ?? axis.toUs
   const factor = columnsPerUs(axis, width - 2)
@@ -92,7 +92,7 @@ const packLeft = (
   bars: readonly SpanBar[],
   hiddenBarCount: number,
   usesTwoLines: boolean,
-): SpansScale => {
+): TimeSpansScale => {
   const texts = bars.map(({ text }) => (usesTwoLines ? splitInTwoLines(sanitizeLine(text)) : [sanitizeLine(text)]))
   const firstUs = hiddenBarCount > 0 ? Math.min(...bars.map(bar => bar.fromUs)) : -Infinity
   const instants = [...(shape.rules ?? []), ...shape.rows.flatMap(row => row.marks ?? [])].map(({ atUs }) => atUs)
@@ -124,7 +124,7 @@ const ESTIMATED_MIN_BAR_COLUMNS = 5
  * so some bars may not fit. Bars with `isPinned` are kept first, and then the latest ones. With `allowsTwoLines`, texts
  * are split over two lines if more bars fit that way.
  */
-export const ordinalScale = (shape: SpansShape, width: number, allowsTwoLines: boolean): SpansScale => {
+export const ordinalScale = (shape: SpansShape, width: number, allowsTwoLines: boolean): TimeSpansScale => {
   const bars = shape.rows
     .flatMap(row => row.bars)
     .sort((a, b) => Number(b.isPinned ?? false) - Number(a.isPinned ?? false) || b.toUs - a.toUs)

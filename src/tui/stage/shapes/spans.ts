@@ -16,12 +16,12 @@ import type { Panel } from '../panel.ts'
 import { spanOfLabel } from './label.ts'
 import { type BarSubrow, drawBarSubrow, PlotCanvas } from './spans-plot.ts'
 import {
+  linearScale,
   maxTextWidth,
   ordinalScale,
   type PlacedSpanBar,
-  type SpansScale,
+  type TimeSpansScale,
   tieBrokenEndUs,
-  timeScale,
 } from './spans-scale.ts'
 
 const MAX_PLOT_COLUMNS = 100
@@ -38,7 +38,7 @@ const headerAndAxisRows = (shape: SpansShape): number => headerRows(shape) + (sh
 const rowCount = ({ rows, reservedRows = 0 }: SpansShape): number => Math.max(rows.length, reservedRows)
 const maxSubrowHeight = ({ isDense, axis }: SpansShape): number => (isDense ? 1 : axis.kind === 'time' ? 2 : 3)
 
-const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: SpansScale, max: number): readonly BarSubrow[] => {
+const subrowsOf = ({ label, bars, marks = [] }: SpanRow, scale: TimeSpansScale, max: number): readonly BarSubrow[] => {
   const subrows: PlacedSpanBar[][] = [[]]
   for (const placed of bars.flatMap(bar => scale.placedBars.get(bar) ?? [])) {
     const free = subrows.find(subrow => subrow.length === 0 || tieBrokenEndUs(subrow.at(-1)!.bar) < placed.bar.fromUs)
@@ -62,14 +62,14 @@ const keptRows = (rows: readonly SpanRow[], count: number): readonly SpanRow[] =
 }
 
 interface Arrangement {
-  readonly scale: SpansScale
+  readonly scale: TimeSpansScale
   readonly subrows: readonly BarSubrow[]
   readonly subrowHeight: number
 }
 
 const arrangeSubrows = (shape: SpansShape, width: number, height: number, allowsTwoLines = true): Arrangement => {
   const { axis, rows } = shape
-  const scale = axis.kind === 'time' ? timeScale(shape, axis, width) : ordinalScale(shape, width, allowsTwoLines)
+  const scale = axis.kind === 'time' ? linearScale(shape, axis, width) : ordinalScale(shape, width, allowsTwoLines)
   const spread = rows.flatMap(row => subrowsOf(row, scale, MAX_SUBROWS_PER_ROW))
   const subrows = spread.length <= height ? spread : rows.flatMap(row => subrowsOf(row, scale, 1))
   const subrowHeight = Math.min(maxSubrowHeight(shape), Math.floor(height / Math.max(1, subrows.length)))
@@ -83,7 +83,7 @@ const arrangeSubrows = (shape: SpansShape, width: number, height: number, allows
 const drawTicks = (
   plot: PlotCanvas,
   { fromUs, toUs, endAfterBreakUs }: TimeAxis,
-  scale: SpansScale,
+  scale: TimeSpansScale,
   y: number,
   theme: Theme,
 ): void => {
@@ -151,7 +151,7 @@ const drawPrecedenceLine = (
   if (left !== undefined && left + stringWidth(text) <= plot.width) plot.put(left, bottom, text, 'dim')
 }
 
-const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: SpansScale, y: number, theme: Theme): void => {
+const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: TimeSpansScale, y: number, theme: Theme): void => {
   if (text !== undefined) {
     const name = ` ${sanitizeLine(text)} ${theme.glyph.right}`
     plot.put(plot.clampColumn(plot.width, name), y, name, 'dim')
@@ -164,7 +164,7 @@ const drawOrderAxis = (plot: PlotCanvas, { text }: OrderAxis, scale: SpansScale,
 const drawVerticalLines = (
   plot: PlotCanvas,
   shape: SpansShape,
-  scale: SpansScale,
+  scale: TimeSpansScale,
   bottom: number,
   theme: Theme,
 ): void => {
