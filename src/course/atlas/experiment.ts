@@ -107,7 +107,7 @@ const displayedResponseOf = (op: Operation | undefined, run: Session): Displayed
     : { responseText: read, style: 'ok' }
 }
 
-/** A request that gets no response is shown on the map as of this long after it was sent. */
+/** To show a request that never gets a response, the map jumps to this long after it was sent. */
 const SHOW_PENDING_AFTER_US = 40_000
 
 const requestRow = (
@@ -151,9 +151,10 @@ const lostWritesRow = (session: Session, requestRows: readonly AtlasExperimentRo
 /** Runs the experiment in which the server n1 is partitioned from the others and later rejoins. */
 export const runPartitionExperiment = (preset: AtlasPreset): AtlasExperiment => {
   const lab = toRunnableLab(preset.lab)
-  // `presetLab` opens the lab after one `waitMs`, and binds the key `e` to `scriptOfPartitionExperiment`.
+  // `presetLab` stores the system's `waitMs` as the lab's `openAtMs`.
   const waitMs = lab.openAtMs
   const cutMs = experimentStartMs(lab)
+  // The key `e` runs `scriptOfPartitionExperiment`.
   const session = runOf(lab, `e@${cutMs}`, lab.untilUs)
   const operationSentAt = (ms: number) => session.history.find(({ invokedUs }) => invokedUs === ms * 1000)
   const requestRows = partitionRequests(waitMs).map(request =>

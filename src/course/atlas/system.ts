@@ -17,10 +17,11 @@ export interface AtlasSystem {
   readonly name: string
   /** The name that is turned into a link to this system wherever a lesson mentions it. */
   readonly mentionedAs: string
+  /** What the product is. */
   readonly about: string
   readonly duringPartition: string
   readonly withoutPartition: string
-  /** Prose about each of the product's options that matters, by the option's name. These are not knob settings. */
+  /** A description of each of the product's options that matters, by name. Unrelated to knobs and to `presets`. */
   readonly settings: { readonly [name: string]: string }
   /** A way in which the system can go wrong. `says` describes the failure, and `source` cites a report of it. */
   readonly failure: { readonly says: string; readonly source: string }
@@ -31,7 +32,9 @@ export interface AtlasSystem {
    * version that was tested, and `says` describes how its results compare with the simulation's.
    */
   readonly comparedWith: { readonly version: string; readonly says: string } | null
+  /** Citations for the description as a whole. */
   readonly sources: readonly string[]
+  /** The configurations that are simulated. */
   readonly presets: readonly AtlasPreset[]
 }
 
@@ -66,7 +69,7 @@ const CLASS_EXPLANATIONS = {
   'split brain': 'In a split brain, two primaries confirm writes by accident.',
 }
 
-/** Explains PACELC to the learner, and the wording of these presets' classes (their `label`s). */
+/** An introduction to PACELC, and a sentence for each special phrase, such as "almost", in the presets' `label`s. */
 export const explainPacelcClasses = (presets: readonly AtlasPreset[]): string => {
   const used = Object.entries(CLASS_EXPLANATIONS).filter(([part]) => presets.some(({ label }) => label.includes(part)))
   return [PACELC_INTRODUCTION, ...used.map(([, explanation]) => explanation)].join(' ')

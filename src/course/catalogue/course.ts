@@ -1,5 +1,5 @@
 import type { ExerciseSummary } from '../exercises/exercise.ts'
-import type { CourseFile } from '../loading/course-file.ts'
+import type { CourseDefinition } from '../loading/course-file.ts'
 import type { Misconceptions } from '../quiz/misconceptions.ts'
 import type { BrokenRoute, Route } from '../route/route.ts'
 
@@ -9,7 +9,7 @@ export interface OptionalPage {
   readonly title: string
   /** The page's position among all pages of its lesson, from 1. */
   readonly position: number
-  /** Such a page is not listed under "Going deeper", because its title would give the answer away. */
+  /** If true, "Going deeper" leaves the page out, because its title would give the answer away. */
   readonly revealsPredictionAnswer: boolean
 }
 
@@ -33,7 +33,7 @@ export interface QuestionSet {
   readonly questionIds: readonly string[]
   /** The ids of the predictions in the lesson's lab. The review asks them again as questions. */
   readonly predictionIds: readonly string[]
-  /** Covers the predictions too, each under its `predictionQuestionId`. */
+  /** The page that teaches each question. A prediction is listed under its `predictionQuestionId`. */
   readonly teachingPageByQuestion?: TeachingPageByQuestion | undefined
 }
 
@@ -44,8 +44,8 @@ export interface LessonSummary extends QuestionSet {
   readonly mainPageCount: number
   readonly optionalPages: readonly OptionalPage[]
   /**
-   * The position among all the lesson's pages, from 1, of each page that is not skipped, optional ones included. With
-   * `[1, 4, 5]`, the learner's page 2 is really page 4. Set only if the lesson `isRenumbered`.
+   * For each page that a route or workshop shows, its 1-based position in the full lesson. With `[1, 4, 5]`, the
+   * learner's page 2 is really page 4. Set only if `Lesson.isRenumbered`.
    */
   readonly shownPagePositions?: readonly number[]
   /** One sentence, shown beside the list of lessons. */
@@ -78,7 +78,7 @@ export interface Track extends Partial<TrackQuizSummary> {
 }
 
 /** A demo in `netsplit gallery`: a replay of the solution to one goal of a lesson. */
-export type GalleryDemo = CourseFile['gallery'][number]
+export type GalleryDemo = CourseDefinition['gallery'][number]
 
 /** A course's table of contents: what menus need without loading any lesson or exercise. */
 export interface CourseIndex {
@@ -109,5 +109,5 @@ export const questionSets = (tracks: readonly Track[]): readonly QuestionSet[] =
     ...lessons,
   ])
 
-/** Stands in for a lesson id in the `after` of an exercise that opens a workshop. */
+/** The value of an exercise's `after` field if the exercise comes before the workshop's first lesson. */
 export const NO_PRECEDING_LESSON = ''

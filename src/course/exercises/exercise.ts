@@ -34,7 +34,7 @@ export type ExerciseSummary = Pick<
   'id' | 'title' | 'about' | 'after' | 'minutes' | 'rules' | 'continues' | 'project'
 >
 
-export const exerciseSummary = (exercise: Exercise): ExerciseSummary => {
+export const exerciseSummaryOf = (exercise: Exercise): ExerciseSummary => {
   const { id, title, about, after, minutes, rules, continues, project } = exercise
   return { id, title, about, after, minutes, rules, continues, project }
 }
@@ -53,7 +53,7 @@ export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId: stri
 /** The name of the learner's file without `.ts`. All exercises of a project use the same file. */
 export const exerciseFileStem = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
-/** A sample solution for testing the judge. `breaks` is the rule that it must break, or null if it must pass. */
+/** A solution that tests the judge. `breaks` is the rule that it must break, or null if it must pass. */
 export interface SampleSolution extends TextFile {
   readonly breaks: string | null
 }

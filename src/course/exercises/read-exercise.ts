@@ -123,7 +123,7 @@ export const readExercises = (courseFolder: string): readonly Exercise[] =>
     .sort((a, b) => a.order - b.order)
 
 /**
- * Reads the sample solutions in an exercise's `right/` and `wrong/` folders. Each file in `wrong/` must begin with
+ * Reads the solutions in an exercise's `right/` and `wrong/` folders. Each file in `wrong/` must begin with
  * `// breaks: ` and the id of the rule that it breaks. Throws ContentError.
  */
 export const readSampleSolutions = (folder: string, { rules }: Exercise): readonly SampleSolution[] => {

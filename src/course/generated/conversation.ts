@@ -5,7 +5,10 @@ import { toRunnableLab } from '../loading/lab-validator.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import type { SeededRandom } from './seeded-random.ts'
 
-/** The ids of the nodes in questions about causal order. Each node is a phone, named after its owner. */
+// A conversation is a random run in which three phones write notes and message one another. The generated questions on
+// causal order are about such runs.
+
+/** The phones of a conversation, each named after its owner. */
 export const CONVERSATION_PARTICIPANTS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
@@ -25,7 +28,7 @@ export const createConversationLab = (random: SeededRandom, loss: number): Lab =
   })
 
 /**
- * Simulates three messages between the participants and four local writes, A to D, and returns the events for a
+ * Simulates three messages between the phones and four local writes, A to D, and returns the events for a
  * space-time diagram. Each event's `stamp` is the time on its phone's skewed clock.
  */
 export const simulateRandomConversation = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {

@@ -70,7 +70,7 @@ export const generateQuorumReadSetup = (seed: number): QuorumReadSetup => {
       coordinator: random.choose(['n2', 'n3'] as const),
       readAfterWriteMs: random.between(1, 15) * 20,
     }
-    // R = 3 always returns the new value. Accepting it for either `wantedValue` makes that case more frequent.
+    // A read with R = 3 is never stale. That is worth learning, so accept R = 3 even if the old value was wanted.
     const expected = expectedReadValue(setup)
     if (expected !== null && (expected === wantedValue || setup.r === 3)) return setup
   }

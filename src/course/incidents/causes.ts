@@ -1,4 +1,4 @@
-import { type RemedyName, START_BACKUP_ACTION } from './shop.ts'
+import { DAILY_BACKUP, type RemedyName } from './shop.ts'
 
 /**
  * The root cause of an incident in the simulated online shop. In its texts and scripts, `$db` stands for the affected
@@ -99,8 +99,8 @@ export const INCIDENT_CAUSES: readonly IncidentCause[] = [
   {
     label: 'A shared line is full',
     affects: 'carts',
-    faultScript: START_BACKUP_ACTION.script,
-    changeLogEntry: START_BACKUP_ACTION.description,
+    faultScript: DAILY_BACKUP.script,
+    changeLogEntry: DAILY_BACKUP.description,
     remedy: 'throttleBackups',
     explanation:
       "The backup ran without a rate limit, on the line that web uses to reach the dbs. Each small request waited behind the backup's data, while the dbs had little to do.",

@@ -184,9 +184,11 @@ export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyNa
 type Mitigation = OperatorAction & { readonly drains?: string }
 
 /**
- * What the learner can try without knowing the cause: take a db out of rotation, or roll back a false lead, once. This
- * does not give the cause away: the only real cause among the recent changes is a backup, and a harmless backup cannot
- * be rolled back either.
+ * What the learner can try without knowing the cause: take a db out of rotation, or undo a false lead that is still in
+ * effect.
+ *
+ * An undo shows that a change is a false lead, but its absence shows nothing. The only change that can be the real
+ * cause is the daily backup, which has no `undo` as a false lead either.
  */
 export const availableMitigations = ({ incident, changeLog }: IncidentSimulation): readonly Mitigation[] => {
   const wasApplied = (action: OperatorAction): boolean =>

@@ -39,14 +39,14 @@ export const localDateOf = (nowMs: number): string =>
   new Date(nowMs - new Date(nowMs).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
 const DAILY_VARIANT_COUNT = 4
-/** Numbered incidents never have db4 as the faulty db. Raising this would change the incidents on printed sheets. */
+/** How many variants `netsplit incident N` cycles through. Raising it would change incidents on printed sheets. */
 const NUMBERED_VARIANT_COUNT = 3
 
 interface IncidentParameters extends Pick<Incident, 'id' | 'seed'> {
   readonly cause: IncidentCause | undefined
   /**
-   * Selects the faulty db (0 for db1) and the interval between payments. Unlike a random draw, it guarantees that two
-   * variants of a cause differ, even if the cause involves no db.
+   * Selects the faulty db (0 for db1). It also sets the interval between payments, so that the variants of a cause
+   * differ even if the cause involves no db.
    */
   readonly variant: number
 }
@@ -79,11 +79,11 @@ const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Inc
 }
 
 /**
- * The incident for a date. The days cycle through all causes, in a new order each cycle.
+ * The incident for a date. The days cycle through all causes.
  *
- * The first five causes and the rest are shuffled separately, so that a cause cannot recur within a few days. Each
- * cycle also moves a cause on to the next of its four variants (which db is faulty), so the same cause and variant
- * recur only after more than a month.
+ * Each cycle has the first five causes, shuffled, and then the rest, shuffled, so a cause cannot recur within a few
+ * days. Each cycle also moves every cause on to its next variant, so the same cause and variant recur only after more
+ * than a month.
  */
 const dailyIncident = (date: string): Incident => {
   const day = Date.parse(date) / DAY_MS

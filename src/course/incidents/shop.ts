@@ -72,9 +72,10 @@ export interface OperatorAction {
 }
 
 /**
- * The fixes for root causes, as opposed to mitigations, which only relieve symptoms. Every incident offers all of them.
- * A wrong remedy is not rolled back before the learner's next try, so those that can keep the shop from recovering have
- * an `undo`.
+ * A remedy fixes a root cause, whereas a mitigation only relieves symptoms. Every incident offers all remedies.
+ *
+ * A wrong remedy stays in effect. One that can keep the shop from recovering therefore has an `undo`, which runs when
+ * the learner chooses the remedy again.
  */
 export const REMEDIES = {
   restart: { description: 'Restart $db', script: 'crash($db) restart($db)' },
@@ -125,10 +126,10 @@ export const substituteDbInAction = (action: OperatorAction, db: string, dbs: re
 })
 
 /**
- * Starts a bulk copy of data, which shares its bandwidth with the traffic from `web` to the dbs. Unthrottled, it causes
- * an incident. `FALSE_LEADS` has a throttled version, which is harmless.
+ * A bulk copy of data, which shares its bandwidth with the traffic from `web` to the dbs. Unthrottled, it causes an
+ * incident. `FALSE_LEADS` has a throttled version, which is harmless.
  */
-export const START_BACKUP_ACTION = { description: 'The daily backup starts', script: 'write(backup all)' }
+export const DAILY_BACKUP: OperatorAction = { description: 'The daily backup starts', script: 'write(backup all)' }
 
 /** Harmless actions that colleagues take shortly before the alert, and that therefore look like possible causes. */
 export const FALSE_LEADS: readonly OperatorAction[] = [
@@ -153,5 +154,5 @@ export const FALSE_LEADS: readonly OperatorAction[] = [
     script: 'clock($db stepMs=20)',
     undo: { description: 'Give $db its old time server', script: 'clock($db stepMs=-20)' },
   },
-  { description: START_BACKUP_ACTION.description, script: `set(throttleBackups=on) ${START_BACKUP_ACTION.script}` },
+  { description: DAILY_BACKUP.description, script: `set(throttleBackups=on) ${DAILY_BACKUP.script}` },
 ]

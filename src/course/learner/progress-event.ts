@@ -43,10 +43,7 @@ export type NewProgressEvent =
       readonly kind: 'observed'
       readonly lesson: string
       readonly prediction: string
-      /**
-       * The outcome that the learner said they saw, in old journals. netsplit does not ask for it, and writes a copy of
-       * `truth` because the stored format requires the field.
-       */
+      /** A copy of `truth`, which the stored format requires. In old journals, the option that the learner reported. */
       readonly option: string
       /** The id of the option that really came true. Absent if the run does not decide between the options. */
       readonly truth?: string
@@ -68,7 +65,7 @@ export type NewProgressEvent =
    */
   | { readonly kind: 'exercise-judged'; readonly exercise: string; readonly rule: string | null }
   /**
-   * An incident is filed under the made-up lesson id `incidents`, because progress is kept per lesson. `result` is the
+   * Progress is kept per lesson, so an incident is filed under the pseudo lesson id `incidents`. `result` is the
    * three-line summary for sharing.
    */
   | { readonly kind: 'incident-solved'; readonly lesson: string; readonly incident: string; readonly result: string }
@@ -103,7 +100,9 @@ export type ProgressEventMetadata = {
 /** Something that a learner did, as saved in the journal. */
 export type ProgressEvent = ProgressEventMetadata & NewProgressEvent
 
-/** An event as read from disk. A later version of netsplit may have written it, so only its id is known to exist. */
+/**
+ * A progress event or other record, as read from disk. A later netsplit may have written it, so only `id` is certain.
+ */
 export interface StoredEvent {
   readonly id: string
   readonly [field: string]: Json | undefined

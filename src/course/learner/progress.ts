@@ -1,5 +1,5 @@
 import { assertNever } from '../../kernel/assert-never.ts'
-import { currentPageIdOf, migrateEvent } from '../migrations/progress/migrate-events.ts'
+import { migratedPageIdOf, migrateProgressEvent } from '../migrations/progress/migrate-events.ts'
 import type { Certainty, QuizAnswer } from '../quiz/grade.ts'
 import { type ExerciseProgress, exerciseProgressFromEvents } from './exercise-progress.ts'
 import { withPlausibleTimes } from './plausible-times.ts'
@@ -15,6 +15,7 @@ export type LessonStatus = 'new' | 'started' | 'finished'
 export interface PredictionProgress {
   /** Only this choice is scored, because a later one may be made after seeing the run. */
   readonly firstChoice: string
+  /** The option that the learner chose most recently. */
   readonly latestChoice: string
   /**
    * The latest round of a workshop's voting in which the learner voted: 1 before the discussion with a neighbour, 2
@@ -65,8 +66,8 @@ export interface LessonProgress {
    */
   readonly tipsOpened: ReadonlyMap<string, number>
   /**
-   * The spoiler-free summary (`formatIncidentResult`) from the first time that each incident was solved. Empty except
-   * in the record of the made-up lesson `incidents`.
+   * The spoiler-free summary (`formatIncidentResult`) from the first time that each incident was solved. Empty for real
+   * lessons, because incidents are filed under the pseudo lesson id `incidents`.
    */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
@@ -86,7 +87,7 @@ export interface CertaintyTally {
 }
 
 /** How well the learner's stated certainty matches their results. */
-export type Calibration = { readonly [C in Certainty]: CertaintyTally }
+export type CertaintyCalibration = { readonly [C in Certainty]: CertaintyTally }
 
 /** A learner's progress, computed by folding the journal's events. */
 export interface Progress {
@@ -104,7 +105,7 @@ export interface Progress {
   readonly routes: ReadonlyMap<string, { readonly lesson: string; readonly page: string }>
   /** The id of the route on which the latest page was opened; null if that page was not on a route. */
   readonly currentRoute: string | null
-  readonly calibration: Calibration
+  readonly calibration: CertaintyCalibration
   /** How many stored events fail `isSupportedEvent`. They are kept, but ignored. */
   readonly unsupportedEventCount: number
 }
@@ -159,7 +160,7 @@ export const compareEventsByTime = (left: ProgressEvent, right: ProgressEvent): 
  * does not matter.
  */
 export const foldProgress = (events: readonly StoredEvent[], nowMs?: number): Progress => {
-  const migrated = events.filter(isSupportedEvent).map(migrateEvent)
+  const migrated = events.filter(isSupportedEvent).map(migrateProgressEvent)
   const supported = (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(compareEventsByTime)
   const lessons = new Map<string, MutableLessonProgress>()
   let position: Progress['position'] = null
@@ -169,7 +170,7 @@ export const foldProgress = (events: readonly StoredEvent[], nowMs?: number): Pr
     lessons.set(event.lesson, draft)
     if (event.kind !== 'position') applyToLesson(draft, event)
     else if (event.route === undefined) {
-      position = { lesson: event.lesson, page: currentPageIdOf(event), at: event.at }
+      position = { lesson: event.lesson, page: migratedPageIdOf(event), at: event.at }
       draft[event.excerpt ? 'excerptPage' : 'page'] = position.page
     }
     // Questions are also asked outside their lesson, so an answer does not start the lesson.
@@ -246,7 +247,7 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
  * Counts answers and right answers for each level of certainty, taking only the first attempt at each question.
  * Predictions are left out, because the learner is not asked how sure they are of one.
  */
-const calibrationOf = (events: readonly ProgressEvent[]): Calibration => {
+const calibrationOf = (events: readonly ProgressEvent[]): CertaintyCalibration => {
   const counts = { 1: { asked: 0, right: 0 }, 2: { asked: 0, right: 0 }, 3: { asked: 0, right: 0 } }
   const count = (certainty: Certainty, right: boolean): void => {
     counts[certainty].asked += 1

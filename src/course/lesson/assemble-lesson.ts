@@ -31,10 +31,7 @@ export interface LessonParts {
   readonly quiz: readonly QuizQuestion[]
   /** The YAML of the front matter and of the quiz, kept so that an error can point at its line. */
   readonly yaml: { readonly frontMatter: YamlFile; readonly quiz: YamlFile }
-  /**
-   * The prefix of a page setting's line in `lesson.md`, such as `start:` for `start`. Used to find that line for an
-   * error message.
-   */
+  /** The text that begins a page setting's line in `lesson.md`. It varies by format: see `LessonAdapter`. */
   settingPrefix(setting: string): string
 }
 

@@ -148,11 +148,11 @@ const bruteForceErrors = (page: GoalWithControls): readonly LabError[] => {
 }
 
 /**
- * Reports goals that a learner could reach without grasping their point. It simulates a sample of runs
- * for each goal that sets one of these fields:
- * - `goals[].needs`: the goal must be unreachable without changing the listed knobs.
- * - `goals[].tradeoff`: the goal must force the learner to weigh costs, so turning everything on must not reach it. Two
- *   ways are tried: setting every knob to its last value, and pressing every offered keyboard key once.
+ * Reports goals that a learner could reach without grasping their point. It simulates a sample of runs for each goal
+ * that has one of these keys in the lab file:
+ * - `needs` (`Goal.knobsThatMustChange`): the goal must be unreachable without changing the listed knobs.
+ * - `tradeoff` (`Goal.mustResistShortcuts`): the learner must weigh costs, so neither setting every knob to its last
+ *   value nor pressing every offered key once may reach the goal.
  */
 export const bypassableGoalErrors = (pages: readonly Page[], lab: Lab): readonly LabError[] =>
   pages.flatMap(({ task, offeredKeys: letters }, index) => {

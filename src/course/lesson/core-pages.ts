@@ -16,7 +16,7 @@ export const corePageCandidates = (pages: readonly Page[]): readonly Page[] =>
  * The lesson's core pages, which are the pages that a short workshop shows. The author lists them under `core` in the
  * front matter.
  *
- * Without that list, the core is the opening pages plus the "To remember" summary. The opening pages end with the first
+ * Without that list, the core is the opening pages plus the page "To remember". The opening pages end with the first
  * page that sets a goal or reveals the answer to a prediction. If there is no such page, the core is all of
  * `corePageCandidates`.
  */

@@ -4,7 +4,7 @@
  */
 export interface ExcerptPage {
   readonly pageId: string
-  /** Plain text above the page's prose, which tells the learner what they need to know from earlier, skipped pages. */
+  /** Plain text above the page's prose, with what the learner needs from earlier, skipped pages. In YAML, `scene`. */
   readonly introduction?: string | undefined
   /** Plain text below the page's prose, which makes a point that a later, skipped page would have made. */
   readonly closing?: string | undefined

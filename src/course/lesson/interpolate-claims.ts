@@ -17,20 +17,20 @@ const formatNumber = (value: number | string): string => {
  * Replaces each placeholder in a lesson's text with a simulated result. For example, `{{lost.percent}}` becomes the
  * statistic `percent` of the lab's claim `lost`.
  *
- * A number from `measureClaim` is rounded and formatted for prose, while a string, such as "(not measured)", is
+ * A number from `statisticOfClaim` is rounded and formatted for prose, while a string, such as "(not measured)", is
  * inserted unchanged. `firstLine` is the line of `file` on which `text` starts.
  */
 export const interpolateClaims = (
   text: string,
   file: string,
   firstLine: number,
-  measureClaim: (claim: string, statistic: string) => number | string,
+  statisticOfClaim: (claim: string, statistic: string) => number | string,
 ): string =>
   text
     .split('\n')
     .map((line, index) =>
       line.replace(CLAIM_PLACEHOLDER, (_, claim: string, statistic: string) =>
-        formatNumber(withErrorLocation({ file, line: firstLine + index }, () => measureClaim(claim, statistic))),
+        formatNumber(withErrorLocation({ file, line: firstLine + index }, () => statisticOfClaim(claim, statistic))),
       ),
     )
     .join('\n')

@@ -13,10 +13,10 @@ export interface Lesson extends FrontMatter {
   readonly puzzle?: LabDefinition
   readonly quiz: readonly QuizQuestion[]
   /**
-   * Whether `excerptOf` made this copy, for a route or a short workshop, and skipped pages of the main path. Reading an
-   * excerpt does not finish the lesson, and the learner's place in it is saved separately.
+   * Whether `excerptOf` has left out pages of the main path, for a route or a short workshop. Reading an excerpt does
+   * not finish the lesson, and the learner's place in it is saved separately.
    *
-   * The `pages` of a workshop file make no excerpt, because docs/workshop.md promises that such a lesson counts as
+   * A lesson that a workshop file shortens is not an excerpt, because docs/workshop.md promises that it counts as
    * finished after its last chosen page.
    */
   readonly isExcerpt?: boolean

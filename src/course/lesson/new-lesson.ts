@@ -73,9 +73,9 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
 }
 
 /**
- * Returns the text of course.yaml with a lesson added to the end of its track. The rest of the text is unchanged,
- * except that a file without tracks keeps only its comments. Nothing is written to disk. Throws ContentError if the
- * file is invalid or already lists the lesson.
+ * The text of course.yaml with a lesson added to the end of its track. The rest of the text is unchanged,
+ * except that a file without tracks keeps only its comments. Throws ContentError if the file is invalid or already
+ * lists the lesson.
  *
  * `course` is null if there is no course.yaml yet. `name` is either `track/lesson` or just `lesson`. A new track is
  * created as needed, and a lesson without a track goes into the last track.

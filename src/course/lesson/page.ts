@@ -26,7 +26,7 @@ export type PageTask =
  * - `lanes`: a space-time diagram.
  * - `bars`: the lab's charts.
  * - `tradeoff`: latency plotted against stale reads.
- * - `logs`: the story, sorted by each machine's own clock.
+ * - `logs`: the story, sorted by each machine's own clock. Unrelated to a panel of `kind: logs`.
  * - `ids`: together with `logs`, groups the lines by request instead.
  * - `causes`: the story, marking the lines that may have led to the current line.
  */
@@ -91,7 +91,7 @@ interface SettingLine {
 
 type PageSettings = ReadonlyMap<string, SettingLine>
 
-/** The `name: value` lines that can follow a page's title, with the descriptions that docs/labs.md lists. */
+/** The descriptions in docs/labs.md of the page settings, which are the `name: value` lines below a page's title. */
 export const PAGE_SETTINGS = {
   goal: { example: 'goal: charged-twice', means: 'The learner has to reach this goal of the lab, or several.' },
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },

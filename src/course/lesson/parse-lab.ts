@@ -9,10 +9,14 @@ import { validateYaml, type YamlFile } from '../loading/yaml-file.ts'
 export type LabIdentity = Pick<LabDefinition, 'id' | 'title'>
 
 /**
- * Validates a lab and checks that it can be run. This can be slow, because a chart bar that quotes a claim gets its
- * value by simulation. Throws ContentError.
+ * Validates a lab in the current format, and checks that it can be run. This can be slow, because a chart bar that
+ * quotes a claim gets its value by simulation. Throws ContentError.
  */
-export const parseLab = (yaml: YamlFile, { id, title }: LabIdentity, labValidator: LabValidator): LabDefinition => {
+export const labDefinitionFromYaml = (
+  yaml: YamlFile,
+  { id, title }: LabIdentity,
+  labValidator: LabValidator,
+): LabDefinition => {
   const { title: labTitle = title, about: _, ...definition } = validateYaml(yaml, labSchema)
   const lab = { ...definition, id, title: labTitle }
   validateLab(lab, yaml, labValidator)

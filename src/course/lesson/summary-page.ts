@@ -1,6 +1,6 @@
 import type { Page } from './page.ts'
 
-/** Whether this is the lesson's recap, "To remember". An author may mark it by either its title or its id. */
+/** An author may mark the page "To remember" by either its title or its id. */
 export const isSummaryPage = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
 
 /** Whether the page says `show: nothing` itself, rather than inheriting an empty stage. */
@@ -8,8 +8,8 @@ const showsNothing = ({ showList, lineOfShowSetting }: Page): boolean =>
   showList.length === 0 && lineOfShowSetting !== undefined
 
 /**
- * Whether the page's prose fills the whole width of the screen, leaving no stage. The page must have no task, keys,
- * `start:` or `at:`. It must also either say `show: nothing`, or be a summary that contains code or a table.
+ * Whether the page's prose fills the whole width of the screen, leaving no stage. The page must have no task, `keys:`,
+ * `start:` or `at:`. It must also either say `show: nothing`, or be "To remember" and contain code or a table.
  */
 export const takesWholeWidth = (page: Page): boolean =>
   page.task.kind === 'read' &&

@@ -15,7 +15,7 @@ import { listedLessonIds } from './course-file.ts'
 import { createLabValidator } from './lab-validator.ts'
 import type { Course } from './load.ts'
 import {
-  parseSandboxLabs,
+  loadSandboxLabs,
   readCourseFile,
   readLessonFiles,
   readSharedContent,
@@ -104,7 +104,7 @@ const routePart = (name: string, context: RouteContext, uiChecks: LessonUiChecks
 const labsPart = (folder: string): CoursePart => ({
   name: 'labs',
   check: () => {
-    const labs = catchContentError(() => parseSandboxLabs(folder, createLabValidator()))
+    const labs = catchContentError(() => loadSandboxLabs(folder, createLabValidator()))
     if (labs instanceof ContentError) return { lesson: null, errors: [labs], warnings: [] }
     return {
       lesson: null,

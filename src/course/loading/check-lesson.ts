@@ -16,7 +16,7 @@ import { inlinesOfBlock } from '../lesson/prose.ts'
 import { isMigratedLesson } from '../migrations/detect-format.ts'
 import { removedFeatureErrors } from '../migrations/notices.ts'
 import { ContentError, catchContentError } from './content-error.ts'
-import { type ClaimVerifier, type LabValidator, toRunnableLab } from './lab-validator.ts'
+import { type ClaimChecker, type LabValidator, toRunnableLab } from './lab-validator.ts'
 import { parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 
@@ -31,8 +31,10 @@ export interface LessonUiChecks {
   /** Keyboard keys with a fixed meaning in every lab, which no lab may bind. */
   readonly reservedKeys: readonly string[]
   /**
-   * Opens each page that is not skipped. Reports content that does not fit the screen, links to the stage with nothing
-   * to highlight, and puzzles that need faster reactions than a person has.
+   * Opens each page that is not skipped, and reports:
+   * - content that does not fit the screen;
+   * - a `stage:` link in the prose whose target is not on the stage;
+   * - a puzzle that needs faster reactions than a person has.
    */
   readonly findPageProblems: (
     lesson: Lesson,
@@ -46,7 +48,7 @@ export interface LessonUiChecks {
  */
 export const checkLesson = (
   files: LessonFiles,
-  labValidator: LabValidator & ClaimVerifier,
+  labValidator: LabValidator & ClaimChecker,
   uiChecks: LessonUiChecks,
 ): LessonCheckResult => {
   const { reservedKeys, findPageProblems } = uiChecks
@@ -61,7 +63,7 @@ export const checkLesson = (
     ...lab.goals.flatMap(goal => goalErrors(lab, goal)),
     ...bypassableGoalErrors(lesson.pages, lab),
     ...lab.predictions.flatMap(prediction => predictionDefinitionErrors(lab, prediction)),
-    ...lab.claims.flatMap((claim, index) => claimErrors(labValidator.verifyClaim(lab, claim), claim, index)),
+    ...lab.claims.flatMap((claim, index) => claimErrors(labValidator.checkClaim(lab, claim), claim, index)),
   ]
   return {
     lesson,
@@ -96,7 +98,7 @@ const withWorkshopIntroductions = (lesson: Lesson): Lesson => {
 const checkPuzzle = (
   { puzzle, pages }: Lesson,
   files: LessonFiles,
-  { verifyClaim }: ClaimVerifier,
+  { checkClaim }: ClaimChecker,
   { reservedKeys }: LessonUiChecks,
 ): readonly ContentError[] => {
   if (puzzle === undefined || files.puzzle === undefined) return []
@@ -105,7 +107,7 @@ const checkPuzzle = (
   return [
     ...reservedKeyErrors(lab, reservedKeys),
     ...puzzleErrors(lab, mainPath(pages).at(-1)?.offeredKeys ?? []),
-    ...lab.claims.flatMap((claim, index) => claimErrors(verifyClaim(lab, claim), claim, index)),
+    ...lab.claims.flatMap((claim, index) => claimErrors(checkClaim(lab, claim), claim, index)),
   ].map(({ path, message }) => new ContentError(yaml.locate(path), message))
 }
 

@@ -24,8 +24,8 @@ export const courseSchema = z.strictObject({
 })
 
 /** The parsed contents of `course.yaml`. */
-export type CourseFile = z.infer<typeof courseSchema>
+export type CourseDefinition = z.infer<typeof courseSchema>
 
 /** The full id, `track/lesson`, of each lesson that `course.yaml` lists, in order. */
-export const listedLessonIds = ({ tracks }: Pick<CourseFile, 'tracks'>): readonly string[] =>
+export const listedLessonIds = ({ tracks }: Pick<CourseDefinition, 'tracks'>): readonly string[] =>
   tracks.flatMap(track => track.lessons.map(name => `${track.id}/${name}`))

@@ -21,8 +21,8 @@ const TYPESCRIPT_FILE_NAME = /^[^.#~]+(\.d)?\.ts$/i
 export type CourseWatcher = (listener: (result: Course | Error) => void) => void
 
 /**
- * A `CourseWatcher` for a course folder and its subfolders, which reloads the course with `read` after each change.
- * `initial` says which subfolders to watch until the first reload.
+ * A `CourseWatcher` for a course folder and its subfolders. It starts watching when it is given a listener, and reloads
+ * the course with `read` after each change. `initial` says which subfolders to watch until the first reload.
  *
  * It watches folders rather than files, because many editors save by replacing the file. The watchers do not keep the
  * process alive.

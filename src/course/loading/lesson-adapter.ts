@@ -14,15 +14,15 @@ export interface LessonAdapter {
   readonly lab: UnvalidatedLab
   readonly quiz: YamlFile
   /**
-   * Simulates the runs of one of the lab's `claims`, and returns a statistic of them for the prose to quote. For a
-   * legacy lesson, it returns "(not measured)" if the claim cannot be run or does not hold.
+   * `LabValidator.statisticOfClaim`, except that a legacy lesson gets "(not measured)" if the claim cannot be run or
+   * does not hold.
    */
-  measureClaim(lab: LabDefinition, claimId: string, statistic: string): number | string
+  statisticOfClaim(lab: LabDefinition, claimId: string, statistic: string): number | string
   /** Parses the lesson's Markdown, which starts on line `firstLine` of `file`, into pages. */
   parsePages(text: string, file: string, firstLine: number): readonly Page[]
   /**
-   * The prefix of a page setting's line in `lesson.md`, used to point an error at that line. For `start`, it is
-   * `start:`, or `> lab:` in the legacy format.
+   * How a page setting's line begins in `lesson.md`, so that an error can point at that line. For the setting `start`,
+   * it is `start:`. In the legacy format, it is always `> lab:`.
    */
   settingPrefix(setting: string): string
   /**

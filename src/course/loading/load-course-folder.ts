@@ -7,7 +7,7 @@ import { parseAtlas } from '../atlas/parse-atlas.ts'
 import type { AtlasSystem } from '../atlas/system.ts'
 import type { CourseIndex, LessonSummary, OptionalPage } from '../catalogue/course.ts'
 import { type GlossaryEntry, glossarySchema } from '../catalogue/glossary.ts'
-import { exerciseSummary } from '../exercises/exercise.ts'
+import { exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercises } from '../exercises/read-exercise.ts'
 import { unknownTermMessages } from '../lesson/glossary-links.ts'
 import type { Lesson } from '../lesson/lesson.ts'
@@ -20,7 +20,7 @@ import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import { parseTrackQuiz, validateTrackQuizPages } from '../quiz/track-quiz.ts'
 import { readRoutes } from '../route/read-route.ts'
 import { ContentError } from './content-error.ts'
-import { type CourseFile, courseSchema } from './course-file.ts'
+import { type CourseDefinition, courseSchema } from './course-file.ts'
 import type { LabValidator } from './lab-validator.ts'
 import { type Course, type SandboxLab, unknownLessonError } from './load.ts'
 import { loadLab, parseAndMigrateLabYaml } from './load-lab.ts'
@@ -67,7 +67,7 @@ const foldersIn = (folder: string): readonly string[] => {
  * Throws ContentError for a lesson folder that `course.yaml` does not list, because no learner would ever find that
  * lesson.
  */
-const rejectUnlistedLessons = (folder: string, course: CourseFile): void => {
+const rejectUnlistedLessons = (folder: string, course: CourseDefinition): void => {
   for (const track of foldersIn(folder)) {
     const listed = course.tracks.find(({ id }) => id === track)?.lessons ?? []
     const unlisted = foldersIn(join(folder, track)).find(
@@ -85,7 +85,7 @@ const rejectUnlistedLessons = (folder: string, course: CourseFile): void => {
  * Reads `course.yaml`. Throws ContentError if there is a lesson folder that it does not list. A course with only
  * exercises does not need the file.
  */
-export const readCourseFile = (folder: string): CourseFile => {
+export const readCourseFile = (folder: string): CourseDefinition => {
   const hasFile = findFile(folder, 'course.yaml') !== null
   const hasExercises = exerciseDefinitionFolders(folder).length > 0
   if (!hasFile && !hasExercises)
@@ -170,11 +170,11 @@ export const loadCourseFolder = (
   const index: CourseIndex = {
     tracks,
     ...readRoutes({ folder, tracks: course.tracks, quizzes, lesson, exercises: () => exercises }),
-    exercises: exercises.map(exerciseSummary),
+    exercises: exercises.map(exerciseSummaryOf),
     gallery,
     misconceptions: shared.misconceptions,
   }
-  const labs = parseSandboxLabs(join(folder, 'labs'), labValidator, memoize)
+  const labs = loadSandboxLabs(join(folder, 'labs'), labValidator, memoize)
   return {
     index,
     bundled,
@@ -193,7 +193,7 @@ export const loadCourseFolder = (
  */
 export const readTrackQuizzes = (
   folder: string,
-  { tracks }: CourseFile,
+  { tracks }: CourseDefinition,
   { misconceptions }: SharedContent,
 ): TrackQuizzes =>
   Object.fromEntries(
@@ -214,11 +214,11 @@ const readAtlas = (folder: string, labValidator: LabValidator, memoize: Memoize)
   return memoize('Reading the atlas', texts, () => parseAtlas(common, files, labValidator))
 }
 
-/** The names of the lab files in a folder, in the order in which `parseSandboxLabs` returns their labs. */
+/** The names of the lab files in a folder, in the order in which `loadSandboxLabs` returns their labs. */
 export const sandboxLabFiles = (folder: string): readonly string[] => fileNamesIn(folder, ['.yaml', '.yml'])
 
 /** Reads the sandbox labs in a folder. Each file has the format of lab.yaml, and must describe itself in `about`. */
-export const parseSandboxLabs = (
+export const loadSandboxLabs = (
   folder: string,
   labValidator: LabValidator,
   memoize: Memoize = noMemoize,
@@ -300,8 +300,8 @@ export const validateSharedContent = (
 }
 
 /**
- * Throws ContentError for a broken glossary link in a page's main text. A broken link in the "More" section gets only a
- * warning, from `lessonWarnings`.
+ * Throws ContentError for a broken glossary link in a page's main text. One under "More" gets only a warning, from
+ * `lessonWarnings`, because lessons that loaded in an earlier release must still load.
  */
 const validateGlossaryLinks = ({ pages }: Lesson, glossary: readonly GlossaryEntry[], file: string): void => {
   for (const { blocks, line } of pages) {

@@ -1,4 +1,4 @@
-import { type LabIdentity, parseLab } from '../lesson/parse-lab.ts'
+import { type LabIdentity, labDefinitionFromYaml } from '../lesson/parse-lab.ts'
 import { isLegacyLab } from '../migrations/detect-format.ts'
 import { migrateLab, type UnvalidatedLab } from '../migrations/lab/migrate-lab.ts'
 import type { LoadedLabDefinition } from '../migrations/notices.ts'
@@ -6,22 +6,21 @@ import type { LabValidator } from './lab-validator.ts'
 import type { TextFile } from './read-content-file.ts'
 import { parseYamlFile } from './yaml-file.ts'
 
-/** The first half of `loadLab`: parses the text as YAML, and migrates it if it is in the legacy format. */
+/** The first half of `loadLabDefinition`: parses the text as YAML, and migrates it if it is in the legacy format. */
 export const parseAndMigrateLabYaml = ({ file, text }: TextFile): UnvalidatedLab => {
   const yaml = parseYamlFile(file, text)
   return isLegacyLab(yaml) ? migrateLab(yaml) : { yaml }
 }
 
 /**
- * The second half of `loadLab`: turns the YAML into a definition that is known to run. `identity` supplies the lab's id
- * and default title. Throws ContentError.
+ * The second half of `loadLabDefinition`: the validated definition, with any migration's report. Throws ContentError.
  */
 export const validateLabYaml = (
   { yaml, migration }: UnvalidatedLab,
   identity: LabIdentity,
   labValidator: LabValidator,
 ): LoadedLabDefinition => ({
-  ...parseLab(yaml, identity, labValidator),
+  ...labDefinitionFromYaml(yaml, identity, labValidator),
   ...(migration && { migration }),
 })
 

@@ -24,7 +24,7 @@ const lessonAdapterOf = (
     frontMatter: validateYaml(head, frontMatterSchema),
     lab: parseAndMigrateLabYaml(lab),
     quiz: parseYamlFile(quiz.file, quiz.text),
-    measureClaim: labValidator.statisticOfClaim,
+    statisticOfClaim: labValidator.statisticOfClaim,
     parsePages,
     settingPrefix: setting => `${setting}:`,
     finishMigration: unchanged => unchanged,
@@ -44,7 +44,7 @@ export const loadLesson = (files: LessonFiles, labValidator: LabValidator): Less
   const lab = validateLabYaml(adapter.lab, frontMatter, labValidator)
   const quiz = parseQuiz(adapter.quiz, lab)
   const prose = interpolateClaims(body, file, bodyLine, (claim, statistic) =>
-    adapter.measureClaim(lab, claim, statistic),
+    adapter.statisticOfClaim(lab, claim, statistic),
   )
   if (lab.puzzle !== undefined)
     throw new ContentError(adapter.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')

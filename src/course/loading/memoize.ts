@@ -6,8 +6,8 @@ export type Memoize = <T>(description: string, inputs: readonly string[], comput
 
 export const noMemoize: Memoize = (_description, _inputs, compute) => compute()
 
-/** Creates a `Memoize` with its own in-memory cache. Results are never evicted. */
-export const memoizeInMemory = (): Memoize => {
+/** Results are never evicted. */
+export const createInMemoryMemoize = (): Memoize => {
   const results = new Map<string, unknown>()
   return <T>(description: string, inputs: readonly string[], compute: () => T): T => {
     const key = JSON.stringify([description, ...inputs])

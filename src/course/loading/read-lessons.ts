@@ -5,7 +5,7 @@ import { readCache, writeCache } from '../../files/cache.ts'
 import { createLabValidator } from './lab-validator.ts'
 import type { Course } from './load.ts'
 import { loadCourseFolder } from './load-course-folder.ts'
-import { type Memoize, memoizeInMemory } from './memoize.ts'
+import { createInMemoryMemoize, type Memoize } from './memoize.ts'
 
 /** How many files the disk cache keeps. A typical one holds a parsed lesson, which takes about 30 kB. */
 const MAX_CACHE_ENTRIES = 500
@@ -21,7 +21,7 @@ export const memoizeOnDisk = (onProgress: (text: string) => void): Memoize => {
   const bundleHash = hashOf(readFileSync(fileURLToPath(import.meta.url)))
   // A lesson may quote several statistics of one simulation. Cache in memory too, so that the simulation runs only once
   // even if the disk cache is off.
-  const inMemory = memoizeInMemory()
+  const inMemory = createInMemoryMemoize()
   return <T>(description: string, inputs: readonly string[], compute: () => T): T =>
     inMemory(description, inputs, () => {
       const file = `lesson-${hashOf(JSON.stringify([bundleHash, description, ...inputs]))}.json`

@@ -2,7 +2,7 @@ import { ContentError } from '../loading/content-error.ts'
 import type { YamlFile } from '../loading/yaml-file.ts'
 
 /** The keys and list indexes that lead to a value in a YAML file, such as `['goals', 0, 'when']`. */
-export type YamlPath = readonly PropertyKey[]
+export type YamlKeyPath = readonly PropertyKey[]
 
 /** Tells the author what the migration did to one part of a legacy file, such as a goal. */
 export interface MigrationNotice {
@@ -15,7 +15,7 @@ export interface MigrationNotice {
 /** Records what the migration does to a YAML file, so that notices and errors point at the author's lines. */
 export class MigrationLog {
   readonly notices: MigrationNotice[] = []
-  readonly #origins = new Map<string, YamlPath>()
+  readonly #origins = new Map<string, YamlKeyPath>()
   readonly #original: YamlFile
 
   constructor(original: YamlFile) {
@@ -23,17 +23,17 @@ export class MigrationLog {
   }
 
   /** Records that the migration dropped or changed the value at `path` in the original file. */
-  addNotice(kind: MigrationNotice['kind'], path: YamlPath, message: string): void {
+  addNotice(kind: MigrationNotice['kind'], path: YamlKeyPath, message: string): void {
     this.notices.push({ kind, line: this.#original.locate(path).line, message })
   }
 
   /** Makes an error, without throwing it, that points at `path` in the original file. */
-  error(path: YamlPath, sentence: string): ContentError {
+  error(path: YamlKeyPath, sentence: string): ContentError {
     return new ContentError(this.#original.locate(path), sentence)
   }
 
   /** Records that the value at `from` in the original is at `to` in the migrated file. */
-  recordMove(from: YamlPath, to: YamlPath): void {
+  recordMove(from: YamlKeyPath, to: YamlKeyPath): void {
     this.#origins.set(to.join('\n'), from)
   }
 
@@ -45,9 +45,9 @@ export class MigrationLog {
    * corresponding paths of the entry.
    */
   migrateList<T, U>(
-    from: YamlPath,
+    from: YamlKeyPath,
     entries: readonly T[],
-    migrate: (entry: T, from: YamlPath, to: YamlPath) => U[],
+    migrate: (entry: T, from: YamlKeyPath, to: YamlKeyPath) => U[],
     to = from,
   ): U[] {
     const result: U[] = []
@@ -68,7 +68,7 @@ export class MigrationLog {
     return { file: this.#original.file, value: JSON.parse(JSON.stringify(value)), locate }
   }
 
-  #originOf(path: YamlPath): YamlPath {
+  #originOf(path: YamlKeyPath): YamlKeyPath {
     if (path.length === 0) return path
     return this.#origins.get(path.join('\n')) ?? [...this.#originOf(path.slice(0, -1)), ...path.slice(-1)]
   }

@@ -1,10 +1,10 @@
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { ContentError } from '../loading/content-error.ts'
-import type { MigrationReport } from './lab/migrate-lab.ts'
+import type { LabMigrationReport } from './lab/migrate-lab.ts'
 
 /** A lab's definition, with the report of its migration if it was written in the legacy format. */
-export type LoadedLabDefinition = LabDefinition & { readonly migration?: MigrationReport }
+export type LoadedLabDefinition = LabDefinition & { readonly migration?: LabMigrationReport }
 
 /**
  * A line to print for each `MigrationNotice` of the lab, except for those about mere changes of display. There are none

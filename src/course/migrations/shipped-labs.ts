@@ -4,7 +4,7 @@ import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile } from '../loading/yaml-file.ts'
 import type { LoadedLabDefinition } from './notices.ts'
 
-/** A lab from an earlier release, converted to the current format, and the hash by which old run codes refer to it. */
+/** A lab of the first release, already migrated to the current format, and the hash by which old run codes name it. */
 export interface ShippedLegacyLab {
   readonly hash: string
   readonly lab: LoadedLabDefinition

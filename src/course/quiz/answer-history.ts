@@ -21,8 +21,8 @@ export const answersTo = (
     .sort(compareEventsByTime)
 
 /**
- * The answers from the last time that the learner went through a quiz, oldest first. A sitting asks each question once,
- * so a repeated question marks the start of a new sitting.
+ * The answers from the learner's latest sitting of a quiz, oldest first. A sitting asks each question once, so it lasts
+ * until a question repeats, even over several days.
  *
  * `quiz` is the quiz id that was saved with the answers, such as the id of a topic. It is undefined for questions asked
  * within a lesson.

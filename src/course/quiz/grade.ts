@@ -24,7 +24,9 @@ export type QuizAnswer =
 /** One option of a graded question: its text (`say`), and the explanation of why it is right or wrong (`why`). */
 export interface OptionFeedback {
   readonly say: string
+  /** Always true for a step of an `order` question. */
   readonly right: boolean
+  /** For a step of an `order` question, whether the learner placed it correctly. */
   readonly chosen: boolean
   readonly why: string
 }
@@ -35,9 +37,8 @@ export interface AnswerGrade {
   /** The explanation to show first: why the answer is right, or why the mistake is tempting. */
   readonly explanation: string
   /**
-   * One entry for each option of the question. Two kinds of question have no options, and fill the list differently:
-   * - `order`: an entry for each step. `right` is always true, and `chosen` says whether the step was placed correctly.
-   * - `estimate`: an entry for the learner's number if it was wrong, and then an entry for the right number.
+   * One entry for each option, or for each step of an `order` question. An `estimate` has an entry for the learner's
+   * number if it was wrong, and then one for the right number.
    */
   readonly options: readonly OptionFeedback[]
 }

@@ -137,8 +137,8 @@ export const quizQuestionSchema = z
   })
 
 /**
- * One question of a `quiz.yaml`, of any kind. Three frozen names call it an item: that file's `items:`, the saved
- * event's `item`, and the `quizItems` of `netsplit list --json`.
+ * One question of a `quiz.yaml`, of any kind. Three public formats call it an item: that file (`items:`), the journal
+ * (`item`) and `netsplit list --json` (`quizItems`).
  */
 export type QuizQuestion = z.infer<typeof quizQuestionSchema>
 
@@ -146,7 +146,7 @@ export type QuizQuestion = z.infer<typeof quizQuestionSchema>
 export const quizSchema = z.strictObject({ items: z.array(quizQuestionSchema).min(1) })
 
 /**
- * A `QuizQuestion` that holds its own text and answer. That is every kind but `run` ("what happens in this run?"),
- * which only refers to a prediction in the lab file.
+ * A `QuizQuestion` whose text and answer are in `quiz.yaml` itself. That is every kind but `run` ("what happens in this
+ * run?"), which only refers to a prediction in the lab file until `toGradableQuestion` converts it.
  */
 export type SelfContainedQuestion = Exclude<QuizQuestion, { kind: 'run' }>

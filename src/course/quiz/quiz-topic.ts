@@ -31,14 +31,11 @@ export interface QuizTopic {
   readonly handWrittenSets: readonly QuestionSet[]
   /** The kinds of questions to generate; empty if the topic's questions come from lessons. */
   readonly generatedKinds: readonly GeneratedQuestionKind[]
-  /** Whether the topic has too many questions for one sitting, and so is asked in rounds. */
+  /** Whether the topic is asked in rounds of `QUESTIONS_PER_ROUND` questions. */
   readonly hasRounds?: boolean
 }
 
-/**
- * A quiz on a track or the whole course is asked in rounds of this many questions if it has more, one round per
- * sitting. The quiz of a lesson or a route has no rounds.
- */
+/** A longer quiz on a track or the whole course is split into rounds. That of a lesson or a route never is. */
 export const QUESTIONS_PER_ROUND = 10
 
 const questionCount = (sets: readonly QuestionSet[]): number =>
@@ -54,7 +51,7 @@ const tracksTopic = (id: string, title: string, tracks: readonly Track[]): QuizT
   return { id, title, about, handWrittenSets, generatedKinds: [], hasRounds }
 }
 
-/** The topics in the quiz menu. Those whose id starts with `runs` generate their questions from simulator runs. */
+/** Topics whose id starts with `runs` generate their questions from simulator runs. */
 export const quizTopics = (course: CourseIndex): readonly QuizTopic[] => [
   {
     id: 'runs',
@@ -103,7 +100,7 @@ export const topicIds = (course: CourseIndex): readonly string[] => [
   ...allLessons(course).map(lesson => lesson.id),
 ]
 
-/** The order in which a topic asks a lesson's questions, by their latest answer. Rounds have their own: see `RANKS`. */
+/** A quiz without rounds asks a lesson's questions in this order of their latest answer's status. */
 const ASKING_ORDER = ['confidently-wrong', 'unanswered', 'wrong', 'guessed', 'right'] as const
 
 const answerStatusOf = (progress: Progress, ownerId: string, questionId: string): (typeof ASKING_ORDER)[number] => {
@@ -149,7 +146,7 @@ export const remainingTopicQuestions = (
 export const pseudoLessonIdFor = (kind: GeneratedQuestionKind): string => `runs/${kind}`
 
 /**
- * The generated question at index `at` of a quiz. The quiz cycles through `topic.generatedKinds`, and the result is
+ * Identifies the generated question at index `at`. The quiz cycles through `topic.generatedKinds`, and the result is
  * undefined if that list is empty. The seed is one more than the number of questions of that kind that the learner has
  * answered, so each question is new to them.
  */

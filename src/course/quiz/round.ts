@@ -61,8 +61,8 @@ const questionsNeededForQuotas = (whichLessonQuestions: readonly Candidate[], pi
 
 /**
  * A question with a lower rank is asked sooner. Missed (wrongly answered) and unseen questions tie, so that a round
- * mixes them. Once missed questions fill half of the round, further ones rank lower, because otherwise a round that
- * went badly would be repeated in full.
+ * mixes them. Once missed questions fill half of the round, further ones come after the unseen ones, because otherwise
+ * a round that went badly would be repeated in full.
  */
 const RANKS = { missed: 0, unseen: 0, missedBeyondHalf: 1, guessed: 2, known: 3 } as const
 
@@ -83,13 +83,14 @@ const penaltiesOf = (
   const isMissed = candidate.status === 'missed'
   const isMissedBeyondHalf = isMissed && count(({ status }) => status === 'missed') >= HALF_ROUND
   const rank = RANKS[isMissedBeyondHalf ? 'missedBeyondHalf' : candidate.status]
-  // A round with which-lesson questions is not spread evenly over the lessons. If each lesson came up once, the learner
-  // could answer the final question by elimination.
+  // Do not spread a round with which-lesson questions evenly over the lessons. If each lesson came up once, the learner
+  // could answer the last which-lesson question by elimination.
   const picksFromSameTrackAndLesson =
     whichLessonQuestions.length > 0
       ? []
       : [count(other => trackOf(other) === trackOf(candidate)), count(other => other.lesson === candidate.lesson)]
-  // Beyond their quota, which-lesson questions are avoided, because a track has few and later rounds need some too.
+  // Prefer which-lesson questions until they fill half of the round. Then avoid them, because a track has few and later
+  // rounds need some too.
   const wantsWhichLessonQuestion = count(({ isWhichLessonQuestion }) => isWhichLessonQuestion) < HALF_ROUND
   const isUnwantedKind = candidate.isWhichLessonQuestion !== wantsWhichLessonQuestion
   return [
@@ -106,11 +107,11 @@ const compareLexicographically = (a: readonly number[], b: readonly number[]): n
   a.map((value, at) => value - (b[at] ?? 0)).find(difference => difference !== 0) ?? 0
 
 /**
- * Picks the questions for one sitting of a long quiz, given the learner's earlier `answers`. Wrongly answered and
+ * Picks the questions for one round of a long quiz, given the learner's earlier `answers`. Wrongly answered and
  * unseen questions come first, then guessed ones. Each group is shuffled by `seed`, so that the order does not reveal
  * which lesson a question comes from.
  *
- * A track's `whichLessonQuestions`, if it has any, get about half of the round.
+ * A track's which-lesson questions, if it has any, get about half of the round.
  */
 export const pickQuizRound = (
   course: CourseIndex,
@@ -133,7 +134,7 @@ export const pickQuizRound = (
     .map(({ ref }) => ref)
 }
 
-/** One sitting of a long quiz: up to `QUESTIONS_PER_ROUND` questions. Quizzes of generated questions have no rounds. */
+/** Up to `QUESTIONS_PER_ROUND` questions of a long quiz. Quizzes of generated questions have no rounds. */
 export interface QuizRound {
   /**
    * The topic's id and the round's number, as in `fallacies#2`. This id is saved with each answer, and is the seed for
@@ -151,9 +152,8 @@ export const roundNumberOf = ({ quiz }: Pick<AnswerEvent, 'quiz'>, topic: Pick<Q
 }
 
 /**
- * The learner's unfinished round on this topic, or else the next round. A round is one sitting of up to
- * `QUESTIONS_PER_ROUND` questions, chosen by `pickQuizRound`. Rounds are not stored, but reconstructed from the round
- * id that is saved with each answer.
+ * The learner's unfinished round on this topic, or else the next round. Rounds are not stored, but reconstructed from
+ * the round id that is saved with each answer.
  */
 export const currentRound = (course: CourseIndex, topic: QuizTopic, progress: Progress): QuizRound => {
   const answers = answersTo(topic.handWrittenSets, progress)

@@ -28,6 +28,10 @@ export interface LessonScore {
   readonly page: TeachingPage | undefined
 }
 
+/**
+ * Converts a saved answer from `answersTo`, which finds only hand-written questions: answers to generated ones are
+ * saved under `pseudoLessonIdFor`. The stored field `lesson` holds the owner's id, which may be a track's.
+ */
 export const toScorableAnswer = ({
   lesson,
   item,
@@ -76,8 +80,8 @@ export const whereQuestionIsTaught = (
 }
 
 /**
- * The score of each lesson that these answers cover, in order of first appearance. A track's own questions that belong
- * to no lesson's material get a score under the track's id.
+ * The score of each lesson that these answers cover, in order of first appearance. A question from a track's
+ * `quiz.yaml` counts for the lesson that teaches it or, if there is none, for the track.
  */
 export const lessonScores = (course: CourseIndex, answers: readonly ScorableAnswer[]): readonly LessonScore[] => {
   const all = answers.map(answer => ({ ...answer, ...whereQuestionIsTaught(course, answer.questionRef) }))
@@ -97,7 +101,7 @@ export const lessonScores = (course: CourseIndex, answers: readonly ScorableAnsw
   })
 }
 
-/** The scores of the lessons with a mistake, the weakest first. */
+/** The scores of the lessons with a mistake, the weakest first. The screen and the JSON call them weak topics. */
 export const weakLessons = (scores: readonly LessonScore[]): readonly LessonScore[] =>
   scores
     .filter(({ asked, right }) => right < asked)

@@ -7,7 +7,7 @@ import type { QuizQuestion } from './quiz-question.ts'
  * The id of the page in `lesson` that explains a question from a track's `quiz.yaml`. Such a question names its page as
  * `LESSON/PAGE`. Returns undefined if it names no page, or a page of another lesson.
  */
-export const teachingPageIdIn = ({ page }: QuizQuestion, lesson: Lesson): string | undefined => {
+export const pageIdOfTrackQuestion = ({ page }: QuizQuestion, lesson: Lesson): string | undefined => {
   const prefix = `${lesson.id.split('/').at(-1)}/`
   return page?.startsWith(prefix) ? page.slice(prefix.length) : undefined
 }
@@ -47,7 +47,7 @@ export const summariseTrackQuiz = (
 ): TrackQuizSummary => {
   const lessons = courseLessons.filter(lesson => lesson.track === track)
   const withLesson = questions.flatMap(question => {
-    const lesson = lessons.find(candidate => teachingPageIdIn(question, candidate) !== undefined)
+    const lesson = lessons.find(candidate => pageIdOfTrackQuestion(question, candidate) !== undefined)
     return lesson === undefined ? [] : { question, lesson }
   })
   const whichLessonQuestions = withLesson.filter(
@@ -58,7 +58,10 @@ export const summariseTrackQuiz = (
     questionIds: questions.map(({ id }) => id),
     whichLessonQuestionIds: whichLessonQuestions.map(({ question }) => question.id),
     teachingPageByQuestion: Object.fromEntries(
-      withLesson.map(({ question, lesson }) => [question.id, teachingPage(lesson, teachingPageIdIn(question, lesson))]),
+      withLesson.map(({ question, lesson }) => [
+        question.id,
+        teachingPage(lesson, pageIdOfTrackQuestion(question, lesson)),
+      ]),
     ),
   }
 }

@@ -9,7 +9,7 @@ import { validateMisconceptions } from './misconceptions.ts'
 import { validateQuestionPage } from './parse-quiz.ts'
 import type { SelfContainedQuestion } from './quiz-question.ts'
 import { quizSchema } from './quiz-question.ts'
-import { teachingPageIdIn } from './teaching-pages.ts'
+import { pageIdOfTrackQuestion } from './teaching-pages.ts'
 
 /** Maps a track's id to the questions in the track's own `quiz.yaml`. These questions belong to no lesson. */
 export type TrackQuizzes = { readonly [track: string]: readonly SelfContainedQuestion[] }
@@ -46,7 +46,7 @@ export const validateTrackQuizPages = (lesson: Lesson, trackFolder: string): voi
   const { file, text } = readContentFile(trackFolder, 'quiz.yaml')
   const yaml = parseYamlFile(file, text)
   for (const [at, question] of validateYaml(yaml, quizSchema).items.entries()) {
-    const page = teachingPageIdIn(question, lesson)
+    const page = pageIdOfTrackQuestion(question, lesson)
     if (page !== undefined) validateQuestionPage(yaml, at, page, lesson.pages)
   }
 }

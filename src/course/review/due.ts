@@ -2,15 +2,16 @@ import { formatCount } from '../../kernel/plural.ts'
 import { DAY_MS } from '../../kernel/time.ts'
 import type { QuestionRef } from '../quiz/quiz-topic.ts'
 
-/** A question that is scheduled for spaced repetition. Its ids are those of its `QuestionHistory`. */
+/** A question that is scheduled for spaced repetition. */
 export interface ScheduledQuestion {
+  /** The id of the lesson or track that the question belongs to. */
   readonly ownerId: string
   readonly questionId: string
   /** The local calendar day on which the question becomes due, in days since the Unix epoch. */
   readonly dueDay: number
   /**
-   * Looks only at the last day on which the question was answered. True if the learner answered it wrongly that day,
-   * and was sure of that day's first wrong answer.
+   * Whether, on the last day that the learner answered the question, their first wrong answer was marked as sure. False
+   * if no answer was wrong that day.
    */
   readonly wasConfidentlyWrong: boolean
 }

@@ -48,6 +48,6 @@ export const questionHistories = (sets: readonly QuestionSet[], progress: Progre
     return [...predicted, ...questions.filter(({ attempts }) => attempts.length > 0)]
   })
 
-/** Such a question is scheduled for review, so a lucky guess counts like a mistake. */
+/** Decides whether a question is scheduled for review. A lucky guess counts like a mistake. */
 export const wasEverMissedOrGuessed = ({ attempts }: QuestionHistory): boolean =>
   attempts.some(({ right, certainty }) => !right || certainty === CERTAINTY_GUESSED)

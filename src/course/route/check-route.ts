@@ -27,7 +27,7 @@ const estimateRouteMinutes = ({ stops, questions }: Route, context: RouteContext
   return Math.ceil(sum(onPages) + stops.length * MINUTES_PER_STOP + questions.length * MINUTES_PER_QUESTION)
 }
 
-/** The YAML keys of the texts that the route adds to this page. */
+/** The YAML keys of the texts that the route adds to this page: `scene` (its `introduction`) and `closing`. */
 const addedTextKeys = ({ shownPages }: RouteStop, { id }: Page): readonly string[] => {
   const entry = shownPages.find(({ pageId }) => pageId === id)
   return [...(entry?.introduction ? ['scene'] : []), ...(entry?.closing ? ['closing'] : [])]

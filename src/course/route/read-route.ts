@@ -6,19 +6,19 @@ import { excerptOf } from '../lesson/excerpt.ts'
 import { toExcerptPage } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError, catchContentError } from '../loading/content-error.ts'
-import type { CourseFile } from '../loading/course-file.ts'
+import type { CourseDefinition } from '../loading/course-file.ts'
 import { listedLessonIds } from '../loading/course-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import type { TrackQuizzes } from '../quiz/track-quiz.ts'
 import type { BrokenRoute, Route, RouteRecommendation, RouteStop } from './route.ts'
-import { type RouteFile, routeSchema } from './route-file.ts'
+import { type RouteDefinition, routeSchema } from './route-file.ts'
 
 /** The course content against which the references in a route file are resolved. */
 export interface RouteContext {
   /** The course's folder, which contains `routes/`. */
   readonly folder: string
-  readonly tracks: CourseFile['tracks']
+  readonly tracks: CourseDefinition['tracks']
   readonly quizzes: TrackQuizzes
   lesson(id: string): Lesson
   exercises(): readonly { readonly id: string; readonly title: string }[]
@@ -36,7 +36,7 @@ export const routeIdOfFile = (fileName: string): string => parse(fileName).name
 const readRouteFile = (
   folder: string,
   name: string,
-): { readonly definition: RouteFile; readonly errorAt: RouteErrorFactory } => {
+): { readonly definition: RouteDefinition; readonly errorAt: RouteErrorFactory } => {
   const { file, text } = readContentFile(join(folder, 'routes'), name)
   const yaml = parseYamlFile(file, text)
   return {
@@ -46,7 +46,7 @@ const readRouteFile = (
 }
 
 const stopOf = (
-  definition: RouteFile['stops'][number],
+  definition: RouteDefinition['stops'][number],
   context: RouteContext,
   errorAt: RouteErrorFactory,
 ): RouteStop => {
@@ -79,7 +79,7 @@ const stopOf = (
 }
 
 const questionOf = (
-  { from, id }: RouteFile['questions'][number],
+  { from, id }: RouteDefinition['questions'][number],
   context: RouteContext,
   errorAt: RouteErrorFactory,
 ): Route['questions'][number] => {
@@ -95,7 +95,7 @@ const questionOf = (
 }
 
 const recommendationOf = (
-  { open: id, why }: RouteFile['next'][number],
+  { open: id, why }: RouteDefinition['next'][number],
   context: RouteContext,
   errorAt: RouteErrorFactory,
 ): RouteRecommendation => {

@@ -8,7 +8,7 @@ const page = z.union([
   text,
   z.strictObject({
     page: text,
-    /** An introduction above the page's text. */
+    /** Sets the scene above the page's text. It becomes `ExcerptPage.introduction`. */
     scene: sentence,
     /** A remark below the page's text. */
     closing: sentence,
@@ -51,4 +51,4 @@ export const routeSchema = z.strictObject({
 })
 
 /** A route as its YAML file states it. `readRoute` checks its references and turns it into a `Route`. */
-export type RouteFile = z.infer<typeof routeSchema>
+export type RouteDefinition = z.infer<typeof routeSchema>

@@ -6,8 +6,8 @@ import { ScriptError } from '../../lab/language/scanner.ts'
 import { parseKnobsAndScript } from '../../lab/language/script-text.ts'
 
 /**
- * The name of a fact, data key or story event in a lab file. Protocols do not declare all these names, so their
- * spelling is checked by simulating the lab.
+ * A place where a lab file names a fact, data key or story event. Unlike `LabNames`, these names are not all declared,
+ * so their spelling is checked by simulating the lab.
  */
 export interface NameReference {
   /**
@@ -63,8 +63,7 @@ const referencesIn = (text: string, path: DefinitionPath, lab: Lab): readonly Na
   ]
 }
 
-/** Collects the names in a lab file whose spelling can be checked only by simulation (see `NameReference`). */
-export const nameReferencesOf = (lab: Lab): readonly NameReference[] => [
+export const referencesToSpellCheck = (lab: Lab): readonly NameReference[] => [
   ...stringsIn(lab.definition).flatMap(([path, text]) => referencesIn(text, path, lab)),
   ...Object.keys(lab.story).map((name): NameReference => ({ kind: 'event', name, path: ['story', name] })),
 ]

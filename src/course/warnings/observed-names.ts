@@ -22,8 +22,9 @@ export interface ObservedNames {
 }
 
 /**
- * The runs that a lab file describes: the solutions and wrong attempts of its goals and puzzle, and the runs of its
- * predictions and claims.
+ * The runs that a lab file describes: its goals' solutions and wrong attempts, and the runs of its predictions and
+ * claims. A `hold` puzzle adds each scenario with the knob settings of its solution and of each wrong attempt. A
+ * `break` puzzle has no scenarios, and adds none.
  */
 export const runsDeclaredIn = ({ goals, predictions, claims, puzzle }: Lab): readonly RunInputs[] => [
   ...goals.flatMap(({ solution, wrongAttempts }) => [solution, ...wrongAttempts]),
@@ -75,7 +76,7 @@ const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => 
 
 /**
  * Simulates a lab to collect the fact labels, data keys, trace notes and fault kinds that its file may refer to.
- * Protocols cannot declare these names, because many depend on options, peers or data.
+ * Unlike `LabNames`, these names cannot be declared, because many depend on options, peers or data.
  *
  * It tries the runs that the lab file describes, then `extraRuns`, and then runs that press every keyboard key. It
  * stops as soon as `isEnough` returns true.

@@ -33,6 +33,7 @@ export type Activity =
       readonly afterLessonId: string
       readonly minutes: number
     }
+  /** `number` is the incident's 1-based position in `INCIDENT_CAUSES`. */
   | { readonly kind: 'incident'; readonly number: number; readonly minutes: number }
   | { readonly kind: 'break'; readonly minutes: number }
 
@@ -90,17 +91,14 @@ export const nonProjectExercisesUpTo = (
   return coveredIds.flatMap(id => exercisesAfter(id, nonProjectExercises(course), course))
 }
 
-/**
- * The numbers of the incidents (simulated outages to diagnose) that an activity's pages list under `incidents:`. An
- * incident's number is its 1-based position in `INCIDENT_CAUSES`.
- */
+/** The numbers of the incidents that an activity's pages list under `incidents:`. */
 export const incidentsIn = (activity: Activity): readonly number[] =>
   'pages' in activity
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))
     : []
 
-/** An activity for each incident that `incidentsIn` finds in none of `activities`. */
-export const incidentsNotIn = (activities: readonly Activity[]): readonly Activity[] =>
+/** Creates an `incident` activity for each incident that no page of `activities` offers. */
+export const activitiesForUnusedIncidents = (activities: readonly Activity[]): readonly Activity[] =>
   INCIDENT_CAUSES.flatMap((_, at) =>
     activities.flatMap(incidentsIn).includes(at + 1)
       ? []

@@ -2,7 +2,7 @@ import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { findFile, hasExtension } from '../../files/list-files.ts'
 import { allLessons, NO_PRECEDING_LESSON } from '../catalogue/course.ts'
-import { type Exercise, type ExerciseSummary, exerciseSummary } from '../exercises/exercise.ts'
+import { type Exercise, type ExerciseSummary, exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercise } from '../exercises/read-exercise.ts'
 import { isPageChosen, promoteToMainPath } from '../lesson/excerpt.ts'
 import { findPage, formatPageChoices, type Lesson } from '../lesson/lesson.ts'
@@ -22,8 +22,8 @@ import { loadLesson } from '../loading/load-lesson.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml } from '../loading/yaml-file.ts'
 import { shuffledOrder } from '../quiz/shuffle.ts'
-import { rejectRouteFile } from '../route/reject-route-file.ts'
 import { excerptForStop, findRoute, type Route } from '../route/route.ts'
+import { throwIfRouteFile } from '../route/throw-if-route-file.ts'
 import { resolveWorkshopSelection } from './selection.ts'
 import { splitOffSelectionSuffix } from './split-selection.ts'
 
@@ -49,8 +49,8 @@ export interface ChosenCourse extends Course {
    */
   readonly title?: string
   /**
-   * Whether the pages and exercises are already decided, as by a workshop file, a route or a selection. A workshop plan
-   * then takes them in order instead of choosing among them.
+   * Whether a workshop plan must take the pages and exercises in order, instead of choosing among them. True if the
+   * user named a workshop file or a route, or listed lessons, as in `cap:1-3`.
    */
   readonly hasFixedContent?: boolean
   /**
@@ -142,7 +142,7 @@ const exerciseOf = (
   if (earlierEntries.some(other => other.exercise === exercise.id))
     throw errorAt('exercise', `${exercise.id} is listed twice; remove one entry`)
   return {
-    ...exerciseSummary(exercise),
+    ...exerciseSummaryOf(exercise),
     minutes: entry.minutes ?? exercise.minutes,
     after: earlierEntries.findLast(({ lesson }) => lesson)?.lesson ?? NO_PRECEDING_LESSON,
   }
@@ -151,14 +151,14 @@ const exerciseOf = (
 const readWorkshop = (path: string, course: Course): ChosenCourse => {
   const { file, text } = readContentFile('', path)
   const yaml = parseYamlFile(file, text)
-  rejectRouteFile(path, yaml)
+  throwIfRouteFile(path, yaml)
   const { title, lessons } = validateYaml(yaml, workshopSchema)
   const courses = course.bundled ? [course, course.bundled] : [course]
   const courseExercises = courses.flatMap(owner => owner.exercises())
   const localExercises = readLocalExercises(path, lessons, courseExercises)
   const known = [...courseExercises, ...localExercises]
-  // A locked page's code also locks the pages up to the next locked page, even in later lessons, so that nobody can
-  // jump over the lock.
+  // The pages after one listed under `locked` need the same unlock code, up to the next listed page and across lessons,
+  // so that nobody can jump past it.
   let unlockCode: string | undefined
   const prescribedExercises: ExerciseSummary[] = []
   const chosen = lessons.flatMap((entry, index): Lesson | [] => {
@@ -184,7 +184,8 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
         return lesson.pages.indexOf(page)
       }),
     )
-    // Codes are assigned in file order. Reading order puts the optional pages last, where any lock would cover them.
+    // Assign the unlock codes in the order of lesson.md. In reading order the optional pages come last, so they would
+    // all get the code of the lesson's last locked page.
     const pages = lesson.pages.map((page, at): Page => {
       const skipped = wanted !== undefined && !isPageChosen(page, at, wanted)
       if (locked?.includes(at)) {
@@ -236,8 +237,8 @@ export const pathOfCourseArgument = (argument: string): string => {
 }
 
 /**
- * Presents a route as a course without exercises, so that a workshop can teach it. Its content is fixed, because a
- * route's introduction to a page assumes that the route's earlier pages were read.
+ * Presents a route as a course without exercises, so that a workshop can teach it. The plan must take its pages in
+ * order (`hasFixedContent`), because the text that a route adds to a page assumes that the earlier pages were read.
  */
 const routeCourse = ({ title, stops }: Route, course: Course): ChosenCourse => {
   const lessons = stops.map(stop => excerptForStop(stop, course.lesson(stop.lesson)))

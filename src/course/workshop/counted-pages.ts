@@ -2,8 +2,8 @@ import type { Lesson } from '../lesson/lesson.ts'
 import type { Page } from '../lesson/page.ts'
 
 /**
- * The pages that `displayedPageNumber` counts, which has no bearing on `Page.number`. Pages that a workshop or route
- * skips still count, and so leave gaps in the numbers, unless the lesson `isRenumbered`.
+ * The pages that `displayedPageNumber` counts. Pages that a workshop or route skips still count, and so leave gaps in
+ * the numbers, unless `Lesson.isRenumbered`.
  */
 export const pagesCountedForNumbering = ({ pages, isRenumbered }: Lesson): readonly Page[] =>
   isRenumbered ? pages.filter(({ skipped }) => !skipped) : pages

@@ -9,7 +9,7 @@ import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
 /** A page, with the time that a workshop allows for it. */
 export interface TimedPage {
   readonly page: Page
-  /** Can differ from `page.number`, by which workshop files refer to the page. */
+  /** The page's number on the participants' screens. Workshop files and `--page` use `page.number` instead. */
   readonly displayedNumber: number
   /** The whole minutes that a workshop allows for the page, at least 1. */
   readonly minutes: number

@@ -2,15 +2,15 @@ import { sum } from '../../kernel/sum.ts'
 import type { CourseIndex } from '../catalogue/course.ts'
 import {
   type Activity,
+  activitiesForUnusedIncidents,
   candidateActivitiesOf,
-  incidentsNotIn,
   type LessonOrPuzzleActivity,
   nonProjectExercisesUpTo,
   totalMinutes,
 } from './activities.ts'
-import { minutesForCorePages, selectBreadthFirst } from './breadth-first.ts'
 import { type ChosenCourse, narrowCourseToSelection } from './chosen-course.ts'
 import type { PastWorkshopEvents } from './page-times.ts'
+import { minutesForCorePages, selectActivitiesWithinBudget } from './select-activities.ts'
 import { formatWorkshopSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
@@ -26,8 +26,8 @@ export interface WorkshopPlan {
   /** Everything between the welcome and the closing. Empty if nothing fits. */
   readonly schedule: readonly ScheduledActivity[]
   /**
-   * The activities for which there is no time, including the second half of a split lesson (`isPartialLesson`). The
-   * pages that `selectBreadthFirst` drops from a lesson are not listed here; `selection` says which pages remain.
+   * The activities that do not fit, including the rest of a lesson during which time runs out (`isPartialLesson`).
+   * Pages that are dropped to shorten a lesson are not listed; `selection` says which pages remain.
    */
   readonly leftOut: readonly Activity[]
   readonly spareMinutes: number
@@ -181,11 +181,11 @@ const pageCount = (activities: readonly Activity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**
- * Plans as much of `course` as fits into `minutes`. Fixed content is taken in order. Otherwise `selectBreadthFirst`
- * chooses what to keep.
+ * Plans as much of `course` as fits into `minutes`. Fixed content is taken in order. Otherwise
+ * `selectActivitiesWithinBudget` chooses what to keep.
  *
- * Spare time is filled with incidents and with exercises on the lessons covered, unless `selectBreadthFirst` had to
- * drop pages. `fullIndex` lists every lesson, including those outside `course`.
+ * Spare time is filled with incidents and with exercises on the lessons covered, unless that choice dropped pages.
+ * `fullIndex` lists every lesson, including those outside `course`.
  */
 export const planWorkshop = (
   course: ChosenCourse,
@@ -202,21 +202,22 @@ export const planWorkshop = (
     return buildPlan(
       minutes,
       activitySplit,
-      takeWhatFits([...exercises, ...incidentsNotIn(candidates)], minutesLeft).taken,
+      takeWhatFits([...exercises, ...activitiesForUnusedIncidents(candidates)], minutesLeft).taken,
     )
   }
   if (course.hasFixedContent || totalMinutes(candidates) <= budgetMinutes)
     return planWithFillers(takeWhatFits(candidates, budgetMinutes))
 
-  const chosen = selectBreadthFirst(course, candidates, budgetMinutes, pastWorkshop)
+  const chosen = selectActivitiesWithinBudget(course, candidates, budgetMinutes, pastWorkshop)
   const selection = formatWorkshopSelection(chosen)
   // Participants choose their pages by typing the `selection` string in a command. Build the plan by parsing the same
   // string, so that their pages always match the plan.
   const taken =
     chosen.lessons.length === 0 ? [] : candidateActivitiesOf(narrowCourseToSelection(course, selection), pastWorkshop)
   const leftOut = without(candidates, taken)
-  // If only exercises were dropped, participants need no selection, so the plan keeps the numbering of `candidates`.
   const keepsAllPages = pageCount(taken) === pageCount(candidates)
+  // Without a `selection`, participants open the whole course. So take the same activities from `candidates`, because
+  // `taken` numbers its exercises within the narrowed course.
   if (keepsAllPages) return planWithFillers({ taken: without(candidates, leftOut), leftOut })
   const corePageMinutes = minutesForCorePages(course, pastWorkshop)
   return {

@@ -2,14 +2,14 @@ import { allLessons } from '../catalogue/course.ts'
 import type { ExerciseSummary } from '../exercises/exercise.ts'
 import { corePageCandidates, corePagesOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
-import { type ExcerptPage, toExcerptPage } from '../lesson/excerpt-page.ts'
+import { toExcerptPage } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
 
 /**
- * A lesson in a workshop, which is included whole, with its puzzle, unless an optional field shortens it. With both
- * fields, it keeps its core pages (the author's short version) and the pages up to `upToPage`.
+ * A lesson chosen for a workshop. It is included whole, with its puzzle, unless `isShortenedToCorePages` or `upToPage`
+ * is set. If both are, it keeps the pages of either.
  */
 export interface SelectedLesson {
   /** The lesson's 1-based position among the lessons being selected from, such as those of a track. */
@@ -64,12 +64,10 @@ export const shortenLesson = (lesson: Lesson, { isShortenedToCorePages, upToPage
   if (!isShortenedToCorePages && upToPage === undefined) return lesson
   const candidates = corePageCandidates(lesson.pages)
   const firstPages = candidates.slice(0, candidates.findIndex(({ number }) => number === upToPage) + 1)
-  // `excerptOf` uses a page's first entry. So a core page among `firstPages` gets no introduction, and it needs none,
-  // because no page before it is skipped.
-  const kept: readonly ExcerptPage[] = [
-    ...firstPages.map(({ id }) => toExcerptPage(id)),
-    ...(isShortenedToCorePages ? corePagesOf(lesson) : []),
-  ]
+  const corePages = isShortenedToCorePages ? corePagesOf(lesson) : []
+  const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
+  // A core page among `firstPages` needs no `introduction`, because no page before it is skipped.
+  const kept = [...firstPages.map(({ id }) => toExcerptPage(id)), ...laterCorePages]
   const skipsOnlyPuzzle = candidates.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))

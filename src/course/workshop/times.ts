@@ -1,6 +1,6 @@
 import { compareEventsByTime } from '../learner/progress.ts'
 import { isSupportedEvent, type ProgressEvent, type StoredEvent } from '../learner/progress-event.ts'
-import { migrateEvent } from '../migrations/progress/migrate-events.ts'
+import { migrateProgressEvent } from '../migrations/progress/migrate-events.ts'
 
 /** The minutes that a workshop plan allows for activities that have no estimate of their own. */
 export const ACTIVITY_MINUTES = {
@@ -26,7 +26,7 @@ export const MAX_IDLE_MINUTES = 10
 
 /** Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. */
 export const supportedProgressEventsByTime = (events: readonly StoredEvent[]): readonly ProgressEvent[] =>
-  events.filter(isSupportedEvent).map(migrateEvent).sort(compareEventsByTime)
+  events.filter(isSupportedEvent).map(migrateProgressEvent).sort(compareEventsByTime)
 
 /**
  * The minutes that one person spent on each page of a lesson, the first time through. Pages that they never finished

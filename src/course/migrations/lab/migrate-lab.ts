@@ -3,16 +3,23 @@ import { mapValues } from '../map-values.ts'
 import { MigrationLog, type MigrationNotice } from '../migration-log.ts'
 import { type LegacyLabDefinition, legacyLabSchema } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
-import { expandNodePatterns, legacyNodesOf, migratedRoleName, migrateNodesAndControls } from './nodes-and-controls.ts'
+import {
+  expandNodePatterns,
+  legacyNodesOf,
+  migratedRoleName,
+  migrateNodesKnobsAndKeys,
+} from './nodes-knobs-and-keys.ts'
 import { type DroppedTaskReasons, migrateTasks } from './tasks.ts'
 import type { DroppedKnobValuesAndKeys } from './unsupported-inputs.ts'
 
 /**
- * What was lost or changed when a lab was migrated from the legacy format. `lessons/first-labs/` stores such reports.
+ * What was lost or changed when a lab was migrated from the legacy format. The first release's labs ship with their
+ * reports in `lessons/first-labs/`, so the field names must match those files.
  */
-export interface MigrationReport {
+export interface LabMigrationReport {
   /** The knob values and key bindings that were dropped. */
   readonly unsupportedInputs: DroppedKnobValuesAndKeys
+  /** The notices for the author. */
   readonly notes: readonly MigrationNotice[]
 }
 
@@ -21,7 +28,7 @@ export interface UnvalidatedLab {
   /** The lab's YAML. Even after a migration, `locate` returns lines of the file as its author wrote it. */
   readonly yaml: YamlFile
   /** Absent if the lab was already in the current format. */
-  readonly migration?: MigrationReport
+  readonly migration?: LabMigrationReport
 }
 
 /**
@@ -29,7 +36,7 @@ export interface UnvalidatedLab {
  * lesson's pages.
  */
 export interface MigratedLab extends UnvalidatedLab {
-  readonly migration: MigrationReport
+  readonly migration: LabMigrationReport
   readonly legacyLab: LegacyLabDefinition
   /** The goals, predictions and claims that were dropped because they need a removed feature, each with the reason. */
   readonly droppedTasks: DroppedTaskReasons
@@ -46,8 +53,9 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
   const placed = Object.values(nodesByPlace).flat()
   const clientsNextTo = (nodeIds: readonly string[]): readonly string[] =>
     legacyNodesOf(lab).flatMap(({ id, at = '' }) => (nodeIds.includes(at) ? id : []))
-  // The nodes that replace each place's name in the new `links`. A client that is `at` a node of the same place is left
-  // out. It already uses that node's links, and listing it could override the fast link between the two.
+  // The nodes that replace each place's name in the new `links`. A client that is `at` a node of the same place
+  // inherits that node's links, and is not listed. Otherwise a `between` entry from the place to itself would override
+  // the low-latency link (`local`) between the client and that node.
   const endpoints = new Map(
     Object.entries(nodesByPlace).map(([place, ids]) => [place, ids.filter(id => !clientsNextTo(ids).includes(id))]),
   )
@@ -69,8 +77,8 @@ const migrateNetwork = (lab: LegacyLabDefinition, log: MigrationLog): object => 
  * Builds the `cards` templates that reproduce the legacy cards. A card gets a line for each data key that the lab uses,
  * and a line for each fact that `show` lists for the node's role.
  *
- * A legacy card hid a line whose value was missing. To do the same, the lab's text replacements (`words`) get an entry
- * from "no x" to '' for every key and fact `x`.
+ * A current card prints "no x" if the key or fact x is missing, where a legacy card hid the line. So the lab's text
+ * replacements (`words`) turn "no x" into ''.
  */
 const migrateCards = (lab: LegacyLabDefinition): object => {
   const scripts = [
@@ -134,7 +142,7 @@ export const migrateLab = (original: YamlFile): MigratedLab => {
     )
   if (lab.cards.length > 0)
     log.addNotice('display-changed', ['cards'], `clients (${lab.cards.join(', ')}) are drawn without cards`)
-  const { fields, unsupportedInputs } = migrateNodesAndControls(lab, log)
+  const { fields, unsupportedInputs } = migrateNodesKnobsAndKeys(lab, log)
   const tasks = migrateTasks(lab, log, unsupportedInputs)
   const yaml = log.toMigratedFile({
     ...rest,

@@ -1,7 +1,7 @@
 import type { Json } from '../../../kernel/json.ts'
 import { migrateMisconceptions } from '../lesson/misconceptions.ts'
 import { mapValues } from '../map-values.ts'
-import type { MigrationLog, YamlPath } from '../migration-log.ts'
+import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
 import type { LegacyLabDefinition, LegacyRun } from './lab-schema.ts'
 import { migrateCondition, migrateScript, parseLegacyScript } from './language.ts'
 import { type DroppedKnobValuesAndKeys, whyLegacyRunIsUnsupported } from './unsupported-inputs.ts'
@@ -26,7 +26,7 @@ export const migrateTasks = (
   const droppedTasks: DroppedTaskReasons = new Map()
   const dropIfUnsupported = (
     what: string,
-    path: YamlPath,
+    path: YamlKeyPath,
     run: LegacyRun,
     ...conditions: (string | undefined)[]
   ): boolean => {

@@ -4,19 +4,19 @@ import type { ScheduledCommand } from '../../../lab/language/command.ts'
 /** A knob as the legacy lab file defined it, before the migration removed any of its values. */
 export interface OriginalKnob {
   readonly name: string
+  /** The keyboard letter that switches the knob. */
   readonly key?: string | undefined
   readonly initial: string
   readonly values: readonly string[]
 }
 
 /**
- * What the migration dropped from a legacy lab because it needs a removed feature. `lessons/first-labs/` stores these
- * fields, in whose names an "input" is a knob value or a key binding.
+ * What the migration dropped from a legacy lab because it needs a removed feature. Stored in a `LabMigrationReport`.
  */
 export interface DroppedKnobValuesAndKeys {
   /**
-   * The removed feature that each unsupported knob value or key binding relied on. A knob value is keyed as
-   * `knob=value`, such as `pool=kept`, and a key binding by its letter, such as `k`.
+   * The removed feature that each dropped input needed. An input is a knob value, such as `pool=kept`, or the letter of
+   * a key binding, such as `k`.
    */
   readonly removedFeatureByInput: Readonly<Record<string, string>>
   /**

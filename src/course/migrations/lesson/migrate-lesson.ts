@@ -77,7 +77,7 @@ const migratePredictionTexts = (lesson: Lesson, questions: readonly LegacyQuesti
  * Wraps `statisticOfClaim` so that a legacy lesson still loads if one of its lab's `claims` was dropped or has become
  * false. For such a claim, the wrapper returns "(not measured)" and adds an explanation for the learner to `remarks`.
  */
-const measureClaimOrPlaceholder =
+const statisticOrPlaceholder =
   (labValidator: LabValidator, { legacyLab }: MigratedLab, remarks: Set<string>) =>
   (lab: LabDefinition, claimId: string, statistic: string): number | string => {
     try {
@@ -130,7 +130,7 @@ export const migrateLesson = (
     frontMatter,
     lab,
     quiz: migrated,
-    measureClaim: measureClaimOrPlaceholder(labValidator, lab, remarks),
+    statisticOfClaim: statisticOrPlaceholder(labValidator, lab, remarks),
     parsePages: (text, file, line) => migratePages(text, file, line, lab),
     settingPrefix: () => '> lab:',
     finishMigration: lesson =>

@@ -1,4 +1,4 @@
-import type { MigrationLog, YamlPath } from '../migration-log.ts'
+import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
 
 /**
  * The current name of each misconception, keyed by its number in the legacy lesson format. Some numbers have no name.
@@ -65,7 +65,7 @@ const NAMES: Readonly<Record<string, string>> = {
 export const migrateMisconceptions = (
   numbers: readonly string[],
   log: MigrationLog,
-  path: YamlPath,
+  path: YamlKeyPath,
 ): readonly string[] =>
   numbers.flatMap(number => {
     if (Object.hasOwn(NAMES, number)) return NAMES[number] ?? []

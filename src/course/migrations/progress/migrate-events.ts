@@ -1,6 +1,6 @@
 import type { ProgressEvent } from '../../learner/progress-event.ts'
 import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../retired-lesson.ts'
-import { CHANGED_QUESTIONS } from './changed-questions.ts'
+import { QUESTIONS_WITH_CHANGED_OPTIONS } from './changed-questions.ts'
 import { LEGACY_PAGES_BY_CURRENT_PAGE } from './legacy-pages.ts'
 
 // This file migrates progress events in the legacy format, which refer to lessons that have since been rewritten. The
@@ -29,7 +29,7 @@ const goalOrQuestionIdOf = (event: ProgressEvent): string =>
  * Translates a legacy progress event so that it refers to the current lessons. Other events, and those already
  * translated, stay as they are.
  */
-export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
+export const migrateProgressEvent = (event: ProgressEvent): ProgressEvent => {
   if (!isLegacyEvent(event) || !('lesson' in event)) return event
   // One legacy lesson was replaced by a lesson with different goals and questions. Only the events for opening a page
   // (`position`) and for finishing the lesson carry over.
@@ -38,19 +38,18 @@ export const migrateEvent = (event: ProgressEvent): ProgressEvent => {
   const lesson = MOVED_TO_LESSON.get(`${event.lesson} ${goalOrQuestionIdOf(event)}`) ?? event.lesson
   // If the question's options have changed, the stored indexes would point at options that the learner never chose.
   // Drop the indexes, but keep whether the answer was right.
-  if (event.kind === 'answered' && CHANGED_QUESTIONS.get(event.lesson)?.includes(event.item))
+  if (event.kind === 'answered' && QUESTIONS_WITH_CHANGED_OPTIONS.get(event.lesson)?.includes(event.item))
     return { ...event, lesson, answer: { kind: 'choices', choices: [] } }
   return { ...event, lesson }
 }
 
 /**
- * The current id of the page that a `position` event refers to. Such an event is saved whenever the learner opens a
- * page.
+ * The page at which to resume after a `position` event. A legacy page's id becomes that of the page that replaced it.
  *
- * `migrateEvent` leaves legacy page ids alone, so that the time spent reading an old page is not attributed to its
+ * This is separate from `migrateProgressEvent`, so that the time spent reading an old page is not attributed to its
  * replacement.
  */
-export const currentPageIdOf = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
+export const migratedPageIdOf = (event: Extract<ProgressEvent, { kind: 'position' }>): string => {
   if (!isLegacyEvent(event)) return event.page
   const matches = (prefix: string): boolean => `${event.page}-`.startsWith(`${prefix}-`)
   const found = Object.entries(LEGACY_PAGES_BY_CURRENT_PAGE[event.lesson] ?? {}).find(([, old]) =>

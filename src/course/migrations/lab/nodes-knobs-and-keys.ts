@@ -2,7 +2,7 @@ import type { Json } from '../../../kernel/json.ts'
 import type { ProtocolConfig } from '../../../lab/definition/lab.ts'
 import { expandNodeRange } from '../../../lab/language/node-set.ts'
 import { mapValues } from '../map-values.ts'
-import type { MigrationLog, YamlPath } from '../migration-log.ts'
+import type { MigrationLog, YamlKeyPath } from '../migration-log.ts'
 import type { LegacyKnobOverrides, LegacyLabDefinition } from './lab-schema.ts'
 import { migrateScript, parseLegacyScript } from './language.ts'
 import { migrateOption, REMOVED_PROTOCOLS, withJoinedApiFields } from './options.ts'
@@ -21,7 +21,7 @@ interface Context {
    * Called when the YAML at `path` needs a removed feature. It throws if the lab cannot start without the feature. If
    * only a knob value other than the initial value needs the feature, it drops that knob value instead.
    */
-  readonly onRemovedFeature: (path: YamlPath, feature: string) => void
+  readonly onRemovedFeature: (path: YamlKeyPath, feature: string) => void
 }
 
 /** Expands a lab file's lists and ranges of nodes, such as `alice, n1..n3`, into single node ids. */
@@ -52,7 +52,7 @@ const migrateConfig = (
   { lab, log, onRemovedFeature }: Context,
   role: string,
   { protocol, config }: { readonly protocol?: string | undefined; readonly config?: ProtocolConfig | undefined },
-  path: YamlPath,
+  path: YamlKeyPath,
 ): ProtocolConfig | undefined => {
   if (config === undefined) return undefined
   const names = protocol === undefined ? protocolsOf(lab, role) : [protocol]
@@ -72,8 +72,8 @@ const migrateConfig = (
 }
 
 /**
- * Nodes that run `resolver` are left out. That protocol matters only if another node queries it, and `migrateConfig`
- * reports that case.
+ * The result omits nodes that run `resolver`. That protocol was removed too, but matters only if another node queries
+ * it, which `migrateConfig` reports.
  */
 const nodesWithRemovedProtocol = (lab: LegacyLabDefinition): readonly { id: string; role: string; feature: string }[] =>
   legacyNodesOf(lab).flatMap(({ id, role }) => {
@@ -91,12 +91,12 @@ const initialOf = (knob: LegacyLabDefinition['knobs'][string]): string =>
 const migrateKnobOverrides = (
   context: Context,
   { roles = {}, nodes = {}, ...rest }: LegacyKnobOverrides,
-  path: YamlPath,
+  path: YamlKeyPath,
 ): object => {
   const { lab, log, onRemovedFeature } = context
   const set: [string, Json][] = []
   const replaced: [string, object][] = []
-  const setAll = (target: string, config: ProtocolConfig | undefined, from: YamlPath): void => {
+  const setAll = (target: string, config: ProtocolConfig | undefined, from: YamlKeyPath): void => {
     for (const [option, value] of Object.entries(config ?? {})) {
       set.push([`${target}.${option}`, value])
       log.recordMove([...from, 'config', option], [...path, 'set', `${target}.${option}`])
@@ -176,7 +176,7 @@ const migrateRoles = (context: Context): object =>
  * values and bindings that rely on a removed feature are dropped, and listed in `unsupportedInputs`. Throws
  * ContentError if the lab cannot even start without a removed feature.
  */
-export const migrateNodesAndControls = (
+export const migrateNodesKnobsAndKeys = (
   lab: LegacyLabDefinition,
   log: MigrationLog,
 ): { fields: object; unsupportedInputs: DroppedKnobValuesAndKeys } => {

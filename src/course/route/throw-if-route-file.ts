@@ -8,7 +8,7 @@ const quoteIfSpaced = (path: string): string => (/\s/.test(path) ? `"${path}"` :
  * Throws ContentError if the user has passed a route file where a workshop file is expected. A route file has `stops`
  * and no `lessons`. Routes are opened by name, through their course.
  */
-export const rejectRouteFile = (path: string, { file, value }: YamlFile): void => {
+export const throwIfRouteFile = (path: string, { file, value }: YamlFile): void => {
   if (typeof value !== 'object' || value === null || !('stops' in value) || 'lessons' in value) return
   const isInPlace = basename(dirname(resolve(path))) === 'routes'
   const course = isInPlace ? quoteIfSpaced(join(dirname(path), '..')) : 'COURSE'

@@ -92,7 +92,7 @@ class WorkshopSelectionBuilder {
    *
    * Returns false, and changes nothing, if the lesson would grow by less than `ACTIVITY_MINUTES.minLessonPart` minutes.
    */
-  trySelectFirstPages(entry: NumberedLesson, withCorePages: boolean): boolean {
+  trySelectFirstPages(entry: NumberedLesson, { withCorePages }: { readonly withCorePages: boolean }): boolean {
     return corePageCandidates(entry.lesson.pages)
       .toReversed()
       .some(
@@ -119,14 +119,14 @@ class WorkshopSelectionBuilder {
 }
 
 /**
- * Chooses what to keep of a workshop's `candidates` if they exceed the time budget. It is "breadth first" in
- * that it prefers a little of every lesson to all of a few. In order of priority:
+ * Chooses what to keep of a workshop's `candidates` if they exceed the time budget. It prefers a little of every
+ * lesson to all of a few. In order of priority:
  * 1. the core pages (the author's short version) of each lesson that is not marked `supplementary`;
  * 2. one exercise;
  * 3. the core pages of the `supplementary` lessons;
  * 4. full lessons, with their puzzles and exercises.
  */
-export const selectBreadthFirst = (
+export const selectActivitiesWithinBudget = (
   course: Course,
   candidates: readonly Activity[],
   budgetMinutes: number,
@@ -142,8 +142,9 @@ export const selectBreadthFirst = (
 
   for (const entry of essential) {
     if (builder.trySelectCorePages(entry)) continue
-    // Stop at the first lesson that does not fit, because later lessons build on earlier ones.
-    if (entry === essential[0]) builder.trySelectFirstPages(entry, false)
+    // If not even the first lesson's core pages fit, take its first pages, so that the plan is not empty.
+    if (entry === essential[0]) builder.trySelectFirstPages(entry, { withCorePages: false })
+    // Stop here, because later lessons build on this one.
     return builder.selection
   }
   // Add the shortest exercise, because it is the likeliest to be manageable after only the core pages. A workshop with
@@ -161,6 +162,6 @@ export const selectBreadthFirst = (
     else stillShortened.push(entry)
   }
   // Spend the remaining time on the first pages of one more lesson.
-  for (const entry of stillShortened) if (builder.trySelectFirstPages(entry, true)) break
+  for (const entry of stillShortened) if (builder.trySelectFirstPages(entry, { withCorePages: true })) break
   return builder.selection
 }
