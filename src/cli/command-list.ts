@@ -60,12 +60,12 @@ const takesValue = (word: string | undefined): boolean =>
     .flatMap(options => Object.entries<Options>(options))
     .some(([name, { requiresArg }]) => requiresArg && word === `--${name}`)
 
-/** The arguments that are neither an option nor an option's value: the command and its positionals. */
-export const operandsOf = (argv: readonly string[]): readonly string[] =>
+/** The command and its positionals. An option's value is left out along with the option. */
+export const nonOptionArgumentsOf = (argv: readonly string[]): readonly string[] =>
   argv.filter((word, index) => !word.startsWith('-') && !takesValue(argv[index - 1]))
 
 /** The command that the arguments name, such as `learn`. Undefined if they name none. */
 export const findCommand = (argv: readonly string[]): CliCommand | undefined => {
-  const [first] = operandsOf(argv)
+  const [first] = nonOptionArgumentsOf(argv)
   return cliCommands.find(({ name }) => name === first)
 }

@@ -2,7 +2,7 @@ import type { Options } from 'yargs'
 import { compiledCourseFolder } from '../course/loading/compiled-course-folder.ts'
 import { openCompiledCourse } from '../course/loading/load.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
-import { cliCommands, findCommand, operandsOf } from './command-list.ts'
+import { cliCommands, findCommand, nonOptionArgumentsOf } from './command-list.ts'
 import type { Io } from './io.ts'
 import { globalOptions } from './options.ts'
 
@@ -20,14 +20,14 @@ export const printCompletions = async (typed: readonly string[], io: Io): Promis
 }
 
 const candidatesFor = async (precedingWords: readonly string[], last: string): Promise<readonly string[]> => {
-  const operands = operandsOf(precedingWords)
-  const command = findCommand(operands)
+  const nonOptions = nonOptionArgumentsOf(precedingWords)
+  const command = findCommand(nonOptions)
   const options: Record<string, Options> = { ...command?.options, ...globalOptions }
   const previous = options[(precedingWords.at(-1) ?? '').replace(/^--/, '')]
   if (previous?.requiresArg) return (previous.choices ?? []).map(String)
   if (last.startsWith('-')) return [...Object.keys(options), 'help', 'version'].map(name => `--${name}`)
   if (!command) return cliCommands.map(({ name }) => name)
-  if (operands.length > 1) return []
+  if (nonOptions.length > 1) return []
   const [first] = Object.values(command.positionals ?? {})
   return first?.choices?.map(String) ?? command.complete?.(openCompiledCourse(compiledCourseFolder)) ?? []
 }

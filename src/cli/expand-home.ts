@@ -3,7 +3,10 @@ import { homedir } from 'node:os'
 import { sep } from 'node:path'
 import type { Io } from './io.ts'
 
-/** `check --initial` is a value in a history, and `teach --launch` is a command for other people's machines. */
+/**
+ * A `~` in these options is not the user's home folder: `check --initial` is a value in a history, and `teach --launch`
+ * is a command for other people's machines.
+ */
 const NON_PATH_OPTIONS = ['initial', 'launch']
 
 /**

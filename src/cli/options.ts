@@ -24,8 +24,7 @@ export const stringOption = (describe: string) => ({ ...lastValueSpec(describe),
 /** An option whose values are collected in an array. */
 export const repeatableOption = (describe: string) => ({ ...allValuesSpec(describe), requiresArg: true })
 
-/** An option that can be repeated, and whose values are joined with spaces into one string. */
-export const joinedOption = (describe: string) => ({
+export const spaceJoinedRepeatableOption = (describe: string) => ({
   ...stringOption(describe),
   coerce: (parsed: string | string[]) => allValues(parsed).join(' '),
 })
@@ -40,11 +39,11 @@ export const choiceOption = <const Choice extends string>(describe: string, choi
 export const outputFormatOption = <const Format extends string>(formats: readonly Format[]) =>
   ({ ...choiceOption('Output format', formats), default: 'text' }) as const
 
-/** The options of every command that sets up a run. A command may replace their help texts. */
-export const runOptions = {
+/** Shared by `run`, `sweep` and `explore`. A command may replace the help texts. */
+export const runSetupOptions = {
   seed: stringOption('The random seed'),
-  set: joinedOption('Switches to set, as in "policy=AP conflict=siblings"'),
-  do: joinedOption('Keys or commands, with times in ms, as in "p@500 w@1000"'),
+  set: spaceJoinedRepeatableOption('Switches to set, as in "policy=AP conflict=siblings"'),
+  do: spaceJoinedRepeatableOption('Keys or commands, with times in ms, as in "p@500 w@1000"'),
 }
 
 /** The options that every command accepts. */

@@ -7,7 +7,7 @@ import { describeYargsError, YARGS_ERROR_TEMPLATES } from './yargs-errors.ts'
  * Creates a yargs parser with the global options but no commands. The parser throws UsageError for invalid arguments.
  * `argv` is not parsed here. It is needed so that the error messages can name the command and option that were typed.
  */
-export const createParser = (argv: readonly string[], version: string) =>
+export const createArgumentParser = (argv: readonly string[], version: string) =>
   yargs()
     .scriptName('netsplit')
     .usage('Usage: $0 [COMMAND] [options]   (without a command, opens the tutor)')

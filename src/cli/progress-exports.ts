@@ -3,7 +3,7 @@ import type { StoredEvent } from '../course/learner/progress-event.ts'
 import { parseProgressFile, retainedEvents } from '../progress/journal.ts'
 import { RESET_BACKUP_PREFIX } from '../progress/read-progress.ts'
 import type { Io } from './io.ts'
-import { describeInput, expandFolderOrGlobArgument, readInput } from './read-input.ts'
+import { describeInputFile, expandFolderOrGlobArgument, readInput } from './read-input.ts'
 import { UsageError } from './usage-error.ts'
 
 /** The contents of one file written by `netsplit progress export`. */
@@ -17,14 +17,14 @@ export interface ProgressExport {
 const EXPORT_REMEDY = 'use a file written by "netsplit progress export"'
 
 /** The extensions by which progress exports are recognised in a folder. */
-export const EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
+export const PROGRESS_EXPORT_EXTENSIONS: readonly string[] = ['.jsonl', '.json']
 
 /**
- * The files in a folder that have one of `EXPORT_EXTENSIONS`, or those that match a glob pattern. Null if `path` is
- * neither, and should be used as it is. Throws UsageError if a pattern matches nothing.
+ * The files in a folder that have one of `PROGRESS_EXPORT_EXTENSIONS`, or those that match a glob pattern. Null if
+ * `path` is neither, and should be used as it is. Throws UsageError if a pattern matches nothing.
  */
 export const listProgressExportFiles = (path: string): readonly string[] | null =>
-  expandFolderOrGlobArgument(path, EXPORT_EXTENSIONS)
+  expandFolderOrGlobArgument(path, PROGRESS_EXPORT_EXTENSIONS)
 
 /**
  * Reads the progress exports at `paths`, which are files, folders or glob patterns. Each file may have at most
@@ -49,8 +49,8 @@ export const readProgressExports = async (
       const events = retainedEvents(records)
       if (events.length > 0) found.push({ file, events, damagedLineCount })
       else if (damagedLineCount === 0)
-        skipReasons.push(`${describeInput(file)} is empty; export it again after some progress has been made`)
-      else throw new UsageError(`${describeInput(file)} contains no progress; ${EXPORT_REMEDY}`)
+        skipReasons.push(`${describeInputFile(file)} is empty; export it again after some progress has been made`)
+      else throw new UsageError(`${describeInputFile(file)} contains no progress; ${EXPORT_REMEDY}`)
     } catch (error) {
       // macOS's `._*` metadata files are skipped even if they are on the command line, because `find` and some shells
       // add them.
@@ -68,7 +68,8 @@ export const readProgressExports = async (
 }
 
 const importableFiles = (path: string, files: readonly string[]): readonly string[] => {
-  if (files.length === 0) throw new UsageError(`the folder ${describeInput(path)} has no .jsonl file; ${EXPORT_REMEDY}`)
+  if (files.length === 0)
+    throw new UsageError(`the folder ${describeInputFile(path)} has no .jsonl file; ${EXPORT_REMEDY}`)
   // Resetting progress leaves a backup file. Importing it along with the rest of a folder would undo the reset, so
   // backups count only if there is no other file.
   const current = files.filter(file => !basename(file).startsWith(RESET_BACKUP_PREFIX))

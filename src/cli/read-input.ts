@@ -18,11 +18,11 @@ export const readSingleInput = async (
   const [file = argument, ...others] = expandFolderOrGlobArgument(argument, DATA_EXTENSIONS) ?? []
   if (others.length > 0)
     throw new UsageError(
-      `${describeInput(argument)} matches ${others.length + 1} files; name one of them, such as ${describeInput(file)}`,
+      `${describeInputFile(argument)} matches ${others.length + 1} files; name one of them, such as ${describeInputFile(file)}`,
     )
   const text = await readInput(file, maxBytes, io)
-  if (text === '') throw new UsageError(`${describeInput(file)} is empty`)
-  if (file !== argument) io.stderr.write(`netsplit: reading ${describeInput(file)}\n`)
+  if (text === '') throw new UsageError(`${describeInputFile(file)} is empty`)
+  if (file !== argument) io.stderr.write(`netsplit: reading ${describeInputFile(file)}\n`)
   return text
 }
 
@@ -36,7 +36,7 @@ export const expandFolderOrGlobArgument = (
 ): readonly string[] | null => {
   const files = argument === '-' ? null : expandFolderOrGlob(argument, extensions)
   if (files?.length === 0 && isGlobPattern(argument))
-    throw new UsageError(`no file matches ${describeInput(argument)}; check the path`)
+    throw new UsageError(`no file matches ${describeInputFile(argument)}; check the path`)
   return files
 }
 
@@ -45,7 +45,7 @@ export const expandFolderOrGlobArgument = (
  * unreadable, too large or not text.
  */
 export const readInput = async (file: string, maxBytes: number, io: Pick<Io, 'stdin'>): Promise<string> => {
-  const name = describeInput(file)
+  const name = describeInputFile(file)
   try {
     const bytes = file === '-' ? await io.stdin.read(maxBytes) : readUserFile(file, maxBytes)
     if (bytes === null) throw new UsageError(`there is no file ${name}; check the path`)
@@ -57,4 +57,4 @@ export const readInput = async (file: string, maxBytes: number, io: Pick<Io, 'st
 }
 
 /** Names an input file in a message: its quoted path, or "standard input" for `-`. */
-export const describeInput = (file: string): string => (file === '-' ? 'standard input' : quotedPath(file))
+export const describeInputFile = (file: string): string => (file === '-' ? 'standard input' : quotedPath(file))

@@ -7,7 +7,7 @@ import { expandHomeInArguments } from './expand-home.ts'
 import type { Io } from './io.ts'
 import { configureMainHelp } from './main-help.ts'
 import { STDIN_PLACEHOLDER } from './options.ts'
-import { createParser } from './parser.ts'
+import { createArgumentParser } from './parser.ts'
 import { UsageError } from './usage-error.ts'
 
 /** Errors whose message is meant for the user. They are matched by name, so that their modules need not be loaded. */
@@ -39,7 +39,7 @@ export const runCli = async (argv: readonly string[], dependencies: CliDependenc
 }
 
 const dispatch = async (argv: readonly string[], dependencies: CliDependencies, io: Io): Promise<number> => {
-  const parser = createParser(argv, dependencies.version)
+  const parser = createArgumentParser(argv, dependencies.version)
   let context: CommandContext | undefined
   for (const command of [homeCommand, ...cliCommands])
     parser.command({

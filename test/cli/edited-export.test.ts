@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { underlinedHeading } from '../../src/cli/workshop/plain-text.ts'
+import { underlinedHeading } from '../../src/cli/plain-text.ts'
 import { parseProgressFile } from '../../src/progress/journal.ts'
 import { folderWith } from './folder-with.ts'
 import { netsplit } from './session.ts'

@@ -1,7 +1,7 @@
 import { lexer, marked } from 'marked'
 import { describe, expect, test } from 'vitest'
-import { playGoalSolution } from '../../src/cli/commands/notes/demo-runs.ts'
-import { renderLessonNotes } from '../../src/cli/commands/notes/lesson-notes.ts'
+import { playGoalSolution } from '../../src/cli/commands/notes/illustration-runs.ts'
+import { renderLessonAsMarkdown } from '../../src/cli/commands/notes/lesson-notes.ts'
 import { renderMarkdown } from '../../src/cli/commands/notes/render-markdown.ts'
 import { findPage, type Lesson } from '../../src/course/lesson/lesson.ts'
 import { toRunnableLab } from '../../src/course/loading/lab-validator.ts'
@@ -10,7 +10,7 @@ import { createStageRun } from '../../src/tui/stage/stage-run.ts'
 import { builtCourse } from '../compatibility/built-course.ts'
 import { netsplit } from './session.ts'
 
-const notesOf = (lesson: Lesson, unicode = true) => renderLessonNotes(lesson, { unicode, folder: null })
+const notesOf = (lesson: Lesson, unicode = true) => renderLessonAsMarkdown(lesson, { unicode, folder: null })
 const picturesIn = (markdown: string): string[] =>
   lexer(markdown).flatMap(token => (token.type === 'code' && token.lang === 'text' ? token.text : []))
 const printed = (text: string) => renderMarkdown([{ kind: 'paragraph', text: [{ text }] }])

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { readHistory } from '../../src/check/history/read-history.ts'
-import { formatOverview } from '../../src/cli/commands/home.ts'
+import { formatCourseOverview } from '../../src/cli/commands/home.ts'
 import { formatLabList } from '../../src/cli/commands/lab.ts'
 import { formatTrackList } from '../../src/cli/commands/list.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from '../../src/cli/commands/run/format-run.ts'
@@ -38,7 +38,7 @@ describe('without a command', () => {
     expect(exit).toBe(0)
     expect(opened).toEqual([])
     expect(out).toContain(`${(await netsplit(['list'])).out}\nHow to start`)
-    await expect(formatOverview(tracks, true)).toMatchFileSnapshot('golden/overview.txt')
+    await expect(formatCourseOverview(tracks, true)).toMatchFileSnapshot('golden/overview.txt')
     expect(await netsplit([], { terminal: true, dumb: true })).toMatchObject({ exit, out, opened })
   })
 })

@@ -11,8 +11,8 @@ import {
   stringOption,
   variadicPositional,
 } from '../options.ts'
+import { sanitizeWithAsciiFallback } from '../plain-text.ts'
 import { UsageError } from '../usage-error.ts'
-import { sanitizeWithAsciiFallback } from '../workshop/plain-text.ts'
 
 interface ReportOptions {
   readonly about: string | undefined

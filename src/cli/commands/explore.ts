@@ -6,11 +6,11 @@ import { defineCommand } from '../command.ts'
 import { loadNamesOfAllLabs, looksLikeRunCode } from '../names.ts'
 import {
   flagOption,
-  joinedOption,
   outputFormatOption,
   parseSeconds,
   requiredPositional,
-  runOptions,
+  runSetupOptions,
+  spaceJoinedRepeatableOption,
   stringOption,
 } from '../options.ts'
 import { runWithTimeLimit } from '../run-with-time-limit.ts'
@@ -27,12 +27,14 @@ export const exploreCommand = defineCommand({
   },
   options: {
     find: { ...stringOption('The finding, such as stale-read'), demandOption: true },
-    ...runOptions,
+    ...runSetupOptions,
     do: {
-      ...runOptions.do,
+      ...runSetupOptions.do,
       describe: 'Client requests, as in "write(alice x) read(bob x)" (default: those that the lab has keys for)',
     },
-    faults: joinedOption('What may break, as in cut,crash,drop; disk is a machine that comes back empty'),
+    faults: spaceJoinedRepeatableOption(
+      'What may break, as in cut,crash,drop; disk is a machine that comes back empty',
+    ),
     'most-faults': { ...stringOption('How many faults there may be in a run'), default: '2' },
     depth: { ...stringOption('How many steps a run may have'), default: '100' },
     prompt: flagOption('Deliver promptly: messages arrive before any timer fires'),
@@ -58,7 +60,8 @@ export const exploreCommand = defineCommand({
     const seconds = parseSeconds(args.seconds)
     const { resolveRunArguments } = await import('../resolve-run.ts')
     const { prepareExploration } = await import('./explore/explore-lab.ts')
-    // Unlike `run` and `sweep`, this command only warns, because scripts may rely on its exit code.
+    // `run` and `sweep` reject these flags beside a run code. `explore` ignores them with a warning, because an error
+    // would change the exit code for existing scripts that pass them.
     for (const name of ['seed', 'set', 'do'] as const)
       if (options.isRunCode && args[name] !== undefined)
         context.warn(`--${name} is ignored, because a run code has its own seed, switches and commands`)

@@ -16,13 +16,17 @@ export const homeCommand = defineCommand({
     if (context.interactive) await context.showTutor({ kind: 'home' })
     else
       context.stdout.write(
-        formatOverview(await loadTrackRows(context), context.unicode, formatRouteList(await loadRouteRows(context))),
+        formatCourseOverview(
+          await loadTrackRows(context),
+          context.unicode,
+          formatRouteList(await loadRouteRows(context)),
+        ),
       )
   },
 })
 
 /** What `netsplit` prints without a terminal: the course's contents, and how to start. */
-export const formatOverview = (tracks: readonly TrackRow[], unicode: boolean, routeList = ''): string =>
+export const formatCourseOverview = (tracks: readonly TrackRow[], unicode: boolean, routeList = ''): string =>
   [
     'netsplit, a terminal tutor for distributed systems',
     '',

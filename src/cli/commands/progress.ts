@@ -10,7 +10,7 @@ import { defineCommand } from '../command.ts'
 import type { CommandContext } from '../context.ts'
 import { flagOption, optionalPositional, variadicPositional } from '../options.ts'
 import { readProgressExports } from '../progress-exports.ts'
-import { describeInput } from '../read-input.ts'
+import { describeInputFile } from '../read-input.ts'
 import { loadTrackRows } from '../tracks.ts'
 import { quoted, quotedPath, UsageError } from '../usage-error.ts'
 import { formatProgress } from './progress/format-progress.ts'
@@ -114,7 +114,7 @@ const importFrom = async (files: readonly string[], context: CommandContext): Pr
   const skipped = damaged === 0 ? '' : ` ${formatCount(damaged, 'damaged line')} had to be skipped.`
   const alreadyKnown = events.length - newEvents.length
   context.stdout.write(
-    `Imported ${formatCount(newEvents.length, 'new event')} from ${files.map(describeInput).join(', ')}; you already had ${alreadyKnown}.${skipped}\n`,
+    `Imported ${formatCount(newEvents.length, 'new event')} from ${files.map(describeInputFile).join(', ')}; you already had ${alreadyKnown}.${skipped}\n`,
   )
 }
 

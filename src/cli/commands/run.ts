@@ -1,14 +1,15 @@
 import { defineCommand } from '../command.ts'
 import { loadNamesOfAllLabs } from '../names.ts'
-import { outputFormatOption, requiredPositional, runOptions } from '../options.ts'
+import { outputFormatOption, requiredPositional, runSetupOptions } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
+/** The definition of `netsplit run`. */
 export const runCommand = defineCommand({
   command: 'run <lab>',
   describe: 'Run a lab or replay a run code, and print the result',
   positionals: { lab: requiredPositional('A lesson, protocol, lab file or run code') },
   options: {
-    ...runOptions,
+    ...runSetupOptions,
     format: outputFormatOption(['text', 'story', 'json', 'history', 'svg', 'cast', 'mermaid', 'shiviz', 'summary']),
   },
   examples: [
@@ -25,9 +26,9 @@ export const runCommand = defineCommand({
   handler: async ({ format, ...args }, context) => {
     const { stdout, unicode } = context
     const { resolveRunArguments } = await import('../resolve-run.ts')
-    const { simulateAndReport } = await import('./run/run-report.ts')
+    const { buildRunReport } = await import('./run/run-report.ts')
     const run = await resolveRunArguments({ ...args, what: args.lab }, context)
-    const report = simulateAndReport(run)
+    const report = buildRunReport(run)
     if (format === 'text') return stdout.write(formatRunReport(report, unicode))
     if (format === 'json') return stdout.write(formatRunJson(report))
     // `--format text` and `--format json` list the skipped commands. For every other format, print them on stderr.

@@ -2,8 +2,8 @@ import { findRoute } from '../../course/route/route.ts'
 import { defineCommand } from '../command.ts'
 import { idsOfTracksAndLessons, requireLearnTarget } from '../names.ts'
 import { choiceOption, parsePositiveInteger, requiredPositional, stringOption, variadicPositional } from '../options.ts'
+import { sanitizeWithAsciiFallback } from '../plain-text.ts'
 import { UsageError } from '../usage-error.ts'
-import { sanitizeWithAsciiFallback } from '../workshop/plain-text.ts'
 import type { WorkshopContext } from './teach/workshop-context.ts'
 
 export const teachCommand = defineCommand({

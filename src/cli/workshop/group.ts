@@ -17,12 +17,12 @@ import { retainedEvents } from '../../progress/journal.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import type { Io } from '../io.ts'
 import {
-  EXPORT_EXTENSIONS,
   listProgressExportFiles,
+  PROGRESS_EXPORT_EXTENSIONS,
   type ProgressExport,
   readProgressExports,
 } from '../progress-exports.ts'
-import { describeInput } from '../read-input.ts'
+import { describeInputFile } from '../read-input.ts'
 import { quoted, UsageError } from '../usage-error.ts'
 import { participantNamesFromPaths } from './names-from-paths.ts'
 
@@ -52,7 +52,7 @@ type Warn = (notice: string) => void
 const MAX_EXPORT_BYTES = 4 * 2 ** 20
 
 const mayBeExport = (file: string): boolean =>
-  hasExtension(file, EXPORT_EXTENSIONS) && !/^(tsconfig|settings|package(-lock)?)\.json$/.test(basename(file))
+  hasExtension(file, PROGRESS_EXPORT_EXTENSIONS) && !/^(tsconfig|settings|package(-lock)?)\.json$/.test(basename(file))
 
 /**
  * Lists the progress files that are in a folder or match a glob pattern. Returns null if `path` is a plain file.
@@ -64,9 +64,9 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
   const direct = listProgressExportFiles(path)
   if (direct === null || !isFolder(path)) return direct
   if (unreadableFolders(path, 0).length > 0)
-    throw new UsageError(`the folder ${describeInput(path)} ${UNREADABLE_FOLDER_MESSAGE}`)
+    throw new UsageError(`the folder ${describeInputFile(path)} ${UNREADABLE_FOLDER_MESSAGE}`)
   const unreadable = foldersIn(path).flatMap(folder => unreadableFolders(folder))
-  for (const folder of unreadable) warn(`skipped: the folder ${describeInput(folder)} ${UNREADABLE_FOLDER_MESSAGE}`)
+  for (const folder of unreadable) warn(`skipped: the folder ${describeInputFile(folder)} ${UNREADABLE_FOLDER_MESSAGE}`)
   const folders = foldersIn(path).map(folder => ({ folder, files: filesBelow(folder).filter(mayBeExport) }))
   const nested = folders.flatMap(({ files }) => files)
   if (nested.length === 0) return direct
@@ -74,13 +74,13 @@ const progressFilesAt = (path: string, commandLinePaths: readonly string[], warn
     // The subfolders are skipped. Warn only if `path` is the sole argument, because other arguments may name them.
     if (commandLinePaths.length === 1)
       warn(
-        `skipped: the folders in ${describeInput(path)}, which has exports of its own; to include them, name them too`,
+        `skipped: the folders in ${describeInputFile(path)}, which has exports of its own; to include them, name them too`,
       )
     return direct
   }
   for (const { folder, files } of folders)
     if (files.length === 0 && unreadableFolders(folder).length === 0)
-      warn(`skipped: ${describeInput(folder)} has no export`)
+      warn(`skipped: ${describeInputFile(folder)} has no export`)
   return [...direct, ...nested]
 }
 
@@ -89,21 +89,22 @@ const identifyEvents = (found: ProgressExport, warn: Warn): ProgressFile => {
   const eventIdentities = new Set(supportedProgressEventsByTime(found.events).map(({ id, at }) => `${id} ${at}`))
   const unknown = found.events.filter(event => !isSupportedEvent(event))
   if (unknown[0] !== undefined) {
-    const problem = `${describeInput(file)} has ${formatCount(unknown.length, 'event')} that this version cannot read, starting at the id ${quoted(unknown[0].id)}`
+    const problem = `${describeInputFile(file)} has ${formatCount(unknown.length, 'event')} that this version cannot read, starting at the id ${quoted(unknown[0].id)}`
     const remedy = 'update netsplit, or if the file was edited, export it again with "netsplit progress export"'
     if (eventIdentities.size === 0) throw new UsageError(`${problem}, and no others; ${remedy}`)
     warn(`${problem}, so only the rest is used; ${remedy}`)
   }
   if (damagedLineCount > 0)
-    warn(`${describeInput(file)} has ${formatCount(damagedLineCount, 'damaged line')}; the rest is used`)
+    warn(`${describeInputFile(file)} has ${formatCount(damagedLineCount, 'damaged line')}; the rest is used`)
   return { ...found, eventIdentities }
 }
 
 /**
- * Whether `subset` seems to be a copy or an earlier export of `superset`. Each damaged line of `superset` may hide one
- * missing event. Most events must still be found, or a badly damaged file would seem to contain anybody's small export.
+ * Whether `subset` seems to be a copy or an earlier export of `superset`, because `superset` has all its events. One
+ * event may be missing for each damaged line of `superset`.
  */
 const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean => {
+  // Fewer than half may be missing, or a badly damaged file would seem to contain any short export.
   const maxMissing = Math.min(superset.damagedLineCount, (subset.eventIdentities.size - 1) / 2)
   let missing = 0
   for (const identity of subset.eventIdentities)
@@ -112,52 +113,49 @@ const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean =
 }
 
 /**
- * Drops each progress file that another seems to contain, such as a duplicate or an earlier export. This includes the
- * export of an unused classroom computer, which holds only the events that all the computers were cloned with.
+ * Drops each progress file that another seems to contain, such as a duplicate or an earlier export. Classroom computers
+ * may be cloned from one that already has some progress. An unused clone exports only that progress, so its file is
+ * dropped too.
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
-  // A damaged line counts as half an event, so a file sorts after its intact copy, but before an earlier export that
-  // lacks the line. Of two equal files, the one with the shorter path is kept: ada.jsonl rather than ada (1).jsonl.
+  // A damaged line counts as half an event, so an intact copy beats a damaged one, which beats an earlier export.
   const size = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
     eventIdentities.size + damagedLineCount / 2
-  for (const candidate of all.toSorted((a, b) => size(b) - size(a) || a.file.length - b.file.length)) {
+  // Of two equal files, the one with the shorter path comes first and is kept: ada.jsonl rather than ada (1).jsonl.
+  const largestFirst = all.toSorted((a, b) => size(b) - size(a) || a.file.length - b.file.length)
+  for (const candidate of largestFirst) {
     const [container, secondContainer] = kept.filter(larger => seemsToContain(larger, candidate))
     if (container === undefined) kept.push(candidate)
     else if (secondContainer === undefined)
-      warn(`${describeInput(candidate.file)} is contained in ${describeInput(container.file)}; they count once`)
+      warn(`${describeInputFile(candidate.file)} is contained in ${describeInputFile(container.file)}; they count once`)
     else
       warn(
-        `skipped: ${describeInput(candidate.file)} looks like an unused clone, because all its events are in several other exports`,
+        `skipped: ${describeInputFile(candidate.file)} looks like an unused clone, because all its events are in several other exports`,
       )
   }
   return all.filter(progressExport => kept.includes(progressExport))
 }
 
-/**
- * Groups the progress files by person, going by their paths, because the events do not say whose they are. Normally
- * each file counts as one person.
- *
- * Every folder counts as one person instead if two folders each hold a single file of the same name, as with
- * ada/progress.jsonl and bob/progress.jsonl.
- */
+/** Groups the progress files by person, going by their paths, because the events do not say whose they are. */
 const groupByPerson = (all: readonly ProgressFile[]): readonly PersonFiles[] => {
   const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]
   const namesOfSoleFiles = folders.flatMap(([only, second]) => (second === undefined ? parse(only.file).name : []))
-  return new Set(namesOfSoleFiles).size < namesOfSoleFiles.length
-    ? folders
-    : all.map(progressExport => [progressExport])
+  // A repeated name, as in ada/progress.jsonl and bob/progress.jsonl, shows how all the files were collected.
+  const hasFolderPerPerson = new Set(namesOfSoleFiles).size < namesOfSoleFiles.length
+  return hasFolderPerPerson ? folders : all.map(progressExport => [progressExport])
 }
 
 const warnOfAmbiguities = (people: readonly PersonFiles[], warn: Warn): void => {
   for (const [{ file }, ...more] of people)
-    if (more.length > 0) warn(`the ${more.length + 1} exports in ${describeInput(dirname(file))} count as one person`)
+    if (more.length > 0)
+      warn(`the ${more.length + 1} exports in ${describeInputFile(dirname(file))} count as one person`)
   const firsts = people.map(([first]) => first)
   for (const [{ file }, ...alike] of groupBy(firsts, ({ eventIdentities }) => [...eventIdentities][0]).values()) {
     if (alike[0] === undefined) continue
-    const others = alike.length === 1 ? describeInput(alike[0].file) : `${alike.length} others`
+    const others = alike.length === 1 ? describeInputFile(alike[0].file) : `${alike.length} others`
     warn(
-      `${describeInput(file)} and ${others} start with the same events and then diverge, as on cloned machines, so each counts as a person; if somebody has two exports, join them into one file`,
+      `${describeInputFile(file)} and ${others} start with the same events and then diverge, as on cloned machines, so each counts as a person; if somebody has two exports, join them into one file`,
     )
   }
 }

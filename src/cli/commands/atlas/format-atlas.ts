@@ -16,7 +16,7 @@ import {
   realServerComparisonHeading,
 } from '../../../course/atlas/system.ts'
 import { formatTable } from '../../format-table.ts'
-import { wrapPlainText } from '../../workshop/plain-text.ts'
+import { wrapPlainText } from '../../plain-text.ts'
 
 const wrapIndented = (text: string): readonly string[] => wrapPlainText(text, 76).map(row => `  ${row}`.trimEnd())
 

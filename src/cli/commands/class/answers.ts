@@ -5,14 +5,14 @@ import { predictionQuestionId } from '../../../course/review/question-history.ts
 import { indexOfStoredId } from '../../../kernel/stable-ids.ts'
 import { type GradableQuestion, toGradableQuestion, toGradableQuestions } from '../../../tui/quiz/gradable-question.ts'
 
-/** The questions and predictions of some lessons. A key has the form "LESSON-ID QUESTION-ID". */
-export type QuestionIndex = ReadonlyMap<string, GradableQuestion>
+/** Includes predictions. A key has the form "LESSON-ID QUESTION-ID". */
+export type QuestionsByLessonAndId = ReadonlyMap<string, GradableQuestion>
 
 /**
  * Indexes the lessons' questions and predictions. A prediction becomes a single-choice question, and its run is
  * simulated to find the right option.
  */
-export const indexQuestions = (lessons: readonly Lesson[]): QuestionIndex =>
+export const indexQuestions = (lessons: readonly Lesson[]): QuestionsByLessonAndId =>
   new Map(
     lessons.flatMap(lesson => {
       const lab = toRunnableLab(lesson.lab)
@@ -47,7 +47,7 @@ export interface ParticipantAnswer {
  */
 export const participantAnswersOf = (
   events: readonly ProgressEvent[],
-  questions: QuestionIndex,
+  questions: QuestionsByLessonAndId,
 ): readonly ParticipantAnswer[] => {
   const seen = new Set<GradableQuestion>()
   return events.flatMap((event): ParticipantAnswer | [] => {

@@ -14,7 +14,7 @@ import { sum } from '../../../kernel/sum.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import { indexQuestions, misconceptionStatusById, type ParticipantAnswer, participantAnswersOf } from './answers.ts'
 import type { PeopleCounter } from './headcount.ts'
-import { classResultsByExercise, classResultsByIncident, classResultsByPuzzle } from './task-reports.ts'
+import { classResultsForExercises, classResultsForIncidents, classResultsForPuzzles } from './task-reports.ts'
 
 type PersonWithAnswers = WorkshopParticipant & { readonly answers: readonly ParticipantAnswer[] }
 
@@ -169,9 +169,9 @@ export const buildClassReport = (course: Course, people: readonly WorkshopPartic
     people: countPeople(group),
     lessons: lessons.map(lesson => lessonReport(lesson, group, countPeople)),
     misconceptions,
-    puzzles: classResultsByPuzzle(lessons, people, countPeople),
-    exercises: classResultsByExercise(course.index.exercises, people, countPeople),
-    incidents: classResultsByIncident(people, countPeople),
+    puzzles: classResultsForPuzzles(lessons, people, countPeople),
+    exercises: classResultsForExercises(course.index.exercises, people, countPeople),
+    incidents: classResultsForIncidents(people, countPeople),
   }
 }
 

@@ -1,7 +1,7 @@
 import { MAX_IDLE_MINUTES } from '../../../course/workshop/times.ts'
 import { formatCount } from '../../../kernel/plural.ts'
 import { formatTable } from '../../format-table.ts'
-import { underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
+import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import type { ClassReport } from './class-report.ts'
 import type { Headcount } from './headcount.ts'
 

@@ -8,7 +8,7 @@ import { stringWidth } from '../../../tui/width.ts'
 import { wrapText } from '../../../tui/wrap-text.ts'
 import { formatCsv } from '../../format-csv.ts'
 import { formatTable } from '../../format-table.ts'
-import { sanitizeWithAsciiFallback } from '../../workshop/plain-text.ts'
+import { sanitizeWithAsciiFallback } from '../../plain-text.ts'
 import type { ExerciseGrade } from './grades.ts'
 
 const TEXT_WIDTH = 79

@@ -16,7 +16,7 @@ import { quoted, quotedPath, UsageError } from '../../usage-error.ts'
 import { formatProgressBar } from '../sweep/format-sweep.ts'
 import { formatGradesCsv, formatGradesJson, formatGradesText } from './format-grades.ts'
 import { type ExerciseGrade, gradeFromVerdict, prepareForGrading, type SolutionToGrade } from './grades.ts'
-import { exerciseNamesOf } from './solution-name.ts'
+import { exerciseNamesOf } from './solution-file-name.ts'
 import { findSubmissions } from './submissions.ts'
 
 interface GradeOptions {

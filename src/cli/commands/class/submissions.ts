@@ -4,14 +4,14 @@ import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../../exercise/judging-setup.t
 import { filesBelow, foldersIn } from '../../../files/list-files.ts'
 import { normalisePersonName } from '../../workshop/names-from-paths.ts'
 import {
-  createSolutionNameParser,
+  createSolutionFileNameParser,
   exerciseNamesOf,
   mayBeMisnamedSolution,
-  type ParsedSolutionName,
-} from './solution-name.ts'
+  type ParsedSolutionFileName,
+} from './solution-file-name.ts'
 
 /** A submitted file: its path, and the exercises that it is named after. */
-export interface SubmittedFile extends ParsedSolutionName {
+export interface SubmittedFile extends ParsedSolutionFileName {
   readonly file: string
 }
 
@@ -110,7 +110,7 @@ const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSol
  * are named CLASS/STUDENT.
  */
 export const findSubmissions = (folder: string, known: readonly Exercise[]): Submissions => {
-  const parseName = createSolutionNameParser(known)
+  const parseName = createSolutionFileNameParser(known)
   const solutionsIn = (files: readonly string[], extension = ''): readonly SubmittedFile[] =>
     files.flatMap(file => {
       const name = parseName(file + extension)

@@ -6,15 +6,23 @@ import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import type { WorkshopParticipant } from '../../workshop/group.ts'
 import type { Headcount, PeopleCounter } from './headcount.ts'
 
-/**
- * Covers the puzzles that somebody has opened. A move, as in `fewestMoves`, is a changed knob or a command, such as a
- * key press.
- */
-export const classResultsByPuzzle = (
+export interface ClassResultForPuzzle {
+  /** The id of the puzzle's lesson. */
+  readonly lesson: string
+  readonly title: string
+  readonly solved: Headcount
+  readonly unsolved: Headcount
+  readonly neededTips: Headcount
+  /** A move is a changed knob or a command, such as a key press. Null if nobody has solved the puzzle. */
+  readonly fewestMoves: number | null
+}
+
+/** One result for each puzzle that somebody has opened. */
+export const classResultsForPuzzles = (
   lessons: readonly Lesson[],
   people: readonly WorkshopParticipant[],
   countPeople: PeopleCounter,
-) =>
+): readonly ClassResultForPuzzle[] =>
   lessons.flatMap(({ id, pages, puzzle: file }) => {
     const page = pages.find(({ task, skipped }) => task.kind === 'puzzle' && !skipped)
     const puzzle = file && toRunnableLab(file).puzzle
@@ -36,7 +44,7 @@ export const classResultsByPuzzle = (
     }
   })
 
-interface RuleClassResult {
+interface ClassResultForRule {
   readonly id: string
   /** The rule's description. */
   readonly say: string
@@ -45,25 +53,24 @@ interface RuleClassResult {
   readonly everBroken: Headcount
 }
 
-/** How the whole class did on one exercise, for `netsplit class report`. */
-export interface ExerciseClassResult {
+export interface ClassResultForExercise {
   readonly id: string
   readonly title: string
   readonly passed: Headcount
   readonly notPassed: Headcount
   /** The rules that somebody has broken. An error in the code counts as one more rule. */
-  readonly rules: readonly RuleClassResult[]
+  readonly rules: readonly ClassResultForRule[]
 }
 
 /**
- * Covers the exercises that somebody has attempted. Saved progress has only one rule for a failed attempt, even if it
- * broke several.
+ * One result for each exercise that somebody has attempted. The counts for a rule may be too low, because saved
+ * progress records only one broken rule for each failed attempt.
  */
-export const classResultsByExercise = (
+export const classResultsForExercises = (
   exercises: readonly ExerciseSummary[],
   people: readonly WorkshopParticipant[],
   countPeople: PeopleCounter,
-): readonly ExerciseClassResult[] =>
+): readonly ClassResultForExercise[] =>
   exercises.flatMap(({ id, title, rules }) => {
     const tried = people.flatMap(({ name, events, progress }) => {
       const result = progress.exercises.get(id)
@@ -91,10 +98,10 @@ export const classResultsByExercise = (
   })
 
 /**
- * Covers only the incidents that somebody has solved, because saved progress does not record the others. Each person's
- * first solution counts.
+ * One result for each incident that somebody has solved; saved progress does not record the others. If a person has
+ * solved an incident twice, their first result is used.
  */
-export const classResultsByIncident = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
+export const classResultsForIncidents = (people: readonly WorkshopParticipant[], countPeople: PeopleCounter) => {
   const results = people.map(({ name, progress }) => ({
     name,
     incidents: new Map([...progress.lessons.values()].flatMap(({ incidents }) => [...incidents])),

@@ -30,8 +30,8 @@ export const writeExerciseFiles = async (
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // The learner was not asked which folder to use, because there is no terminal. Record the folder with newer work as
-  // the most recent one, so that the tutor still asks later.
+  // The tutor assumes that the learner has chosen the folder that is recorded first. Without a terminal they could not
+  // choose, so put the folder of `newerFileElsewhere` first, and the tutor will still offer it.
   await recordRecentExerciseFolders(
     configDir,
     [...(newerFileElsewhere === null ? [] : [dirname(newerFileElsewhere)]), folder].map(canonicalFolderPath),

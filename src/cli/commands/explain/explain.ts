@@ -7,8 +7,8 @@ import { createTheme } from '../../../tui/theme.ts'
 import { stringWidth } from '../../../tui/width.ts'
 import type { CommandContext } from '../../context.ts'
 import { formatTable } from '../../format-table.ts'
+import { wrapPlainText } from '../../plain-text.ts'
 import { quoted, UsageError } from '../../usage-error.ts'
-import { wrapPlainText } from '../../workshop/plain-text.ts'
 import {
   type CourseToSearch,
   explanationOfFinding,
@@ -16,14 +16,16 @@ import {
   type FindingExplanation,
   type TermExplanation,
 } from './explanation.ts'
-import { findGlossaryEntries, isSameTerm, suggestTerms } from './find-entries.ts'
+import { findGlossaryEntries, isLooseTextMatch, suggestTerms } from './find-entries.ts'
 import { allPagesOf, findReferencedPage } from './teaching-page.ts'
 
 /** The text width in a pipe, and the maximum width on a terminal. */
 const MAX_COLUMNS = 79
 
 const unknownTermError = (query: string, course: Course): UsageError => {
-  const system = course.atlas().find(({ id, mentionedAs }) => [id, mentionedAs].some(name => isSameTerm(name, query)))
+  const system = course
+    .atlas()
+    .find(({ id, mentionedAs }) => [id, mentionedAs].some(name => isLooseTextMatch(name, query)))
   const advice = system
     ? `it is a real system, so try "netsplit atlas ${system.id}"`
     : `did you mean ${joinWithOr(suggestTerms(query, course.glossary()).map(quoted))}? "netsplit explain" lists them all`

@@ -2,7 +2,7 @@ import { allDetectors } from '../../../check/findings/detectors.ts'
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import { inlinesOfBlock } from '../../../course/lesson/prose.ts'
 import { commandLineForPage } from '../../command-lines.ts'
-import { isSameTerm } from './find-entries.ts'
+import { isLooseTextMatch } from './find-entries.ts'
 import { findTeachingPage, type PageWithLesson } from './teaching-page.ts'
 
 /** A term in `netsplit explain --json`. This format is stable: fields may be added, but never changed. */
@@ -85,6 +85,6 @@ export interface FindingExplanation {
  * term. Null if the query names no finding, or if the entry itself defines the finding.
  */
 export const explanationOfFinding = (query: string, { id }: GlossaryEntry): FindingExplanation | null => {
-  const detector = allDetectors.find(({ name }) => name !== id && isSameTerm(name, query))
+  const detector = allDetectors.find(({ name }) => name !== id && isLooseTextMatch(name, query))
   return detector === undefined ? null : { name: detector.name, definition: detector.definition }
 }

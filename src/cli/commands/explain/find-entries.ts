@@ -44,8 +44,8 @@ interface NormalisedText {
   readonly compactForm: string
   readonly stems: readonly string[]
   /**
-   * The forms that `isSameTerm` compares. One stems each word and then joins them. The other joins the words and then
-   * stems the result, so that it does not depend on where the spaces are.
+   * The forms that `isLooseTextMatch` compares. One stems each word and then joins them. The other joins the words and
+   * then stems the result, so that it does not depend on where the spaces are.
    */
   readonly stemmedForms: readonly string[]
 }
@@ -71,7 +71,7 @@ const compactFormOf = (text: string): string => normalise(text).compactForm
 const stemsOf = (text: string): readonly string[] => normalise(text).stems
 
 /** Whether two texts differ only in case, spacing, punctuation, spelling variant, inflection or `STOP_WORDS`. */
-export const isSameTerm = (a: string, b: string): boolean =>
+export const isLooseTextMatch = (a: string, b: string): boolean =>
   normalise(a).stemmedForms.some(key => normalise(b).stemmedForms.includes(key))
 
 const hasAllStems = (text: string, stems: readonly string[]): boolean => {
@@ -97,7 +97,7 @@ export const findGlossaryEntries = (query: string, glossary: readonly GlossaryEn
   // Stemming an abbreviation gives false matches (CAS is not the plural of CA), so with a very short stem, exact
   // matches exclude all others.
   if (exact.length > 0 && stemOf(compactForm).length <= 2) return exact
-  const inflected = entriesWith(name => isSameTerm(query, name))
+  const inflected = entriesWith(name => isLooseTextMatch(query, name))
   return [...new Set([...exact, ...inflected, ...entriesWith(name => hasAllStems(name, stems))])]
 }
 

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import { proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
 import type { Course } from '../../../course/loading/load.ts'
-import { isSameTerm } from './find-entries.ts'
+import { isLooseTextMatch } from './find-entries.ts'
 
 export interface PageWithLesson {
   readonly lesson: Lesson
@@ -41,7 +41,7 @@ export const findTeachingPage = (
   const linking = pages.filter(({ page }) => proseLinkTargetsOf([...page.blocks, ...page.more]).includes(entry.id))
   const linkingInProse = linking.filter(({ page }) => proseLinkTargetsOf(page.blocks).includes(entry.id))
   const hasTermAsTitle = ({ page }: PageWithLesson): boolean =>
-    isSameTerm(page.title, entry.term.replace(/ \(.*\)/, ''))
+    isLooseTextMatch(page.title, entry.term.replace(/ \(.*\)/, ''))
   return (
     findReferencedPage(entry, pages) ??
     linking.find(hasTermAsTitle) ??

@@ -50,10 +50,10 @@ interface Counterexample {
 /** The result of `netsplit explore`, which looks for a finding, such as a stale read. */
 export type ExploreReport = ExploreSearchReport | ShrinkReport | ImpossibleReport
 
-/** The result of `--count`, which is undefined without that option. */
+/** The numbers of interleavings that `--count` prints, or 'too-many' if counting gave up. */
 type OrderCounts = InterleavingCounts | 'too-many'
 
-/** The interleavings of the clients' requests were searched for the finding. */
+/** The result of searching the interleavings of the clients' requests for a finding. */
 export interface ExploreSearchReport {
   readonly kind: 'searched'
   readonly found: Counterexample | null
@@ -70,14 +70,14 @@ export interface ExploreSearchReport {
   readonly orderCounts: OrderCounts | undefined
 }
 
-/** The arguments describe one particular run, which was only cut down to the steps that cause the finding. */
+/** The result of shrinking one given run, such as a run code, to the steps that cause a finding. There is no search. */
 interface ShrinkReport {
   readonly kind: 'shrunk'
   readonly found: Counterexample | null
   readonly hasFinished: boolean
 }
 
-/** The clients' requests can never produce the finding, so nothing was searched. */
+/** The result if the clients' requests can never produce the finding. There is no search. */
 interface ImpossibleReport {
   readonly kind: 'impossible'
   readonly found: null

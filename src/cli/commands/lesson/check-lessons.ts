@@ -4,8 +4,8 @@ import { reservedKeys } from '../../../tui/keymap.ts'
 import { findPageProblems } from '../../../tui/lesson/page-problems.tsx'
 
 /**
- * Every lesson and route in `folder`, and its sandbox labs, each with a `check` to call. The checks include the two
- * rules of the UI: a lab must not bind a reserved key, and a page must fit the screen.
+ * Like `partsToCheck`, but each part's `check` also applies the two rules of the UI: a lab must not bind a reserved
+ * key, and a page must fit the screen.
  *
  * `bundled` is the course that ships with netsplit, whose glossary and misconceptions the lessons may use.
  */

@@ -20,16 +20,16 @@ import { showsRun } from '../../../tui/stage/requested-sections.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
 import { commandLineForPage } from '../../command-lines.ts'
-import { type DemoRun, playGoalSolution, playKeysNamedOnPage } from './demo-runs.ts'
+import { type IllustrationRun, playGoalSolution, playKeysNamedOnPage } from './illustration-runs.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 import { renderPanelsAsText } from './stage-text.ts'
 import {
-  goalBlocks,
   inlineCode,
   labelledParagraph,
   listBlockUnlessEmpty,
-  puzzleBlocks,
-  questionBlocks,
+  proseBlocksOfGoal,
+  proseBlocksOfPuzzle,
+  proseBlocksOfQuestion,
   withFullStop,
 } from './task-blocks.ts'
 
@@ -59,7 +59,7 @@ const withoutTimeInHeading = (text: string): string => text.replace(/ [\u2500-]+
  * as text. Panels that were already printed in this lesson are left out.
  */
 const pictureBlocks = (
-  { run, actionPhrases }: DemoRun,
+  { run, actionPhrases }: IllustrationRun,
   { state, theme, printedPanels }: PageContext,
   showList = currentPageOf(state).showList,
 ): readonly ProseBlock[] => {
@@ -77,8 +77,8 @@ const initialPictureBlocks = (context: PageContext, showList?: readonly ShowEntr
   pictureBlocks({ run: context.state.run, actionPhrases: [] }, context, showList)
 
 /**
- * The blocks for a prediction's options, and for the stage as the page opens. If nothing has run by then, the panels
- * that show the run are empty, so only static diagrams are included.
+ * A prediction's options, and a picture of the stage before the learner answers. If the run is still empty at that
+ * point, the picture has only the static diagrams.
  */
 const predictionBlocks = (
   task: Extract<TaskState, { kind: 'predict' }>,
@@ -86,19 +86,19 @@ const predictionBlocks = (
 ): readonly ProseBlock[] => {
   const { showList } = currentPageOf(context.state)
   const { prediction } = task
-  // The learner answers a page with the `logs` view from those logs, so it opens with the finished run.
+  // A prediction page that shows `logs` opens with the finished run, because the learner answers by reading the logs.
   const hasFinishedRun = showList.includes('logs')
   const hasRunSomeCommands =
     predictionCommandsAfterSetup(context.state.lab, prediction).length < prediction.run.commands.length
-  const fixedDiagrams = showList.filter(view => view.startsWith('panel=') && !showsRun([view], context.state.lab))
+  const staticDiagrams = showList.filter(entry => entry.startsWith('panel=') && !showsRun([entry], context.state.lab))
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
     ...listBlockUnlessEmpty(task.order.flatMap(option => prediction.options[option]?.say ?? [])),
-    ...initialPictureBlocks(context, hasFinishedRun || hasRunSomeCommands ? showList : fixedDiagrams),
+    ...initialPictureBlocks(context, hasFinishedRun || hasRunSomeCommands ? showList : staticDiagrams),
   ]
 }
 
-const runsToShow = (state: LessonState): readonly DemoRun[] => {
+const runsToShow = (state: LessonState): readonly IllustrationRun[] => {
   const { task, run, lab } = state
   if (task.kind === 'goal') return task.goals.map(goal => playGoalSolution(goal, currentPageOf(state), lab, run))
   const isWatched = task.kind === 'read' || task.kind === 'answer'
@@ -106,10 +106,10 @@ const runsToShow = (state: LessonState): readonly DemoRun[] => {
 }
 
 /** Everything between a page's title and its "More" section (its further reading). */
-const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly ProseBlock[] => {
+const bodyOf = (context: PageContext, runs: readonly IllustrationRun[]): readonly ProseBlock[] => {
   const { task } = context.state
   const { blocks, offeredKeys } = currentPageOf(context.state)
-  const pictures = runs.map(demo => pictureBlocks(demo, context))
+  const pictures = runs.map(run => pictureBlocks(run, context))
   switch (task.kind) {
     case 'read':
       return [...blocks, ...pictures.flat()]
@@ -122,20 +122,20 @@ const bodyOf = (context: PageContext, runs: readonly DemoRun[]): readonly ProseB
     case 'goal':
       return blocks.concat(
         task.goals.flatMap((goal, index) => [
-          ...goalBlocks(goal),
+          ...proseBlocksOfGoal(goal),
           ...(pictures[index] ?? []),
           ...(goal.successExplanation === null ? [] : [paragraphBlock(goal.successExplanation)]),
         ]),
       )
     case 'questions': {
-      const questions = task.quiz?.questions.flatMap(questionBlocks) ?? []
+      const questions = task.quiz?.questions.flatMap(proseBlocksOfQuestion) ?? []
       return [...blocks, ...questions, paragraphBlock('Check your answers with ', commandFor(context), '.')]
     }
     case 'puzzle':
       return [
         ...blocks,
         ...initialPictureBlocks(context),
-        ...puzzleBlocks(task, offeredKeys),
+        ...proseBlocksOfPuzzle(task, offeredKeys),
         paragraphBlock('Try it with ', commandFor(context), '.'),
       ]
     case 'incidents':
@@ -152,9 +152,9 @@ const moreOf = ({ more, task }: Page): readonly string[] =>
   more.length === 0 || task.kind === 'puzzle' ? [] : [renderMarkdownHeading(4, 'More'), renderMarkdown(more)]
 
 /**
- * Keeps only the panels that this page or a page that continues its run shows, and keeps the goals only if this page
- * needs them. (A later goal page starts runs of its own.) Updating all panels and goals at every event would take a
- * third of the simulation time.
+ * Drops the panels and goals that a page does not need, because updating them all at every event takes a third of the
+ * simulation time. Later pages may continue this page's run, so their panels are kept. Their goals are not, because a
+ * goal is played in a run of its own.
  */
 const trimLabForPage = (lesson: Lesson, index: number, lab: Lab): Lab => {
   const end = lesson.pages.findIndex((_, position) => position > index && !inheritsRun(lesson, position))
@@ -183,8 +183,8 @@ const pageParts = (lesson: Lesson, options: LessonPrintOptions): readonly string
   })
 }
 
-/** A whole lesson as Markdown, with pictures from its runs but without the answers to its questions and puzzle. */
-export const renderLessonNotes = (lesson: Lesson, options: LessonPrintOptions): string => {
+/** Includes pictures from the lesson's runs, but not the answers to its questions and puzzle. */
+export const renderLessonAsMarkdown = (lesson: Lesson, options: LessonPrintOptions): string => {
   const sources = lesson.sources.map(({ cite, says }): readonly InlineText[] => [
     { text: withFullStop(cite) },
     ...(says === undefined ? [] : [{ text: ' ' }, { text: `(${says})`, style: 'emphasis' as const }]),

@@ -3,13 +3,13 @@ import { parentPort, Worker, workerData } from 'node:worker_threads'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { memoizeOnDisk } from '../../../course/loading/read-lessons.ts'
 import { defaultWorkerPoolOptions } from '../../../tutor/parallel-sweep.ts'
-import { type LessonPrintOptions, renderLessonNotes } from './lesson-notes.ts'
+import { type LessonPrintOptions, renderLessonAsMarkdown } from './lesson-notes.ts'
 
-/** Returns `renderLessonNotes` with a cache on disk, because a lesson's runs take a second or two. */
+/** Returns `renderLessonAsMarkdown` with a cache on disk, because a lesson's runs take a second or two. */
 const createCachedRenderer = (options: LessonPrintOptions): ((lesson: Lesson) => string) => {
   const memoize = memoizeOnDisk(() => {})
   return lesson =>
-    memoize('Printing a lesson', [JSON.stringify([lesson, options])], () => renderLessonNotes(lesson, options))
+    memoize('Printing a lesson', [JSON.stringify([lesson, options])], () => renderLessonAsMarkdown(lesson, options))
 }
 
 /**

@@ -17,14 +17,14 @@ export const listBlockUnlessEmpty = (items: readonly string[], ordered = false):
 /** Adds a full stop, unless the text already ends like a sentence. */
 export const withFullStop = (text: string): string => (/[.!?]"?$/.test(text) ? text : `${text}.`)
 
-/** A goal and its parts as blocks for the printed notes, without its tips or solution. */
-export const goalBlocks = ({ description, parts }: Goal): readonly ProseBlock[] => [
+/** A goal and its parts, without its tips or solution. */
+export const proseBlocksOfGoal = ({ description, parts }: Goal): readonly ProseBlock[] => [
   labelledParagraph('Goal:', withFullStop(description)),
   ...listBlockUnlessEmpty(parts.map(part => part.description)),
 ]
 
-/** Blocks for a puzzle's goal, the scenarios in which it must hold, and the allowed keys, without tips or solution. */
-export const puzzleBlocks = (
+/** A puzzle's goal, the scenarios in which it must hold, and the allowed keys, without its tips or solution. */
+export const proseBlocksOfPuzzle = (
   { lab, puzzle }: PuzzleTaskState,
   keyLetters: readonly string[],
 ): readonly ProseBlock[] => {
@@ -33,7 +33,7 @@ export const puzzleBlocks = (
     ({ key, label, values }) => `${label} (${key})${values ? `: ${values.join(' / ')}` : ''}`,
   )
   return [
-    ...goalBlocks(puzzle),
+    ...proseBlocksOfGoal(puzzle),
     ...(scenarios.length > 0
       ? [paragraphBlock('It has to hold on each of these days:'), ...listBlockUnlessEmpty(scenarios, true)]
       : []),
@@ -73,8 +73,8 @@ const instructionOf = (question: GradableQuestion): string => {
   return question.kind === 'order' ? '(The steps are shuffled.)' : ''
 }
 
-/** A quiz question as blocks for the printed notes, without its answer. It is numbered `index + 1`. */
-export const questionBlocks = (question: GradableQuestion, index: number): readonly ProseBlock[] => [
+/** A quiz question without its answer. It is numbered `index + 1`. */
+export const proseBlocksOfQuestion = (question: GradableQuestion, index: number): readonly ProseBlock[] => [
   labelledParagraph(`Question ${index + 1}.`, `${question.stem} ${instructionOf(question)}`),
   ...codeOf(question),
   ...choicesOf(question),

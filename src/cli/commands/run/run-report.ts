@@ -8,8 +8,8 @@ import type { ResolvedRun } from '../../resolve-run.ts'
  */
 const CHECKER_STEP_BUDGET = 500_000
 
-/** Simulates the run and checks its history, for `netsplit run`. */
-export const simulateAndReport = ({ lab, seed, settings, commands, endUs }: ResolvedRun) => {
+/** Simulates the run and checks its history, to collect the data that `netsplit run` prints. */
+export const buildRunReport = ({ lab, seed, settings, commands, endUs }: ResolvedRun) => {
   const run = runLab(lab, { seed, settings, commands, untilUs: endUs }, { trace: true, collectsDisplayData: true })
   const goals = lab.goals.map(({ id, description }) => {
     const reached = run.goals[id] ?? null
@@ -30,4 +30,4 @@ export const simulateAndReport = ({ lab, seed, settings, commands, endUs }: Reso
   }
 }
 
-export type RunReport = ReturnType<typeof simulateAndReport>
+export type RunReport = ReturnType<typeof buildRunReport>

@@ -17,7 +17,7 @@ import {
   type LabSweepReport,
   type StalenessSweepOptions,
 } from './format-sweep.ts'
-import { requireClientActivity } from './require-activity.ts'
+import { rejectIdleSweep } from './reject-idle-sweep.ts'
 
 /** A report in each format that `--format` can choose. */
 type FormattedReport = Record<'text' | 'json' | 'csv', string>
@@ -81,7 +81,7 @@ export const runLabSweep = async (
   if (!Number.isSafeInteger(seed + (trials - 1)))
     throw new UsageError('the last run would need too large a seed; give a smaller --seed')
   const inputs = { seed, settings, commands, untilUs: endUs }
-  if (!looksLikeRunCode(args.what)) requireClientActivity(lab, inputs)
+  if (!looksLikeRunCode(args.what)) rejectIdleSweep(lab, inputs)
   const last = await runWithProgress(
     signal => sweepLabInParallel({ lab, inputs, count: trials }, signal),
     trials,

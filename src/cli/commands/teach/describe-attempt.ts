@@ -35,8 +35,8 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: DeclaredRun): 
 }
 
 /**
- * A knob without a key on this page is taken to stay at the solution's value, so attempts that set it differently are
- * left out.
+ * The wrong attempts that a learner can make on this page. The learner cannot change a knob that has no key here, so an
+ * attempt must set such knobs as the solution does.
  */
 const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
   wrongAttempts.filter(({ settings }) =>

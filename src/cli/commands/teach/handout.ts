@@ -3,13 +3,13 @@ import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import { type Activity, incidentsIn, type LessonOrPuzzleActivity } from '../../../course/workshop/activities.ts'
 import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../../exercise/judging-setup.ts'
 import { formatTable } from '../../format-table.ts'
+import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { version } from '../../version.ts'
-import { underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
 import { plainParagraphsOf } from './page-notes.ts'
 import {
-  activityGoToInput,
   activityTitle,
-  exampleGoToInput,
+  destinationToTypeFor,
+  exampleDestinationToType,
   formatFileNames,
   pasteableCommand,
   type WorkshopContext,
@@ -46,11 +46,11 @@ const aboutLesson = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string
 
 const lessonTasks = ({ lesson, number, pages }: LessonOrPuzzleActivity): readonly string[] =>
   pages.flatMap(({ page: { task, title }, displayedNumber }) => {
-    const place = `${number}.${displayedNumber}`
-    if (task.kind === 'predict') return checkbox(`${place} Vote: ${title} (first __, second __)`)
+    const destination = `${number}.${displayedNumber}`
+    if (task.kind === 'predict') return checkbox(`${destination} Vote: ${title} (first __, second __)`)
     if (task.kind !== 'goal') return []
     return toRunnableLab(lesson.lab).goals.flatMap(({ id, description }) =>
-      task.goals.includes(id) ? checkbox(`${place} ${description}`) : [],
+      task.goals.includes(id) ? checkbox(`${destination} ${description}`) : [],
     )
   })
 
@@ -107,7 +107,7 @@ const tasksOf = (activity: Exclude<Activity, { kind: 'break' }>, workshop: Works
 /** The participants' handout as paragraphs of plain text. It has the tasks, but no tips or answers. */
 export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
   const { title, launchCommand, learnArgument, plan, handedOutFiles } = workshop
-  const example = exampleGoToInput(plan)
+  const example = exampleDestinationToType(plan)
   return [
     underlinedHeading(`Handout: ${title}`, '='),
     wrapParagraph(
@@ -120,14 +120,14 @@ export const renderHandout = (workshop: WorkshopContext): readonly string[] => {
       'When a page asks what will happen, press the number of your answer and hold it up with V. Talk to your neighbour, then vote again. Wait for the leader before you start the run with space.',
     ),
     wrapParagraph(
-      `If you are late or lost, press @ and type where the group is: ${example.place} and enter takes you to ${example.meaning}. If you have quit, paste the line again first. Your votes are saved.`,
+      `If you are late or lost, press @ and type where the group is: ${example.destination} and enter takes you to ${example.meaning}. If you have quit, paste the line again first. Your votes are saved.`,
     ),
     ...plan.schedule.flatMap(activity => {
-      const place = activityGoToInput(activity)
+      const destination = destinationToTypeFor(activity)
       return activity.kind === 'break'
         ? []
         : [
-            underlinedHeading(activityTitle(activity) + (place && ` (@ ${place})`)),
+            underlinedHeading(activityTitle(activity) + (destination && ` (@ ${destination})`)),
             ...tasksOf(activity, workshop),
           ].join('\n')
     }),

@@ -2,14 +2,15 @@ import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import { type LessonOrPuzzleActivity, totalMinutes } from '../../../course/workshop/activities.ts'
 import type { ScheduledActivity } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
-import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
+import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
 import { instructorNotesForPage } from './page-notes.ts'
 import { instructorNotesForExercise, instructorNotesForIncident } from './task-notes.ts'
 import {
-  activityGoToInput,
   activityTitle,
-  exampleGoToInput,
+  destinationToTypeFor,
+  exampleDestinationToType,
   formatFileNames,
+  formatWorkshopTime,
   pasteableCommand,
   type WorkshopContext,
 } from './workshop-context.ts'
@@ -28,10 +29,13 @@ const GUIDANCE_BY_ACTIVITY = {
     'Everybody answers alone and shows DONE. Ask which question was hardest, and go through it. On the projector, enter skips a question. Once you have answered one, the number of any option explains it.',
 } as const
 
-const contingencyAdvice = ({ place, meaning }: ReturnType<typeof exampleGoToInput>): Record<string, string> => ({
+const contingencyAdvice = ({
+  destination,
+  meaning,
+}: ReturnType<typeof exampleDestinationToType>): Record<string, string> => ({
   'All agree':
     'If the first vote is unanimous, skip the discussion. Ask one person for their reason, and the room for the best case for another answer. Do not say whether they are right. Then everybody votes again and runs it. If everybody was wrong, step through the run together.',
-  'Catch up': `Every page in these notes has a number such as ${place}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
+  'Catch up': `Every page in these notes has a number such as ${destination}, for ${meaning}. (The id in brackets is for workshop files and --page.) Call the number out for latecomers, or to skip ahead. They press @, type it and press enter. The same works on the projector.`,
   Rejoin:
     'Somebody who has quit pastes the line from the handout again and uses @. Their votes are still there. The projector saves nothing, so start it again and use @ there, too.',
   'Q&A':
@@ -83,7 +87,7 @@ const activityNotes = (activity: ScheduledActivity, workshop: WorkshopContext): 
       return notesOnPages(activity, workshop)
     case 'exercise':
       return [
-        `Everybody presses @, types ${activityGoToInput(activity)} and presses enter. [${activity.exercise.id}]`,
+        `Everybody presses @, types ${destinationToTypeFor(activity)} and presses enter. [${activity.exercise.id}]`,
         instructorNotesForExercise(activity.exercise).map(formatNote).join('\n'),
         activity.exercise.files.solution.text.trim().replace(/^(?=.)/gm, '  '),
       ]
@@ -129,7 +133,7 @@ export const renderInstructorNotes = (workshop: WorkshopContext): readonly strin
       .filter(([kind]) => kinds.includes(kind))
       .map(formatNote),
     underlinedHeading('When something comes up'),
-    ...Object.entries(contingencyAdvice(exampleGoToInput(plan))).map(formatNote),
+    ...Object.entries(contingencyAdvice(exampleDestinationToType(plan))).map(formatNote),
     pasteableCommand({ ...workshop, lessonsArgument: null }, 'atlas'),
     underlinedHeading('0:00  Welcome'),
     formatNote([

@@ -90,8 +90,8 @@ export const workshopMaterialsOf = (
 
   const argumentFor = (path: string): string => {
     // A lesson at COURSE/TRACK/LESSON uses its course's glossary and misconceptions, so participants get all of COURSE
-    // and type `netsplit learn COURSE/TRACK/LESSON`. Only COURSE can be renamed for them, so if TRACK or LESSON is
-    // unsafe in a shell, the lesson is handed out alone.
+    // and type `netsplit learn COURSE/TRACK/LESSON`. `handOut` picks a shell-safe name for COURSE, but not for the
+    // folders inside it. So if TRACK or LESSON is unsafe, the lesson is handed out alone.
     const courseFolder = join(path, '..', '..')
     const trackAndLesson = [basename(dirname(path)), basename(path)]
     const isInCourse = findFile(path, 'lesson.md') && findFile(courseFolder, 'course.yaml')

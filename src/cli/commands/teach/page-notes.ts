@@ -13,7 +13,7 @@ import { type GradableQuestion, toGradableQuestions } from '../../../tui/quiz/gr
 import { optionOrderOf } from '../../../tui/quiz/quiz-state.ts'
 import { withFullStop } from '../notes/task-blocks.ts'
 import { describeHowToReproduce, describeWrongAttempts } from './describe-attempt.ts'
-import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.ts'
+import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel } from './instructor-note.ts'
 import { describeKeysToGoal } from './keys-to-goal.ts'
 import { instructorNotesForIncident } from './task-notes.ts'
 
@@ -30,7 +30,7 @@ const goalNotes = (lab: Lab, page: Page, goal: Goal, solutionKeys: string | null
       ? `${goal.description}: ${goal.parts.map(({ description }) => description).join('; ')}.`
       : goal.description,
   ],
-  ...tipNotes(goal.tips),
+  ...instructorNotesForTips(goal.tips),
   ...describeWrongAttempts(lab, page, goal).map((text): InstructorNote => ['Mistake', text]),
   ['Show', solutionKeys ?? `Press t ${formatCount(goal.tips.length + 1, 'time')}, and the solution plays by itself.`],
 ]
@@ -41,7 +41,10 @@ const puzzleNotes = ({ puzzle }: Lesson, page: Page): readonly InstructorNote[] 
   const { explanation } = lab.puzzle
   return [
     ...goalNotes(lab, page, lab.puzzle, `${describeHowToReproduce(lab, page, lab.puzzle.solution)}, then space.`),
-    ...labelledNotes('Why', explanation ? [explanation.works, explanation.tempting, explanation.production] : []),
+    ...instructorNotesUnderLabel(
+      'Why',
+      explanation ? [explanation.works, explanation.tempting, explanation.production] : [],
+    ),
   ]
 }
 
@@ -81,7 +84,7 @@ const answerNotes = (question: GradableQuestion): readonly InstructorNote[] => {
     return [['Answer', `${`${question.answer} ${question.unit}`.trim()}. Why: ${question.why}`]]
   const order = optionOrderOf(question)
   if (question.kind === 'order')
-    return labelledNotes(
+    return instructorNotesUnderLabel(
       'Answer',
       question.steps.map(({ say }, index) => `(${order.indexOf(index) + 1}) ${say}`),
     )
@@ -99,7 +102,7 @@ export const instructorNotesForPage = (
   misconceptions: Misconceptions,
 ): readonly InstructorNote[] => {
   const { task } = page
-  const say = labelledNotes('Say', plainParagraphsOf(page.blocks))
+  const say = instructorNotesUnderLabel('Say', plainParagraphsOf(page.blocks))
   switch (task.kind) {
     case 'read':
     case 'answer':
@@ -112,7 +115,7 @@ export const instructorNotesForPage = (
       return [...say, ...puzzleNotes(lesson, page)]
     case 'predict':
       return [
-        ...labelledNotes('Ask', plainParagraphsOf(page.blocks)),
+        ...instructorNotesUnderLabel('Ask', plainParagraphsOf(page.blocks)),
         ...lab.predictions.flatMap(prediction =>
           prediction.id === task.prediction ? predictionNotes(lab, prediction, misconceptions) : [],
         ),

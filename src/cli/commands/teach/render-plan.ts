@@ -2,8 +2,14 @@ import { pagesCountedForNumbering } from '../../../course/workshop/counted-pages
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
 import { ACTIVITY_MINUTES } from '../../../course/workshop/times.ts'
 import { formatCount } from '../../../kernel/plural.ts'
-import { formatWorkshopTime, underlinedHeading, wrapParagraph } from '../../workshop/plain-text.ts'
-import { activityGoToInput, activityTitle, pasteableCommand, type WorkshopContext } from './workshop-context.ts'
+import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
+import {
+  activityTitle,
+  destinationToTypeFor,
+  formatWorkshopTime,
+  pasteableCommand,
+  type WorkshopContext,
+} from './workshop-context.ts'
 
 const remarksOn = (activity: ScheduledActivity): readonly string[] => {
   if (!('pages' in activity)) return activity.isOptional ? ['extra'] : []
@@ -76,8 +82,8 @@ const describeOptionalPages = ({ schedule }: WorkshopPlan): readonly string[] =>
     : [wrapParagraph(`Anybody who is ahead can go deeper: optional pages begin at ${places.join(', ')}.`)]
 }
 
-const row = (startMinute: number, minutes: number, title: string, place = ''): string =>
-  wrapParagraph(title, `  ${formatWorkshopTime(startMinute)} ${`${minutes}`.padStart(3)} min  ${place.padEnd(6)}`)
+const row = (startMinute: number, minutes: number, title: string, destination = ''): string =>
+  wrapParagraph(title, `  ${formatWorkshopTime(startMinute)} ${`${minutes}`.padStart(3)} min  ${destination.padEnd(6)}`)
 
 /** The workshop's one-page timetable for the instructor, as paragraphs of plain text. */
 export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[] => {
@@ -93,7 +99,7 @@ export const renderWorkshopPlan = (workshop: WorkshopContext): readonly string[]
         activity.at,
         activity.minutes,
         activityTitle(activity) + (remarks && ` (${remarks})`),
-        activityGoToInput(activity),
+        destinationToTypeFor(activity),
       )
     }),
     ...(spareMinutes > 0 ? [row(closing - spareMinutes, spareMinutes, 'Spare time, open questions')] : []),

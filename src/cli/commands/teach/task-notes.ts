@@ -1,7 +1,7 @@
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { incidentOf, incidentTips } from '../../../course/incidents/incident.ts'
 import { substituteDb } from '../../../course/incidents/shop.ts'
-import { type InstructorNote, labelledNotes, tipNotes } from './instructor-note.ts'
+import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel } from './instructor-note.ts'
 
 /**
  * What an instructor needs to teach an exercise: what to say, the rule that the starter code breaks, the tips, and why
@@ -11,9 +11,9 @@ export const instructorNotesForExercise = (exercise: Exercise): readonly Instruc
   const broken = exercise.rules[exercise.starter.breaks]
   return [
     ['Say', exercise.about],
-    ...labelledNotes('Starter', broken ? [`It breaks the rule "${broken}".`] : []),
-    ...tipNotes(exercise.tips),
-    ...labelledNotes('Solution', exercise.reasons.split('\n').filter(Boolean)),
+    ...instructorNotesUnderLabel('Starter', broken ? [`It breaks the rule "${broken}".`] : []),
+    ...instructorNotesForTips(exercise.tips),
+    ...instructorNotesUnderLabel('Solution', exercise.reasons.split('\n').filter(Boolean)),
   ]
 }
 
@@ -23,7 +23,7 @@ export const instructorNotesForIncident = (id: string): readonly InstructorNote[
   const { cause, affectedDb } = incident
   return [
     [`Cause ${id}`, substituteDb(cause.explanation, affectedDb)],
-    ...tipNotes(incidentTips(incident)),
+    ...instructorNotesForTips(incidentTips(incident)),
     ['Ask', substituteDb(cause.questions.join(' '), affectedDb)],
   ]
 }

@@ -25,6 +25,10 @@ export interface WorkshopContext extends WorkshopMaterials {
 export const pasteableCommand = ({ launchCommand, lessonsArgument }: WorkshopContext, args: string): string =>
   `  ${launchCommand ?? 'netsplit'}${lessonsArgument === null ? '' : ` --lessons ${lessonsArgument}`} ${args}`
 
+/** Formats minutes since the start of the workshop as hours and minutes: 1:05. */
+export const formatWorkshopTime = (minute: number): string =>
+  `${Math.floor(Math.round(minute) / 60)}:${`${Math.round(minute) % 60}`.padStart(2, '0')}`
+
 /** Lists the names of handed-out files for a sentence: `"a" and "b"`. */
 export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): string =>
   files.map(({ name }) => `"${name}"`).join(' and ')
@@ -33,24 +37,23 @@ export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): str
  * What to type after pressing @ (the tutor's "go to" key) to open an activity, such as "2.5" (lesson 2, page 5) or "e1"
  * (exercise 1). Empty for an incident or a break, which @ cannot open.
  */
-export const activityGoToInput = (activity: Activity): string =>
+export const destinationToTypeFor = (activity: Activity): string =>
   'pages' in activity
     ? `${activity.number}.${activity.pages[0]?.displayedNumber}`
     : activity.kind === 'exercise'
       ? `e${activity.number}`
       : ''
 
-/**
- * An example of what to type after the @ ("go to") key. `place` is the input, such as "2.5", and `meaning` explains it,
- * as in "lesson 2, page 5".
- */
-export const exampleGoToInput = ({ schedule }: WorkshopPlan): { readonly place: string; readonly meaning: string } => {
+/** An example of what to type after pressing @, such as "2.5", with its `meaning`, such as "lesson 2, page 5". */
+export const exampleDestinationToType = ({
+  schedule,
+}: WorkshopPlan): { readonly destination: string; readonly meaning: string } => {
   const lesson = schedule.find(
     (activity): activity is LessonOrPuzzleActivity & ScheduledActivity => 'pages' in activity,
   )
-  if (lesson === undefined) return { place: 'e1', meaning: 'exercise 1' }
+  if (lesson === undefined) return { destination: 'e1', meaning: 'exercise 1' }
   const page = lesson.pages.slice(0, 5).at(-1)?.displayedNumber
-  return { place: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }
+  return { destination: `${lesson.number}.${page}`, meaning: `lesson ${lesson.number}, page ${page}` }
 }
 
 /** An activity's title, as the plan, the notes and the handout all print it. */

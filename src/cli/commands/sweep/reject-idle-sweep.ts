@@ -8,7 +8,7 @@ import { UsageError } from '../../usage-error.ts'
  * minutes and find nothing. The error suggests keyboard keys to press with `--do`. If none of the lab's keys sends a
  * request, there is nothing to suggest, so nothing is thrown.
  */
-export const requireClientActivity = (lab: Lab, inputs: RunInputs): void => {
+export const rejectIdleSweep = (lab: Lab, inputs: RunInputs): void => {
   const isIdle = [inputs.commands ?? [], lab.script, startRun(lab, inputs).workloadStates].every(
     ({ length }) => length === 0,
   )

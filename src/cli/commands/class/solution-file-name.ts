@@ -3,19 +3,11 @@ import { type Exercise, exerciseFileStem } from '../../../course/exercises/exerc
 import { hasExtension } from '../../../files/list-files.ts'
 import { normalisePersonName } from '../../workshop/names-from-paths.ts'
 
-/**
- * The name of a submitted file, such as ada-pay-once.ts, split into the exercises that it fits and the remaining text.
- */
-export interface ParsedSolutionName {
-  /**
-   * The exercises that the name fits. There can be several, because the exercises of a multi-part project share one
-   * file.
-   */
+/** A file name such as ada-pay-once.ts, split into the exercise that it names (pay-once) and the rest (ada). */
+export interface ParsedSolutionFileName {
+  /** There can be several, because the exercises of a project share one file. */
   readonly exercises: readonly Exercise[]
-  /**
-   * The file name without the exercise's name. It usually names the student, like "ada" in ada-pay-once.ts. Empty for
-   * pay-once.ts.
-   */
+  /** Usually the student's name. Empty for pay-once.ts. */
   readonly rest: string
 }
 
@@ -55,11 +47,10 @@ const restOf = (before: string, after: string): string => {
 const patternOf = (exerciseName: string): RegExp =>
   new RegExp(`(?<![\\p{L}\\p{N}])${exerciseName.replaceAll('-', '[-_ ]?')}(?![\\p{L}\\p{N}])`, 'iu')
 
-/**
- * The parser accepts only .ts and .js solutions to the `known` exercises. It returns null for any other file, including
- * tests and backups.
- */
-export const createSolutionNameParser = (known: readonly Exercise[]): ((file: string) => ParsedSolutionName | null) => {
+/** The parser returns null unless the file is a .ts or .js solution to a `known` exercise, and not a test or backup. */
+export const createSolutionFileNameParser = (
+  known: readonly Exercise[],
+): ((file: string) => ParsedSolutionFileName | null) => {
   // The longest name wins, because one may contain another, as with `cart` and `cart-2`.
   const patterns = [...new Set(known.flatMap(exerciseNamesOf))]
     .sort((a, b) => b.length - a.length)

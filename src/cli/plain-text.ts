@@ -1,9 +1,9 @@
-import { makeInlineCodeUnbreakable, restoreInlineCodeSpaces } from '../../course/exercises/inline-code.ts'
-import { plainText } from '../../tui/line.ts'
-import { sanitize } from '../../tui/sanitize.ts'
-import { createTheme } from '../../tui/theme.ts'
-import { stringWidth } from '../../tui/width.ts'
-import { wrapText } from '../../tui/wrap-text.ts'
+import { makeInlineCodeUnbreakable, restoreInlineCodeSpaces } from '../course/exercises/inline-code.ts'
+import { plainText } from '../tui/line.ts'
+import { sanitize } from '../tui/sanitize.ts'
+import { createTheme } from '../tui/theme.ts'
+import { stringWidth } from '../tui/width.ts'
+import { wrapText } from '../tui/wrap-text.ts'
 
 const TEXT_WIDTH = 79
 
@@ -21,10 +21,6 @@ export const wrapParagraph = (text: string, prefix = ''): string =>
     .join('\n')
 
 export const underlinedHeading = (text: string, rule = '-'): string => `${text}\n${rule.repeat(stringWidth(text))}`
-
-/** Formats minutes since the start of the workshop as hours and minutes: 1:05. */
-export const formatWorkshopTime = (minute: number): string =>
-  `${Math.floor(Math.round(minute) / 60)}:${`${Math.round(minute) % 60}`.padStart(2, '0')}`
 
 /** Removes control characters, and replaces symbols with ASCII ones unless `unicode` is set. */
 export const sanitizeWithAsciiFallback = (text: string, unicode: boolean): string =>

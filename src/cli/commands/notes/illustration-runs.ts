@@ -19,7 +19,7 @@ import {
 } from '../../../tui/stage/stage-run.ts'
 
 /** A run that `netsplit notes --full` plays and draws, in place of the one that a learner would make in the tutor. */
-export interface DemoRun {
+export interface IllustrationRun {
   readonly run: StageRun
   /** The actions that produced the run, as phrases for the printed caption, such as "let time run". */
   readonly actionPhrases: readonly string[]
@@ -76,7 +76,7 @@ const describeActions = (
  * Runs a goal's solution until the goal is reached, and describes the knob changes and key presses that a learner would
  * make. The knob changes are relative to `pageRun`, the run with which the page opens.
  */
-export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): DemoRun => {
+export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: StageRun): IllustrationRun => {
   const { settings, seed, commands, untilUs } = goal.solution
   const opening = createStageRun(lab, { settings, seed, commands }, page.showsBackgroundTraffic)
   const session = opening.session.advanceTo(untilUs, { isAt: (_, view) => isGoalReached(goal, view) })
@@ -132,7 +132,7 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
   )
 }
 
-const playKeys = (keys: readonly string[], from: StageRun): DemoRun => {
+const playKeys = (keys: readonly string[], from: StageRun): IllustrationRun => {
   const presses: KeyPress[] = []
   let run = from
   for (const key of keys.slice(0, keys.findLastIndex(candidate => candidate !== 'space') + 1)) {
@@ -156,8 +156,8 @@ const playKeys = (keys: readonly string[], from: StageRun): DemoRun => {
  * Returns the runs to draw. There is normally one, but several if the prose plays a run and then changes a knob that
  * restarts it. If the prose names no keys, the only run is `opening`.
  */
-export const playKeysNamedOnPage = (page: Page, opening: StageRun): readonly DemoRun[] => {
-  const runs: DemoRun[] = []
+export const playKeysNamedOnPage = (page: Page, opening: StageRun): readonly IllustrationRun[] => {
+  const runs: IllustrationRun[] = []
   for (const keys of splitKeysByRun(keysNamedBy(page), opening.session.lab))
     runs.push(playKeys(keys, runs.at(-1)?.run ?? opening))
   return runs.length > 0 ? runs : [{ run: opening, actionPhrases: [] }]
