@@ -49,8 +49,8 @@ const commentLines = (exercise: Exercise): readonly string[] =>
     : taskLines(exercise)
 
 /**
- * Reduces a text to its words in lower case, and its `<` and `>` signs. The version marks in learners' files are hashes
- * of this form, so it must not change.
+ * Reduces a text to its words in lower case, and its `<` and `>` signs. The output must never change, because the
+ * version marks in learners' files hold hashes of it.
  */
 const normalizeText = (text: string): string => (text.toLowerCase().match(/[\p{L}\p{N}]+|[<>]/gu) ?? []).join(' ')
 
@@ -96,8 +96,8 @@ export const hasOutdatedTask = (exercise: Exercise, text: string): boolean => {
   const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]
   if (hasSeparateTaskFile(exercise) || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
   const starterVersion = starterVersionOf(exercise, text)
-  // A legacy file for a user's own exercise has no known hash, so there is no telling whether its comment was edited.
-  // Check only that the comment has every line of the current instructions.
+  // An old file has no version mark, and `LEGACY_STARTER_VERSIONS` covers only the bundled exercises. Without a version
+  // we cannot tell whether the comment was edited, so check only that it has every line of the current task.
   if (starterVersion === undefined) return currentTaskLines.some(line => !headerWords.includes(normalizeText(line)))
   // The comment is outdated if it still matches its original hash, but differs from the current instructions.
   return starterVersion.startsWith(taskDigest(headerTask)) && headerWords !== normalizeText(currentTaskLines.join('\n'))

@@ -74,5 +74,5 @@ export const adaptForWorkspace = (fileName: string, { text }: TextFile): string 
  * The text of NAME.machines.ts, in which the learner can read the code of the machines that do not run the solution.
  * Type checking is off, in case the folder lies inside a TypeScript project with stricter settings.
  */
-export const machinesFileText = (exercise: Exercise): string =>
+export const worldMachinesFileText = (exercise: Exercise): string =>
   `// @ts-nocheck\n${adaptForWorkspace(exerciseFileStem(exercise), exercise.files.machines)}`

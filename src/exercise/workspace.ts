@@ -8,7 +8,7 @@ import { decodeTextOrThrow, readUserFile, systemErrorCode, UnreadableFileError }
 import { UnusableCodeError } from './code/code-error.ts'
 import { detectNonPlainTextFormat } from './code/non-plain-text.ts'
 import { taskFileOf, withTaskComment } from './task-comment.ts'
-import { adaptForWorkspace, machinesFileText, sharedTypings, writeTsconfig } from './typings.ts'
+import { adaptForWorkspace, sharedTypings, worldMachinesFileText, writeTsconfig } from './typings.ts'
 
 const MAX_FILE_BYTES = 2 ** 20
 
@@ -111,7 +111,7 @@ export const prepareWorkspace = (exercise: Exercise, folder: string): string => 
     for (const { file, text } of [...sharedTypings(), taskFileOf(exercise) ?? []].flat())
       updateGeneratedFile(join(folder, file), text)
     updateGeneratedFile(join(folder, `${name}.messages.d.ts`), adaptForWorkspace(name, files.messages))
-    updateGeneratedFile(join(folder, `${name}.machines.ts`), machinesFileText(exercise))
+    updateGeneratedFile(join(folder, `${name}.machines.ts`), worldMachinesFileText(exercise))
     return file
   })
 }

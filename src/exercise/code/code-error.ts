@@ -6,7 +6,10 @@ export interface CodeLocation {
   readonly line: number | null
 }
 
-/** A failure of the code itself, as opposed to a broken rule: a syntax error, exception, hang or misuse of the API. */
+/**
+ * A failure of the code itself, as opposed to a broken rule: a syntax error, exception, hang or misuse of the API. It
+ * is plain data, and is never thrown.
+ */
 export interface CodeError extends CodeLocation {
   readonly text: string
 }
@@ -28,6 +31,9 @@ export class UnusableCodeError extends Error {
   }
 }
 
-/** Makes text from untrusted code safe to show, as one line without terminal control characters. */
+/**
+ * Makes text from untrusted code safe to show, as one line without terminal control characters. Cuts off the end of a
+ * long text, whereas `sanitizeAndElide` cuts out the middle.
+ */
 export const sanitizeAndTruncate = (text: string, maxLength = 200): string =>
   replaceUnprintable((text.length > maxLength ? `${text.slice(0, maxLength - 3)}...` : text).replace(/\s*\n\s*/g, ' '))

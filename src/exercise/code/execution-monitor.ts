@@ -94,14 +94,15 @@ export class ExecutionMonitor {
     this.heartbeat()
   }
 
-  /** Resets the state that is kept per event. The event may take `MAX_STEPS_PER_EVENT`, if the run's budget allows. */
+  /** Resets the step limit and the other state that is kept per event. */
   startEvent(tenSecondPeriods: number, nowMs: number): void {
     // Whenever simulated time reaches a new second, tell the watchdog that the code is not hanging. Code that keeps
     // time moving but does too much work is stopped by `#stepLimit`.
     const second = Math.floor(nowMs / 1000)
     if (second > this.#latestSimulatedSecond) this.heartbeat()
     this.#latestSimulatedSecond = second
-    this.#stepLimit = Math.min(this.steps + MAX_STEPS_PER_EVENT, tenSecondPeriods * MAX_STEPS_PER_TEN_SECONDS)
+    const runStepBudget = tenSecondPeriods * MAX_STEPS_PER_TEN_SECONDS
+    this.#stepLimit = Math.min(this.steps + MAX_STEPS_PER_EVENT, runStepBudget)
     this.#suspectLoop = null
     if (this.#caught.size > 0) this.#caught.clear()
   }

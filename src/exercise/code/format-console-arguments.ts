@@ -10,7 +10,7 @@ const OPTIONS = { customInspect: false }
  * The judge formats values only in the rerun that it records for the learner. A `toString` that throws or has side
  * effects would make that rerun differ from the judged run.
  */
-export const formatLogValues = (monitor: ExecutionMonitor, values: readonly unknown[]): string => {
+export const formatConsoleArguments = (monitor: ExecutionMonitor, values: readonly unknown[]): string => {
   const withoutStack = (value: unknown): unknown => (types.isNativeError(value) ? `${value}` : value)
   const formatValue = (value: unknown): string =>
     typeof value === 'string' ? value : (monitor.withCodeBlocked(() => inspect(value, OPTIONS)) ?? '[object]')

@@ -7,7 +7,7 @@ import { compileAndInstrument } from './compile.ts'
 import { ExecutionMonitor, type InstrumentationHooks } from './execution-monitor.ts'
 import { formatCodePoint } from './paste-error.ts'
 import { sealAndSnapshotBuiltIns, watchHandledRejections } from './supplied/built-ins.ts'
-import { MISSING_GLOBAL_REMEDIES } from './supplied/globals.ts'
+import { ADVICE_BY_MISSING_GLOBAL } from './supplied/globals.ts'
 import { copyIntoRealm, createNodeModuleStandIn, installGlobals } from './supplied/install.ts'
 import { createRealmHost, type MachineRuntime, type RealmHost } from './supplied/realm-host.ts'
 
@@ -22,7 +22,10 @@ export interface CompiledModule {
   evaluate(): ModuleExports
 }
 
-/** Returns built-ins and helpers that belong to the realm. Its source text is evaluated inside the realm. */
+/**
+ * Returns built-ins and helpers that belong to the realm. This function is turned into text and evaluated inside the
+ * realm, so it must not refer to anything else in this file.
+ */
 const createRealmIntrinsics = () => ({
   Promise,
   Error,
@@ -175,7 +178,7 @@ const remedyFor = ({ message }: Error): string | null => {
   if (hidden !== undefined && / is not (defined|a function)$/.test(message))
     return `There is an invisible character (${formatCodePoint(hidden)}) in a name; type the name again.`
   const missing = /^(?:globalThis\.)?(\w+) is not (?:defined|a function)$/.exec(message)?.[1] ?? ''
-  const remedy = lookup(MISSING_GLOBAL_REMEDIES, missing)
+  const remedy = lookup(ADVICE_BY_MISSING_GLOBAL, missing)
   return remedy === undefined ? null : `A simulated machine has no "${missing}"; ${remedy}.`
 }
 

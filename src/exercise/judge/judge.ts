@@ -39,10 +39,10 @@ interface Failure extends ScenarioResult {
 /** After the first failing run, the judge tries new scenarios for a smaller failure until either limit is reached. */
 const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
 /**
- * The budget for shrinking the failing runs of one rule, in simulated events. It is checked only before the judge
- * starts on each failing run.
+ * Once shrinking has cost this many simulated events for one rule, the judge starts on no further failing run. It still
+ * finishes the current one, for which `shrinkFailure` has its own, larger budget.
  */
-const SHRINKING_BUDGET_EVENTS = 15_000
+const SHRINKING_CUTOFF_EVENTS = 15_000
 /**
  * After a failure, the judge tries further runs to count how often each rule is broken. This is the total budget for
  * those runs, in simulated events.
@@ -57,8 +57,8 @@ const WORKER_THRESHOLD = { runs: 15, events: 200_000 }
 
 const shrinkAndRecord = async (runner: SolutionRunner, failure: Failure, rule: string): Promise<Replay> => {
   const replay = await runner.record(await shrinkFailure(runner, failure, rule), rule)
-  // Shrinking starts from `failure.scenario`, which lists the faults that struck in place of the random faults of
-  // `originalScenario`. That can reorder events within a microsecond, and so hide the failure.
+  // Shrinking uses `failure.scenario`, whose random faults have been replaced by fixed ones. The replacement can
+  // reorder events within a microsecond and hide the failure. In that case, record the original scenario.
   return replay.rule === rule ? replay : runner.reproduce(failure.originalScenario, rule)
 }
 
@@ -70,7 +70,7 @@ const smallestReplays = async (
   failures: readonly Failure[],
   rule: string,
 ): Promise<Replay[]> => {
-  const limit = runner.totalCostInEvents + SHRINKING_BUDGET_EVENTS
+  const limit = runner.totalCostInEvents + SHRINKING_CUTOFF_EVENTS
   const candidates = failures
     .filter(({ breaches }) => breaches.has(rule))
     .sort((a, b) => scenarioSizeOf(a.scenario) - scenarioSizeOf(b.scenario))
@@ -109,9 +109,9 @@ const findScenarioToShowOnPass = async (runner: SolutionRunner, seed: number): P
 const MAX_FAILURES_PER_RULE = 100
 
 /**
- * Judges a solution, and yields updates of the verdict. The updates give the growing counts of runs, then a failing run
- * as soon as one has been shrunk, and finally the status. After a failure, the judge tries further runs, within a
- * budget, to count how often each rule is broken.
+ * Yields updates of the verdict: the growing counts of runs, then a failing run as soon as one has been shrunk, and
+ * finally the status. After a failure, the judge tries further runs, within a budget, to count how often each rule is
+ * broken.
  */
 export async function* judge(
   runner: SolutionRunner,

@@ -8,7 +8,7 @@ import { findJsonProblem } from '../code/json-problem.ts'
 import { type CompiledModule, describeThrown, type Realm } from '../code/realm.ts'
 import { MACHINE_INSPECT_PROBLEMS, VariableInspector } from '../replay/variable-inspector.ts'
 import { Cluster } from '../run/cluster.ts'
-import type { CompiledExercise, WatcherFactory } from '../run/compiled-exercise.ts'
+import type { CompiledExercise, InvariantWatcherFactory } from '../run/compiled-exercise.ts'
 import { callErrorReportOf, uncaughtErrorOf } from '../run/machine/call-error.ts'
 import { type ExerciseScenario, findScenarioProblem, toExerciseScenario } from '../run/scenario.ts'
 import { toJudgeApiRun } from './judge-api-run.ts'
@@ -25,7 +25,7 @@ interface JudgeModule {
    */
   goodDay?(random: Random): Day
   readonly rules?: Rules
-  readonly watch?: WatcherFactory
+  readonly watch?: InvariantWatcherFactory
 }
 
 /** The result of running a solution through one scenario of requests and faults. */
@@ -85,9 +85,9 @@ export class SolutionRunner {
     this.#compiled = { ...this.#compiled, createWatcher: watch }
     if (typeof day !== 'function') this.#throwJudgeError('There is no "export function day(random)"; add it.')
     const [declared, implemented] = [Object.keys(exercise.rules).sort(), Object.keys(rules)]
-    // Every rule in exercise.yaml needs a function in `rules`, unless judge.ts exports `watch`, which can check the
-    // other rules.
-    if (implemented.some(id => !declared.includes(id)) || (watch === undefined && implemented.length < declared.length))
+    // A rule needs no function in `rules` if judge.ts exports `watch`, which may check that rule during the run.
+    const hasUncheckedRule = watch === undefined && implemented.length < declared.length
+    if (hasUncheckedRule || implemented.some(id => !declared.includes(id)))
       this.#throwJudgeError(`Export "rules" with exactly the rules of exercise.yaml: ${declared.join(', ')}.`)
   }
 

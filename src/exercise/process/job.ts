@@ -29,8 +29,8 @@ export type JudgeJob = {
   | ({ readonly kind: 'check-judge'; readonly samples: readonly SampleSolution[] } & JudgeCheckOptions)
 )
 
-/** What the judge's process has reported so far about its `JudgeJob`. */
-export interface JobReport extends ExerciseVerdict {
+/** What the judge's process has reported so far. */
+export interface JudgeJobReport extends ExerciseVerdict {
   /** For a `check-judge` job, the mistakes found in the exercise's files. */
   readonly problems?: readonly CodeError[]
   /**

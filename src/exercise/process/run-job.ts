@@ -4,12 +4,18 @@ import { fileURLToPath } from 'node:url'
 import { deserialize } from 'node:v8'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { PENDING_VERDICT } from '../judge/verdict.ts'
-import { type JobReport, type JudgeJob, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE, sourceNameToBlame } from './job.ts'
+import {
+  type JudgeJob,
+  type JudgeJobReport,
+  MAX_JUDGE_MEMORY_MB,
+  OUT_OF_MEMORY_MESSAGE,
+  sourceNameToBlame,
+} from './job.ts'
 
 interface RunJobOptions {
   /** Aborts the job. `onChange` is not called again, and the promise resolves with the unfinished report. */
   readonly signal?: AbortSignal
-  readonly onChange?: (report: JobReport) => void
+  readonly onChange?: (report: JudgeJobReport) => void
 }
 
 /**
@@ -21,7 +27,7 @@ const isFromWatchdog = (line: string): boolean => line.startsWith('{')
  * Parses a line of the child's output. Updates are serialised by V8, which preserves Maps, Sets and shared objects. A
  * malformed line is ignored, because the watchdog can kill the child while it is writing.
  */
-const parseUpdate = (line: string): Partial<JobReport> => {
+const parseUpdate = (line: string): Partial<JudgeJobReport> => {
   try {
     return isFromWatchdog(line) ? JSON.parse(line) : deserialize(Buffer.from(line, 'base64'))
   } catch {
@@ -34,7 +40,7 @@ const parseUpdate = (line: string): Partial<JobReport> => {
  * worker thread would not be enough: one huge allocation makes V8 abort the whole process, and the tutor has to survive
  * whatever the learner saves.
  */
-export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise<JobReport> =>
+export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise<JudgeJobReport> =>
   new Promise(resolve => {
     const { signal, onChange } = options
     const program = fileURLToPath(new URL('judge.cjs', import.meta.url))
@@ -53,9 +59,9 @@ export const runJudgeJob = (job: JudgeJob, options: RunJobOptions = {}): Promise
       ],
       spawnOptions,
     )
-    let report: JobReport = PENDING_VERDICT
+    let report: JudgeJobReport = PENDING_VERDICT
     let errors = ''
-    const apply = (change: Partial<JobReport>): void => {
+    const apply = (change: Partial<JudgeJobReport>): void => {
       if (signal?.aborted || report.status !== 'judging') return
       report = { ...report, ...change }
       onChange?.(report)

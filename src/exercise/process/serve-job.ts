@@ -10,19 +10,22 @@ import { judge } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
 import type { Replay } from '../judge/verdict.ts'
 import { MACHINE_INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
-import { type JobReport, type JudgeJob, sourceNameToBlame } from './job.ts'
+import { type JudgeJob, type JudgeJobReport, sourceNameToBlame } from './job.ts'
 import { JudgeWorkerPool, type JudgeWorkerResult } from './judge-worker-pool.ts'
 import { startWatchdog } from './watchdog.ts'
 
 /** Writes an update of the job's report to standard output, where `runJudgeJob` reads it. */
-const report = (change: Partial<JobReport>): void => writeFileSync(1, `${serialize(change).toString('base64')}\n`)
+const report = (change: Partial<JudgeJobReport>): void => writeFileSync(1, `${serialize(change).toString('base64')}\n`)
 
 /**
- * Creates a function that sends an update of the verdict to the parent process. The judge records replays without the
- * variables that `machine.inspect` exposes, so that reading them for display cannot affect the verdict. The function
- * therefore first reruns each replay in the update to add those variables.
+ * Creates a function that sends an update of the verdict to the parent process, after rerunning each replay to add the
+ * solution's variables. The judge records replays without them, because reading them calls the learner's
+ * `machine.inspect` callback, whose side effects could change the verdict.
  */
-const createReporter = (runner: SolutionRunner, job: JudgeJob): ((change: Partial<JobReport>) => Promise<void>) => {
+const createReporter = (
+  runner: SolutionRunner,
+  job: JudgeJob,
+): ((change: Partial<JudgeJobReport>) => Promise<void>) => {
   const inspected = new Map<Replay, Replay>()
   const inspect = async (replay: Replay): Promise<Replay> => {
     if (!replay.usesInspect) return replay

@@ -1,6 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { WATCHDOG_MEMORY_INDEXES } from '../code/execution-monitor.ts'
-import { type JobReport, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './job.ts'
+import { type JudgeJobReport, MAX_JUDGE_MEMORY_MB, OUT_OF_MEMORY_MESSAGE } from './job.ts'
 
 const LIMITS = {
   indexes: WATCHDOG_MEMORY_INDEXES,
@@ -23,7 +23,7 @@ const watch = (fs: typeof import('node:fs'), sharedMemory: Int32Array, file: str
   let last = { beat: -1, usage: process.cpuUsage() }
   const stop = (text: string): void => {
     const line = Atomics.load(sharedMemory, limits.indexes.line) || null
-    const report: Partial<JobReport> = { status: 'failed', codeError: { file, line, text } }
+    const report: Partial<JudgeJobReport> = { status: 'failed', codeError: { file, line, text } }
     try {
       fs.writeFileSync(1, `\n${JSON.stringify(report)}\n`)
     } finally {

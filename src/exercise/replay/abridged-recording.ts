@@ -10,8 +10,8 @@ import type {
   ReplayStep,
 } from '../run/recording.ts'
 import { type ExerciseNarrator, packetLabelOf } from './exercise-narrator.ts'
-import { entryTextOf, type RunLogEntry } from './run-log-entry.ts'
-import { type Summary, summariseEntries } from './summarise-entries.ts'
+import { type RunLogEntry, textOfRunLogEntry } from './run-log-entry.ts'
+import { type RunLogSummary, summariseRunLog } from './summarise-run-log.ts'
 
 /**
  * The number of log entries to which a recording is reduced. The scenario's requests and faults, and the last
@@ -29,7 +29,7 @@ const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 const MAX_SENTENCE_LENGTH = 120
 const MAX_SUMMARY_SENTENCE_LENGTH = 240
 
-const selectEntries = (entries: readonly RunLogEntry[], summary: Summary): ReadonlySet<RunLogEntry> => {
+const selectEntries = (entries: readonly RunLogEntry[], summary: RunLogSummary): ReadonlySet<RunLogEntry> => {
   // An entry's priority. Rank 0 is always kept: the scenario's requests, its faults such as crashes, and the end of the
   // run. The other ranks are kept in this order while there is room:
   // 1. entries that the run's summary shows
@@ -100,7 +100,7 @@ export const buildAbridgedRecording = (
   entries: readonly RunLogEntry[],
   narrator: ExerciseNarrator,
 ): Pick<ExerciseRecording, 'steps' | 'messages' | 'clusterStates'> => {
-  const summary = summariseEntries(entries)
+  const summary = summariseRunLog(entries)
   const kept = selectEntries(entries, summary)
   const keptLatestFirst = entries.filter(entry => kept.has(entry)).reverse()
   const summaryEntries = keptLatestFirst.filter(entry => summary.has(entry))
@@ -120,7 +120,7 @@ export const buildAbridgedRecording = (
       if (entry.text !== null) skipped++
       continue
     }
-    const text = sanitizeAndTruncate(entryTextOf(entry), MAX_SENTENCE_LENGTH)
+    const text = sanitizeAndTruncate(textOfRunLogEntry(entry), MAX_SENTENCE_LENGTH)
     if (text !== '') {
       const gap = skipped === 1 ? '1 step is left out' : `${formatWithCommas(skipped)} steps are left out`
       if (skipped > 0) steps.push({ ...REPLAY_STEP_DEFAULTS, atUs, kind: 'gap', text: gap })

@@ -21,8 +21,9 @@ const linesOnStack = (): readonly number[] => {
 export class CallerLineFinder {
   readonly #lines: readonly string[]
   /**
-   * The line that last called a helper of the solution, such as a retry loop, keyed by `ACTIVITY TYPE_OR_KEY
-   * HELPER_LINE`. Later attempts need it, because an async stack trace omits a caller that does not await the helper.
+   * The line that last called a helper of the solution, such as a retry loop. When the helper sends again after an
+   * `await`, the stack no longer shows its caller, unless the caller awaits it. The key joins the arguments of `find`
+   * and the helper's line.
    */
   readonly #lastCallerOfHelper = new Map<string, number>()
   /**

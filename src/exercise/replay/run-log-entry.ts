@@ -2,21 +2,17 @@ import type { ExercisePacket } from '../run/packet.ts'
 import type { RecordedClusterState, ReplayStep } from '../run/recording.ts'
 
 /**
- * Similar message faults, which the run's summary reports in one sentence, such as "12 messages are delayed". Log
- * entries belong to the same group only if they share this very object, so two groups with equal fields get separate
- * sentences.
+ * A tag that the log entries of similar message faults share, so that the run's summary reports them in one sentence,
+ * such as "12 messages are delayed". Tags are compared by identity, not by their fields.
  */
-export interface FaultGroup {
+export interface FaultGroupTag {
   /** What happens to the messages, such as "are delayed". */
   readonly verbPhrase: string
-  /**
-   * Whether the messages were lost because their receiver was unreachable, behind a cut link or crashed. False for
-   * random message faults.
-   */
+  /** Whether the receiver was unreachable (crashed, or behind a cut link). False for random message faults. */
   readonly isUnreachable: boolean
 }
 
-/** An entry in the `Recorder`'s full log of a run. The important entries become `ReplayStep`s. */
+/** An entry in the `ExerciseRecorder`'s full log of a run. The important entries become `ReplayStep`s. */
 export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' | 'machine'> {
   /**
    * How the run's summary treats the entry:
@@ -39,7 +35,8 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
    */
   readonly repeatKey: string
   /**
-   * If repeats match in this too, such as a message body, they count as "N more times" rather than "N more like it".
+   * A finer key than `repeatKey`, such as the message's body. Repeats that share both keys are counted as "N more
+   * times", and others as "N more like it".
    */
   readonly exactRepeatKey: string
   /**
@@ -52,14 +49,15 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
    * Set on a lost, delayed or duplicated message that the summary may count with others, as in "12 messages are
    * delayed".
    */
-  readonly faultGroup?: FaultGroup | undefined
+  readonly faultGroup?: FaultGroupTag | undefined
   /** The message that the entry is about, or that caused it. */
   readonly packet: ExercisePacket | null
   /** Set on the entry that sends `packet`: its latency, then that of each duplicate. Empty if the packet is lost. */
   readonly latenciesMs?: readonly number[]
-  /** The kind of arrow to draw for the message in the space-time diagram. */
+  /** The kind of arrow to draw for the message in the sequence diagram. */
   readonly arrowKind?: 'lost' | 'arrives' | undefined
   readonly clusterState: Omit<RecordedClusterState, 'atUs' | 'stepCount'>
 }
 
-export const entryTextOf = ({ text }: RunLogEntry): string => (typeof text === 'function' ? text() : (text ?? ''))
+/** Empty if the entry has no sentence in the story. */
+export const textOfRunLogEntry = ({ text }: RunLogEntry): string => (typeof text === 'function' ? text() : (text ?? ''))

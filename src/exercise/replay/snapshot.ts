@@ -26,11 +26,11 @@ type Pair = readonly [unknown, unknown]
  */
 const isPlaceholder = (value: unknown): boolean => types.isStringObject(value)
 
-/** Whether a snapshot (a copy of a machine's value, made by `Snapshotter`) is an array, object, Map or Set. */
+/** Whether a value that `Snapshotter` has copied is an array, object, Map or Set. */
 export const isSnapshotContainer = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
-/** For an array or a Set, the keys are indexes. */
+/** The key-value pairs of a container that `Snapshotter` has copied. For an array or a Set, the keys are indexes. */
 export const entriesOfSnapshot = (snapshot: object): readonly Pair[] => {
   if (snapshot instanceof Map) return [...snapshot]
   return snapshot instanceof Set || Array.isArray(snapshot) ? [...[...snapshot].entries()] : Object.entries(snapshot)

@@ -2,18 +2,20 @@ import { formatWithCommas } from '../../kernel/format-number.ts'
 import { groupBy } from '../../kernel/group-by.ts'
 import type { ExercisePacket } from '../run/packet.ts'
 import { formatRoughDurationMs } from './exercise-narrator.ts'
-import { entryTextOf, type FaultGroup, type RunLogEntry } from './run-log-entry.ts'
+import { type FaultGroupTag, type RunLogEntry, textOfRunLogEntry } from './run-log-entry.ts'
 
 /** The summary replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
-/** The summary reports the faults of a `FaultGroup` in one sentence once there are this many. */
+/** A retry loop whose last attempt succeeds has one failure fewer than it has attempts. */
+const MIN_REPEATED_FAILURES = MIN_REPEATS - 1
+/** The summary reports the faults with one `FaultGroupTag` in one sentence once there are this many. */
 const MIN_GROUPED_FAULTS = 3
 
 /**
  * The short form of an exercise run's story, which the screen calls folded. The keys are the log entries that it shows.
  * Where several are merged, the first has a `mergedText` for them all.
  */
-export type Summary = Map<RunLogEntry, { readonly mergedText?: string }>
+export type RunLogSummary = Map<RunLogEntry, { readonly mergedText?: string }>
 
 /** For an entry about a reply, the call that the reply answers. For any other entry, its own packet. */
 const initiatingPacketOf = ({ packet }: RunLogEntry): ExercisePacket | null => packet?.call ?? packet
@@ -29,23 +31,21 @@ const describeRepeats = (repeats: readonly RunLogEntry[]): string => {
   const count = isExact
     ? `${formatWithCommas(repeats.length)} more times`
     : `and ${formatWithCommas(repeats.length - 1)} more like it`
-  return `${entryTextOf(first)}, ${count}`
+  return `${textOfRunLogEntry(first)}, ${count}`
 }
 
 /**
  * Adds the entries between two of the scenario's requests or faults to the summary. If `MIN_REPEATS` or more share a
  * `repeatKey`, the first and the last are kept, and a count replaces the rest.
  */
-const addSegment = (segment: readonly RunLogEntry[], summary: Summary): void => {
+const addSegment = (segment: readonly RunLogEntry[], summary: RunLogSummary): void => {
   const groups = [...groupBy(segment, ({ repeatKey }) => repeatKey).values()]
   const retries = groups.filter(group => group.length >= MIN_REPEATS && sendsInitiatingPacket(group[0]!))
   const summarisedAttempts = new Set(retries.flatMap(group => group.slice(1, -1).map(initiatingPacketOf)))
   for (const group of groups) {
     // When a count such as "5 more times" replaces the attempts of a retry loop, hide their losses and timeouts too.
-    // The threshold is one less than `MIN_REPEATS`, because four attempts cause only three losses if the last attempt
-    // succeeds.
     const visible =
-      group.length < MIN_REPEATS - 1
+      group.length < MIN_REPEATED_FAILURES
         ? group
         : group.filter(entry => sendsInitiatingPacket(entry) || !summarisedAttempts.has(initiatingPacketOf(entry)))
     const repeats = visible.length < MIN_REPEATS ? [] : visible.slice(1, -1)
@@ -58,12 +58,12 @@ const addSegment = (segment: readonly RunLogEntry[], summary: Summary): void => 
  * Selects the entries for a run's summary, the short form of its story: requests, faults, changes of variables and what
  * the machines do. Background traffic is left out, and a count replaces repeats.
  */
-export const summariseEntries = (entries: readonly RunLogEntry[]): Summary => {
-  const summary: Summary = new Map()
+export const summariseRunLog = (entries: readonly RunLogEntry[]): RunLogSummary => {
+  const summary: RunLogSummary = new Map()
   // The summary shows messages between the solution's machines only if the run has no change of variables to show
   // instead.
   const showsPeerMessages = entries.every(({ kind, text }) => kind !== 'change' || text === null)
-  const summarisedGroups = new Set<FaultGroup | undefined>()
+  const summarisedGroups = new Set<FaultGroupTag | undefined>()
   for (const [faultGroup, faults] of groupBy(entries, entry => entry.faultGroup)) {
     if (faultGroup === undefined || faults.length < MIN_GROUPED_FAULTS) continue
     summarisedGroups.add(faultGroup)

@@ -6,7 +6,7 @@ export interface SummaryRow extends Pick<ReplayStep, 'atUs' | 'text' | 'line'> {
   readonly stepIndex: number | null
 }
 
-/** At least this much time between two rows gets a row of its own, such as `12 s pass`. */
+/** If two rows are at least this far apart, a row between them says how much time went by. */
 const LONG_GAP_US = 10e6
 
 const describeGap = (us: number): string => {

@@ -1,10 +1,14 @@
 import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
 import type { ExercisePacket } from '../run/packet.ts'
-import type { FaultGroup, RunLogEntry } from './run-log-entry.ts'
+import type { FaultGroupTag, RunLogEntry } from './run-log-entry.ts'
 
 const repeatKeyOf = ({ kind, from, to, type }: ExercisePacket): string => `${from} ${to} ${kind} ${type}`
 
-const getOrCreateGroup = (groups: Map<string, FaultGroup>, verbPhrase: string, isUnreachable: boolean): FaultGroup => {
+const getOrCreateGroup = (
+  groups: Map<string, FaultGroupTag>,
+  verbPhrase: string,
+  isUnreachable: boolean,
+): FaultGroupTag => {
   const group = groups.get(verbPhrase) ?? { verbPhrase, isUnreachable }
   groups.set(verbPhrase, group)
   return group
@@ -22,8 +26,8 @@ export class TrafficTracker {
    * and the type (such as `gossip`).
    */
   readonly #latestBodies = new Map<string, string>()
-  readonly #unreachableGroups = new Map<string, FaultGroup>()
-  readonly #randomFaultGroups = new Map<string, FaultGroup>()
+  readonly #unreachableGroups = new Map<string, FaultGroupTag>()
+  readonly #randomFaultGroups = new Map<string, FaultGroupTag>()
 
   constructor({ machines }: Exercise) {
     this.#machines = machines
@@ -66,29 +70,27 @@ export class TrafficTracker {
   }
 
   /**
-   * The group for messages lost at a cut link or a crashed machine. Losses with the same `verbPhrase` join the same
-   * group until `onReachabilityChange` is called.
+   * The tag by which the summary counts messages lost at a cut link or a crashed machine. Losses with the same
+   * `verbPhrase` share a tag until `onReachabilityChange` is called.
    */
-  unreachableGroup(verbPhrase: string): FaultGroup {
+  unreachableGroup(verbPhrase: string): FaultGroupTag {
     return getOrCreateGroup(this.#unreachableGroups, verbPhrase, true)
   }
 
   /**
-   * The group for a random message fault, or undefined unless the packet is between the solution's machines. Faults
-   * with the same `verbPhrase` join the same group until `startNewRandomFaultGroups` is called.
+   * The tag by which the summary counts a random message fault. Only packets between the solution's machines get one.
+   * Faults with the same `verbPhrase` share a tag until `startNewRandomFaultGroups` is called.
    */
-  randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroup | undefined {
+  randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroupTag | undefined {
     return this.isBetweenSolutionMachines(packet)
       ? getOrCreateGroup(this.#randomFaultGroups, verbPhrase, false)
       : undefined
   }
 
-  /**
-   * Called when links are cut or healed, or when `machine` crashes, pauses or comes back. Later losses start new
-   * groups. What `machine` has sent is forgotten, so that its next messages are not hidden as repeats.
-   */
+  /** Called when links are cut or healed, or when `machine` crashes, pauses or comes back. */
   onReachabilityChange(machine?: string): void {
     this.#unreachableGroups.clear()
+    // Forget the bodies that `machine` last sent, so that its next messages are not hidden as repeats.
     for (const repeatKey of this.#latestBodies.keys())
       if (repeatKey.startsWith(`${machine} `)) this.#latestBodies.delete(repeatKey)
   }

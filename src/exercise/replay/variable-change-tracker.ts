@@ -1,11 +1,11 @@
 import type { MachineProcess } from '../run/machine/machine-process.ts'
 
 /**
- * The most loop iterations and function calls that a `machine.inspect` callback may take when the tracker calls it.
- * This is lower than `MAX_STEPS_PER_SNAPSHOT`, because the tracker calls it after every statement. A callback between
- * the two limits shows its variables, but no line is cited for their changes.
+ * The most steps (loop iterations and function calls) that a `machine.inspect` callback may take in this tracker. The
+ * limit is low because the tracker calls it after every statement. A slower callback can still show its variables (see
+ * `MAX_STEPS_PER_SNAPSHOT`), but no line is cited for their changes.
  */
-const MAX_STEPS_PER_LINE_CHECK = 10_000
+const MAX_STEPS_PER_CALLBACK = 10_000
 
 /**
  * A cheap stand-in for a value: the value itself or, for an array, its length and last item. Comparing fingerprints
@@ -32,7 +32,7 @@ export class VariableChangeTracker {
     this.#isReading = true
     try {
       for (const [field, value] of Object.entries(
-        realm.monitor.runUncounted(MAX_STEPS_PER_LINE_CHECK, inspectCallback).result as object,
+        realm.monitor.runUncounted(MAX_STEPS_PER_CALLBACK, inspectCallback).result as object,
       )) {
         const [key, fingerprint] = [`${id} ${field}`, fingerprintOf(value)]
         const previous = this.#changes.get(key)

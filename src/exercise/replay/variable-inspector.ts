@@ -39,8 +39,8 @@ export class VariableInspector {
   #hasStopped = false
 
   /**
-   * A problem with a `machine.inspect` callback, worded for the learner. It is the one that stopped the inspection or,
-   * failing that, the first one found.
+   * A problem with a `machine.inspect` callback, worded for the learner. Of several problems, the first is kept, unless
+   * a later one stops the inspection.
    */
   get problem(): string | null {
     return this.#problem ?? (this.#snapshots.hasTruncated ? MACHINE_INSPECT_PROBLEMS.resultTooLarge : null)

@@ -4,13 +4,13 @@ import type { CompiledExercise } from './compiled-exercise.ts'
 import { FaultInjector } from './faults/fault-injector.ts'
 import { FaultLog } from './faults/fault-log.ts'
 import { FaultSampler } from './faults/fault-sampler.ts'
-import { NoteTriggeredFaults } from './faults/note-triggered-faults.ts'
+import { NoteTriggeredFaultScheduler } from './faults/note-triggered-fault-scheduler.ts'
 import { InvariantMonitor } from './invariant-monitor.ts'
 import { MachineIncarnation } from './machine/incarnation.ts'
 import { Quota } from './machine/quota.ts'
-import { Network } from './network.ts'
+import { ExerciseNetwork } from './network.ts'
 import { NoteLog } from './note-log.ts'
-import { Recorder } from './recorder.ts'
+import { ExerciseRecorder } from './recorder.ts'
 import { RequestScheduler } from './request-scheduler.ts'
 import type { ExerciseScenario } from './scenario.ts'
 import { ExerciseSimulation } from './simulation.ts'
@@ -23,10 +23,10 @@ export class Cluster {
   readonly scenario: ExerciseScenario
   readonly simulation: ExerciseSimulation
   /** Null unless the run is recorded for the learner to replay. */
-  readonly recorder: Recorder | null
+  readonly recorder: ExerciseRecorder | null
   readonly faults: FaultLog
   readonly requests: RequestScheduler
-  readonly network: Network
+  readonly network: ExerciseNetwork
   readonly notes: NoteLog
   /** Null unless the exercise has invariants, which its judge.ts declares by exporting `watch`. */
   readonly invariantMonitor: InvariantMonitor | null
@@ -40,7 +40,7 @@ export class Cluster {
       boot: (...machine) => new MachineIncarnation(environment, ...machine),
       onUndelivered: packet => recorder?.recordUndelivered(network.packets[packet]!),
     })
-    const recorder = isRecorded ? new Recorder(exercise, simulation.world) : null
+    const recorder = isRecorded ? new ExerciseRecorder(exercise, simulation.world) : null
     const lineFinder = isRecorded ? new CallerLineFinder(compiled.solutionText) : null
     const requests = new RequestScheduler(exercise.machines, simulation, recorder)
     const faults = new FaultLog(simulation, scenario.faults)
@@ -49,8 +49,8 @@ export class Cluster {
       requests.abandon(machine)
       this.invariantMonitor?.onCrash(machine)
     })
-    const triggered = new NoteTriggeredFaults(exercise, simulation, injector, faults, scenario.faults)
-    const network = new Network(simulation, sampler, injector, recorder)
+    const triggered = new NoteTriggeredFaultScheduler(exercise, simulation, injector, faults, scenario.faults)
+    const network = new ExerciseNetwork(simulation, sampler, injector, recorder)
     const notes = new NoteLog(simulation, injector, triggered, recorder)
     const invariantMonitor = compiled.createWatcher
       ? new InvariantMonitor(compiled.createWatcher, compiled, simulation, notes, recorder)
@@ -83,8 +83,8 @@ export class Cluster {
   }
 
   /**
-   * Runs the scenario's requests and faults, waits for `settleMs`, and then makes the scenario's final requests. A code
-   * error or a broken invariant ends the run early.
+   * Runs the scenario's requests and faults, waits for `settleMs`, and then makes the final requests, which check the
+   * system at rest. The run ends early on a code error, a broken invariant, or a request that outlasts `patienceMs`.
    */
   run(): void {
     const { scenario, simulation, requests } = this
@@ -95,18 +95,18 @@ export class Cluster {
     requests.schedule(scenario.requests)
     this.#runUntilQuiet(scenario.settleMs ?? exercise.settleMs)
     simulation.isInFinalPhase = true
-    // The final requests check a system that has come to rest. An exercise that sets `patienceMs` asks to skip them if
-    // a request is still unfinished.
-    const skipsFinalRequests = exercise.patienceMs !== undefined && !requests.areFinished
-    if (scenario.finalRequests.length > 0 && !skipsFinalRequests) {
+    const hasRunOutOfPatience = exercise.patienceMs !== undefined && !requests.areFinished
+    if (scenario.finalRequests.length > 0 && !hasRunOutOfPatience) {
       requests.schedule(scenario.finalRequests)
       this.#runUntilQuiet(0)
     }
     realm.currentRuntime = null
   }
 
-  // Runs until `settleMs` after the scenario's last request or fault, or `patienceMs` after it while a request is
-  // unfinished. The run never goes beyond `limitMs` from now, except to settle.
+  /**
+   * Runs through the scenario's last request or fault, and waits up to `patienceMs` more for unfinished requests. Both
+   * end at `limitMs` from now. If all requests have finished, the run then settles for `settleMs`.
+   */
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this
     const { exercise, realm } = this.#compiled

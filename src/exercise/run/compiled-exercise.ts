@@ -6,7 +6,7 @@ import type { CompiledModule, Realm } from '../code/realm.ts'
  * The `watch` function that an exercise's judge.ts may export. The `Watcher` checks the exercise's invariants, and
  * `InvariantMonitor` calls it after each event.
  */
-export type WatcherFactory = (tools: WatchTools) => Watcher
+export type InvariantWatcherFactory = (tools: WatchTools) => Watcher
 
 /** The compiled code that a run needs: the solution, and the exercise's own machines and invariant checks. */
 export interface CompiledExercise {
@@ -17,5 +17,5 @@ export interface CompiledExercise {
   /** The exercise's machines.ts: the code of the machines that do not run the solution. */
   readonly machines: CompiledModule
   /** Undefined if the exercise has no invariants. */
-  readonly createWatcher?: WatcherFactory | undefined
+  readonly createWatcher?: InvariantWatcherFactory | undefined
 }

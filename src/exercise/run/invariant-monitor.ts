@@ -1,10 +1,10 @@
 import type { Breach, Watcher } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { VariableChangeTracker } from '../replay/variable-change-tracker.ts'
-import type { CompiledExercise, WatcherFactory } from './compiled-exercise.ts'
+import type { CompiledExercise, InvariantWatcherFactory } from './compiled-exercise.ts'
 import type { MachineProcess } from './machine/machine-process.ts'
 import type { NoteLog } from './note-log.ts'
-import type { Recorder } from './recorder.ts'
+import type { ExerciseRecorder } from './recorder.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
 /** A breach of an invariant, which is a rule that is checked after every event rather than at the end of the run. */
@@ -37,18 +37,18 @@ export class InvariantMonitor {
   // The machine most recently passed to the `Watcher`. The watcher's reports are attributed to this machine.
   #observedMachine = ''
   readonly #variableChanges = new VariableChangeTracker()
-  readonly #createWatcher: WatcherFactory
+  readonly #createWatcher: InvariantWatcherFactory
   readonly #compiled: CompiledExercise
   readonly #simulation: ExerciseSimulation
   readonly #notes: NoteLog
-  readonly #recorder: Recorder | null
+  readonly #recorder: ExerciseRecorder | null
 
   constructor(
-    createWatcher: WatcherFactory,
+    createWatcher: InvariantWatcherFactory,
     compiled: CompiledExercise,
     simulation: ExerciseSimulation,
     notes: NoteLog,
-    recorder: Recorder | null,
+    recorder: ExerciseRecorder | null,
   ) {
     this.#createWatcher = createWatcher
     this.#compiled = compiled
@@ -58,8 +58,8 @@ export class InvariantMonitor {
   }
 
   /**
-   * Starts tracking which source lines change the machine's variables, so that a breach can cite one. Only the
-   * learner's replay shows it, so only the rerun by `SolutionRunner.inspect` tracks them.
+   * Starts tracking which lines change the machine's variables, so that a breach can cite a line. Only the learner's
+   * replay shows that line, and `SolutionRunner.inspect` reruns the scenario for the replay, so other runs skip this.
    */
   beforeEvent(machineProcess: MachineProcess): void {
     const isInspectRerun = Boolean(this.#recorder?.inspector)

@@ -4,7 +4,7 @@ import { getOrCreateLinkState } from '../../sim/network.ts'
 import type { FaultInjector } from './faults/fault-injector.ts'
 import type { FaultSampler } from './faults/fault-sampler.ts'
 import type { ExerciseCall, ExercisePacket } from './packet.ts'
-import type { Recorder } from './recorder.ts'
+import type { ExerciseRecorder } from './recorder.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
 /**
@@ -12,20 +12,20 @@ import type { ExerciseSimulation } from './simulation.ts'
  * exercise's rules to check after the run. It also reports each send and each arrival to the `FaultInjector`, because
  * both can trigger a crash or pause.
  */
-export class Network {
+export class ExerciseNetwork {
   /** Every packet sent so far. The simulator carries only a packet's index in this list. */
   readonly packets: ExercisePacket[] = []
   readonly calls: ExerciseCall[] = []
   readonly #simulation: ExerciseSimulation
   readonly #sampler: FaultSampler
   readonly #injector: FaultInjector
-  readonly #recorder: Recorder | null
+  readonly #recorder: ExerciseRecorder | null
 
   constructor(
     simulation: ExerciseSimulation,
     sampler: FaultSampler,
     injector: FaultInjector,
-    recorder: Recorder | null,
+    recorder: ExerciseRecorder | null,
   ) {
     this.#simulation = simulation
     this.#sampler = sampler

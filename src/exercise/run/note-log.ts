@@ -1,7 +1,7 @@
 import type { Note } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import type { FaultInjector } from './faults/fault-injector.ts'
-import type { NoteTriggeredFaults } from './faults/note-triggered-faults.ts'
-import type { Recorder } from './recorder.ts'
+import type { NoteTriggeredFaultScheduler } from './faults/note-triggered-fault-scheduler.ts'
+import type { ExerciseRecorder } from './recorder.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
 /**
@@ -12,14 +12,14 @@ export class NoteLog {
   readonly all: Note[] = []
   readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
-  readonly #triggered: NoteTriggeredFaults
-  readonly #recorder: Recorder | null
+  readonly #triggered: NoteTriggeredFaultScheduler
+  readonly #recorder: ExerciseRecorder | null
 
   constructor(
     simulation: ExerciseSimulation,
     injector: FaultInjector,
-    triggered: NoteTriggeredFaults,
-    recorder: Recorder | null,
+    triggered: NoteTriggeredFaultScheduler,
+    recorder: ExerciseRecorder | null,
   ) {
     this.#simulation = simulation
     this.#injector = injector

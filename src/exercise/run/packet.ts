@@ -13,7 +13,7 @@ export class ExercisePacket implements Message {
   declare readonly type: string
   declare readonly json: string
   declare readonly atMs: number
-  /** `ExerciseSimulation.originId` at the send. */
+  /** The request, custom fault or machine start that led to this packet; see `ExerciseSimulation.originId`. */
   declare readonly originId: string
   /** The line of the solution that sent the message. Null unless the run is recorded. */
   declare readonly line: number | null
@@ -50,7 +50,7 @@ export interface PacketFate {
   duplicateDelaysMs: number[]
 }
 
-/** A call from its request packet to its reply or timeout. The rules see it as a `Call` of the judge's API. */
+/** A call, which begins with a request packet and ends with a reply or a timeout. The rules see it as a `Call`. */
 export class ExerciseCall implements Call {
   readonly from: string
   readonly to: string

@@ -6,11 +6,11 @@ import type { NodeStatus } from '../../kernel/trace.ts'
 import type { World } from '../../sim/world.ts'
 import { sanitizeAndTruncate } from '../code/code-error.ts'
 import { buildAbridgedRecording, REPLAY_STEP_DEFAULTS } from '../replay/abridged-recording.ts'
+import { demoteEntriesUnrelatedToRule } from '../replay/demote-entries.ts'
 import { DiskTracker } from '../replay/disk-tracker.ts'
 import { ExerciseNarrator, formatRoughDurationMs } from '../replay/exercise-narrator.ts'
 import { describeVariableChanges } from '../replay/format-snapshot.ts'
-import { limitSummaryToOutline } from '../replay/outline.ts'
-import type { FaultGroup, RunLogEntry } from '../replay/run-log-entry.ts'
+import type { FaultGroupTag, RunLogEntry } from '../replay/run-log-entry.ts'
 import { Snapshotter } from '../replay/snapshot.ts'
 import { TrafficTracker } from '../replay/traffic-tracker.ts'
 import type { VariableInspector } from '../replay/variable-inspector.ts'
@@ -23,7 +23,7 @@ import { EMPTY_RECORDED_MACHINE_STATE, type ExerciseRecording, type RecordedMach
  * Logs everything that happens in a run of an exercise. `finish` condenses the log into an `ExerciseRecording`. This
  * has to wait until the end, because only then is it known which entries matter.
  */
-export class Recorder {
+export class ExerciseRecorder {
   /**
    * Reads the solution's variables for display. While it is null, the recorder does not call the `machine.inspect`
    * callbacks.
@@ -57,13 +57,14 @@ export class Recorder {
 
   /**
    * Builds the recording up to `atMs`. Its last step is the judge's `conclusion`, which points at `line` of the
-   * solution. `brokenRule` selects the list in `outline` of exercise.yaml, which filters the run's summary.
+   * solution. If exercise.yaml has an `outline`, the summary is limited to the types of request and note that are
+   * listed there for `brokenRule`.
    */
   finish(conclusion: string, atMs: number, line: number | null, brokenRule: string | null): ExerciseRecording {
     const atUs = msToUs(atMs)
     const { outline } = this.#exercise
     const all = this.#entries.filter((entry, index) => index === 0 || entry.atUs <= atUs)
-    const entries = outline ? limitSummaryToOutline(all, lookup(outline, brokenRule ?? '')) : all
+    const entries = outline ? demoteEntriesUnrelatedToRule(all, lookup(outline, brokenRule ?? '')) : all
     const { steps, ...rest } = buildAbridgedRecording(entries, this.#narrator)
     const hash = createHash('sha256').update(`${this.#world.nowUs / 1000}`)
     for (const entry of this.#entries)
@@ -104,7 +105,7 @@ export class Recorder {
     this.#log(`${this.#narrator.nameOf(machine)} ${verbPhrase}`, { machine, line, repeatKey })
   }
 
-  /** Logs a `disk.set`, which deletes the key if `json` is undefined. The summary omits one that changes nothing. */
+  /** Logs a `disk.set`, which deletes the key if `json` is undefined. The summary omits a write with no effect. */
   recordWrite(machine: string, key: string, json: string | undefined, line: number | null): void {
     const disk = this.#diskOf(machine)
     const hasChanged = disk.set(key, json)
@@ -341,7 +342,7 @@ export class Recorder {
     return this.#exercise.machines[id ?? '']?.runs === LEARNER_CODE_KEYWORD
   }
 
-  #logLoss(packet: ExercisePacket, where: string, faultGroup: FaultGroup | undefined): void {
+  #logLoss(packet: ExercisePacket, where: string, faultGroup: FaultGroupTag | undefined): void {
     this.#log(`${this.#narrator.describePacket(packet)} is lost${where}`, {
       kind: 'fault',
       packet,

@@ -1,14 +1,14 @@
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { InspectedVariables } from '../replay/snapshot.ts'
 
-/** When a packet left and arrived, for the map and the diagrams. `arrivesUs` is null if it is lost. */
+/** The flight of one `ExercisePacket`, which the screen calls a message. `arrivesUs` is null if it is lost. */
 export interface RecordedMessage {
   readonly from: string
   readonly to: string
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /** The map hides such a message while the story is folded to its summary (see `ReplayStep.summaryText`). */
+  /** Whether the run's summary leaves this message out. If so, the map hides it too while the story is folded. */
   readonly isHiddenInSummary: boolean
 }
 
@@ -42,12 +42,9 @@ export interface ReplayStep {
   readonly summaryText: string | null
   /** The line of the solution that sent, handled, wrote or threw in this step. */
   readonly line: number | null
-  /**
-   * The solution's machine that the step is about. The candidates are the acting machine, the message's sender and its
-   * receiver, in that order. Null if none of them runs the solution.
-   */
+  /** The first of these that runs the solution, if any: the acting machine, the message's sender, its receiver. */
   readonly machine: string | null
-  /** The arrow that the space-time diagram draws for this step, if any. */
+  /** The message that the replay's sequence diagram draws as an arrow for this step, if any. */
   readonly arrow: RecordedMessage | null
   /** The body of the message that the step is about, or that caused it. A step without an arrow may have one too. */
   readonly messageBody: RecordedMessageBody | null

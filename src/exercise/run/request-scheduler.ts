@@ -1,6 +1,6 @@
 import type { Run } from '../../../lessons/exercises/netsplit-judge.d.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
-import type { Recorder } from './recorder.ts'
+import type { ExerciseRecorder } from './recorder.ts'
 import type { ScenarioRequest } from './scenario.ts'
 import type { ExerciseSimulation } from './simulation.ts'
 
@@ -15,9 +15,9 @@ export class RequestScheduler {
   #open: ScenarioRequest[] = []
   readonly #machines: Exercise['machines']
   readonly #simulation: ExerciseSimulation
-  readonly #recorder: Recorder | null
+  readonly #recorder: ExerciseRecorder | null
 
-  constructor(machines: Exercise['machines'], simulation: ExerciseSimulation, recorder: Recorder | null) {
+  constructor(machines: Exercise['machines'], simulation: ExerciseSimulation, recorder: ExerciseRecorder | null) {
     this.#machines = machines
     this.#simulation = simulation
     this.#recorder = recorder

@@ -9,23 +9,21 @@ import { formatSuggestion } from '../../kernel/suggestion.ts'
 export type ScenarioRequest = Request & { readonly id: string }
 
 /**
- * A fault in a scenario. An `injectionPointId` pins the fault to one message, or to one action of a machine such as a
- * disk sync, and so makes it deterministic. See `FaultSampler`.
+ * The judge API's `Fault`, plus an internal field. `injectionPointId` pins the fault to one message, or to one action
+ * of a machine such as a disk sync, and so makes it deterministic. See `FaultSampler`.
  */
 export type ScenarioFault = Fault & { readonly injectionPointId?: string }
 
 export const isMessageFault = (fault: ScenarioFault): fault is ScenarioFault & MessageFault =>
   fault.kind === 'lose' || fault.kind === 'delay' || fault.kind === 'duplicate'
 
-/** Whether the fault is a crash or pause that strikes right after an action of a machine, such as a send or a sync. */
-export const isAfterActionFault = (fault: ScenarioFault): fault is ScenarioFault & MachineFault => 'after' in fault
+/** True for a crash or pause that follows an action, such as a send or a sync, rather than a fixed time. */
+export const strikesAfterMachineAction = (fault: ScenarioFault): fault is ScenarioFault & MachineFault =>
+  'after' in fault
 
-/**
- * Whether the fault waits for a trigger rather than a fixed time. The trigger is a message, a machine's action such as
- * a disk sync (`after`), or a `world.note` (`when`).
- */
-export const isTriggeredFault = (fault: ScenarioFault): boolean =>
-  isMessageFault(fault) || isAfterActionFault(fault) || 'when' in fault
+/** A trigger is a message, a machine's action (`after`) or a `world.note` (`when`). Other faults have a fixed time. */
+export const waitsForTrigger = (fault: ScenarioFault): boolean =>
+  isMessageFault(fault) || strikesAfterMachineAction(fault) || 'when' in fault
 
 /** The input of one run: everything that the run depends on besides the code, above all its requests and faults. */
 export interface ExerciseScenario {

@@ -4,7 +4,7 @@ import type { NodeEvent, Outbox, Protocol } from '../../kernel/protocol.ts'
 import type { LinkSpec, SimSpec } from '../../sim/spec.ts'
 import type { DiskContents } from './disk-contents.ts'
 
-/** The exercise's own `Network` applies latency, loss and duplication, so the simulator must add none. */
+/** `ExerciseNetwork` applies latency, loss and duplication, so the simulator must add none. */
 const PERFECT_NETWORK: LinkSpec = {
   latencyMs: 0,
   minMs: 0,
@@ -29,7 +29,7 @@ export interface MachineEventHandler {
  * Starts a machine with what is on its disk. `peers` are the other machines that run the same code, and `restarts`
  * counts the machine's earlier starts in this run.
  */
-export type BootMachine = (
+export type MachineBootFunction = (
   id: string,
   peers: readonly string[],
   disk: DiskContents,
@@ -40,13 +40,13 @@ export type BootMachine = (
  * Presents running code to the simulator as a protocol. The simulator holds only JSON, and closures are not JSON, so
  * the simulator gets indexes instead:
  * - a node's memory is an index into `instances`
- * - a message is an index into `Network.packets`
+ * - a message is an index into `ExerciseNetwork.packets`
  * - the `config` of a `configured` event is an index into `ExerciseSimulation.requestsAndCustomFaults`. Client requests
  *   and custom faults arrive this way, because the simulator's `request` event carries only operations on a key.
  *
  * As a result, the simulator's state cannot be copied, and the screen uses a recording to step backwards.
  */
-const createProtocolAdapter = (boot: BootMachine): Protocol<DiskContents, number, number, string, number> => {
+const createProtocolAdapter = (boot: MachineBootFunction): Protocol<DiskContents, number, number, string, number> => {
   const instances: { readonly id: string; readonly handler: MachineEventHandler }[] = []
   return {
     name: 'exercise',
@@ -68,7 +68,7 @@ const createProtocolAdapter = (boot: BootMachine): Protocol<DiskContents, number
 export const exerciseSimSpecOf = (
   exercise: Exercise,
   seed: number,
-  boot: BootMachine,
+  boot: MachineBootFunction,
   syncMsOf: (machine: string) => number,
 ): SimSpec => {
   const protocol = createProtocolAdapter(boot)

@@ -5,7 +5,7 @@ import { msToUs } from '../../kernel/time.ts'
 import { applyAction, createWorld, idleUntil, nextEventUs, runNextEvent } from '../../sim/simulator.ts'
 import type { SimAction, SimSpec } from '../../sim/spec.ts'
 import type { World } from '../../sim/world.ts'
-import { type BootMachine, exerciseSimSpecOf } from './sim-spec.ts'
+import { exerciseSimSpecOf, type MachineBootFunction } from './sim-spec.ts'
 
 /**
  * What a scenario delivers to a machine that does not run the solution. The machine registers a handler for the `type`
@@ -25,21 +25,21 @@ export interface RequestOrCustomFault {
 const TEN_SECONDS_US = 10e6
 
 interface SimulationListener {
-  readonly boot: BootMachine
-  /** Called when a packet reaches a machine that is down, with its index in `Network.packets`. */
+  readonly boot: MachineBootFunction
+  /** Called when a packet reaches a machine that is down, with its index in `ExerciseNetwork.packets`. */
   onUndelivered(packetIndex: number): void
 }
 
 /** Drives the simulator for one run of an exercise, and starts the scenario's requests and faults between events. */
 export class ExerciseSimulation {
   readonly world: World
-  /** Those delivered so far. An event of the simulator carries only an index into this list. */
+  /** The requests and custom faults delivered so far. A simulator event carries only an index into this list. */
   readonly requestsAndCustomFaults: RequestOrCustomFault[] = []
   readonly activeSlowDiskFaults = new Set<Extract<Fault, { kind: 'slow-disk' }>>()
   /**
    * What the current event stems from: a client request (its id), a custom fault (its type) or a machine's start (the
-   * machine's id). Messages, timers and syncs carry this id along. A fault names its message by origin and count, so
-   * that shrinking can remove one request without renumbering the messages of the others.
+   * machine's id). Messages, timers and syncs carry this id along. `FaultSampler` numbers the messages of each origin
+   * separately, so that shrinking can remove one request without renumbering the messages of the others.
    */
   originId = ''
   /**
@@ -52,10 +52,7 @@ export class ExerciseSimulation {
   readonly #listener: SimulationListener
   /** The scheduled callbacks in reverse order of time, so that the next one is last. */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
-  /**
-   * A lower bound on `scenarioEndUs`. It covers the callbacks that have already left `#scheduled`, and the times given
-   * to `extendScenarioUntil`.
-   */
+  /** The latest time at which a scheduled callback has run, or that was passed to `extendScenarioUntil`. */
   #minScenarioEndUs = 0
 
   constructor(exercise: Exercise, seed: number, listener: SimulationListener) {
@@ -156,7 +153,7 @@ export class ExerciseSimulation {
   #step(): void {
     const cause = runNextEvent(this.#spec, this.world)?.cause
     if (cause?.type === 'arrive' && this.world.nodes[cause.node]?.status === 'down')
-      // The trace omits a message's content, so the packet's index is read from the label that the adapter gave it.
+      // The trace omits a message's content, so `createProtocolAdapter` puts the packet's index in the label.
       this.#listener.onUndelivered(Number(cause.message.info.label))
   }
 }

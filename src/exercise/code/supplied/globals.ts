@@ -104,8 +104,8 @@ export const installConsoleAndStructuredClone = ({ currentRuntime }: RealmHost):
   Object.assign(globalThis, { structuredClone: (value: unknown) => clone(value, new Map()) })
 }
 
-/** Advice for a learner who uses a global that simulated machines lack, keyed by the global's name. */
-export const MISSING_GLOBAL_REMEDIES: Readonly<Record<string, string>> = {
+/** What to tell a learner who uses a global that simulated machines lack. */
+export const ADVICE_BY_MISSING_GLOBAL: Readonly<Record<string, string>> = {
   fetch: 'use machine.call to reach another machine',
   process: 'use machine.id for its name, performance.now for the time and console.log to print',
   localStorage: 'use machine.disk',

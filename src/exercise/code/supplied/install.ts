@@ -12,7 +12,7 @@ import {
   installIteratorGlobal,
   installLazyIteratorHelpers,
   installSetMethods,
-  installStaticMethods,
+  installStaticMethodPolyfills,
   removeUnsupportedBuiltIns,
 } from './language.ts'
 import { findModuleFactory, toImportableModule } from './node-modules.ts'
@@ -23,7 +23,7 @@ const INSTALLERS: readonly ((host: RealmHost) => void)[] = [
   removeUnsupportedBuiltIns,
   installDisposeSymbols,
   makeIntlAtomicsAndGcDeterministic,
-  installStaticMethods,
+  installStaticMethodPolyfills,
   installSetMethods,
   installLazyIteratorHelpers,
   installConsumingIteratorHelpers,

@@ -3,8 +3,8 @@ import type { RealmHost } from './realm-host.ts'
 // This file has polyfills for what Node 20 lacks. They are installed on newer versions too, so that a verdict cannot
 // depend on the version of Node.
 
-/** Polyfills the static methods that Node 20 lacks, such as `Map.groupBy` and `Promise.withResolvers`. */
-export const installStaticMethods = ({ define, isError }: RealmHost): void => {
+/** Polyfills `Map.groupBy`, `Promise.withResolvers` and other static methods of built-in classes. */
+export const installStaticMethodPolyfills = ({ define, isError }: RealmHost): void => {
   type Callback = (value: unknown, index: number) => unknown
   const groupBy = (items: Iterable<unknown>, keyOf: Callback): Map<unknown, unknown[]> => {
     const groups = new Map<unknown, unknown[]>()

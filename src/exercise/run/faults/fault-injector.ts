@@ -2,8 +2,8 @@ import type { Fault, MachineFault } from '../../../../lessons/exercises/netsplit
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { nodeId } from '../../../kernel/ids.ts'
 import type { SimAction } from '../../../sim/spec.ts'
-import type { Recorder } from '../recorder.ts'
-import { isTriggeredFault, type ScenarioFault } from '../scenario.ts'
+import type { ExerciseRecorder } from '../recorder.ts'
+import { type ScenarioFault, waitsForTrigger } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 import type { FaultSampler } from './fault-sampler.ts'
@@ -18,7 +18,7 @@ export class FaultInjector {
   readonly #simulation: ExerciseSimulation
   readonly #sampler: FaultSampler
   readonly #log: FaultLog
-  readonly #recorder: Recorder | null
+  readonly #recorder: ExerciseRecorder | null
   readonly #onCrash: (machine: string) => void
 
   constructor(
@@ -26,7 +26,7 @@ export class FaultInjector {
     simulation: ExerciseSimulation,
     sampler: FaultSampler,
     log: FaultLog,
-    recorder: Recorder | null,
+    recorder: ExerciseRecorder | null,
     onCrash: (machine: string) => void,
   ) {
     this.#machines = machines
@@ -37,10 +37,10 @@ export class FaultInjector {
     this.#onCrash = onCrash
   }
 
-  /** Schedules the faults with a fixed time. `FaultSampler` and `NoteTriggeredFaults` see to the others. */
+  /** Schedules the faults with a fixed time. `FaultSampler` and `NoteTriggeredFaultScheduler` see to the others. */
   schedule(faults: readonly ScenarioFault[]): void {
     for (const fault of faults) {
-      if (isTriggeredFault(fault)) continue
+      if (waitsForTrigger(fault)) continue
       // Apply a clock fault for time 0 at once. A scheduled callback would run only after the machine had booted with
       // the right time.
       if (fault.kind === 'clock' && !fault.atMs) this.inject(fault)

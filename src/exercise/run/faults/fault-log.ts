@@ -1,5 +1,5 @@
 import type { Fault, Run } from '../../../../lessons/exercises/netsplit-judge.d.ts'
-import { isTriggeredFault, type ScenarioFault } from '../scenario.ts'
+import { type ScenarioFault, waitsForTrigger } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 
 /**
@@ -20,7 +20,7 @@ export class FaultLog {
 
   constructor(simulation: ExerciseSimulation, faults: readonly ScenarioFault[]) {
     this.#simulation = simulation
-    this.deterministicFaults = faults.filter(fault => !isTriggeredFault(fault))
+    this.deterministicFaults = faults.filter(fault => !waitsForTrigger(fault))
   }
 
   /**

@@ -3,7 +3,7 @@ import type { Exercise } from '../../../course/exercises/exercise.ts'
 import type { Word64 } from '../../../sim/fnv.ts'
 import { RANDOM_STREAMS, randomSubstreamOf, sampleUniform } from '../../../sim/random.ts'
 import type { ExercisePacket, PacketFate } from '../packet.ts'
-import { type ExerciseScenario, isAfterActionFault, isMessageFault, type ScenarioFault } from '../scenario.ts'
+import { type ExerciseScenario, isMessageFault, type ScenarioFault, strikesAfterMachineAction } from '../scenario.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { FaultLog } from './fault-log.ts'
 
@@ -15,7 +15,10 @@ interface MessageFaultEntry {
   readonly drawIndex: number
 }
 
-/** Other message faults count from 1, so they never share their draws with a fault that a `world.note` triggers. */
+/**
+ * A note-triggered fault's `drawIndex` is this plus its `when.turn`. The other message faults are numbered from 1, so
+ * the two kinds never share their random draws.
+ */
 const FIRST_TRIGGERED_DRAW_INDEX = 1_000_000
 
 const ANY_MESSAGE = ''
@@ -46,7 +49,7 @@ export class FaultSampler {
    */
   readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
   readonly #afterActionFaults: readonly InScenario<MachineFault>[]
-  /** How often each kind of message or action has occurred for each `ExerciseSimulation.originId`. */
+  /** Numbers the injection points, separately for each origin and kind; see `#nextInjectionPointId`. */
   readonly #injectionPointCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
 
@@ -58,13 +61,10 @@ export class FaultSampler {
     this.#log = log
     for (const [index, fault] of faults.filter(isMessageFault).entries())
       this.#addMessageFault(fault.injectionPointId ?? ANY_MESSAGE, { fault, drawIndex: index + 1 })
-    this.#afterActionFaults = faults.filter(isAfterActionFault)
+    this.#afterActionFaults = faults.filter(strikesAfterMachineAction)
   }
 
-  /**
-   * Puts a message fault into force for its `forMs`, once its `when` trigger has fired. Faults of the same `when.turn`
-   * share their random draws.
-   */
+  /** Puts a message fault into force for its `forMs`. `NoteTriggeredFaultScheduler` decides when. */
   activate(fault: InScenario<MessageFault>): void {
     const atMs = this.#simulation.nowMs
     this.#addMessageFault(ANY_MESSAGE, {
@@ -96,8 +96,8 @@ export class FaultSampler {
       if (!this.#tryStrike(fault, Infinity, injectionPointHash, drawIndex)) continue
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, drawIndex))
-      // Pin the fault to this message, so that a replay can repeat it without relying on chance. `NoteTriggeredFaults`
-      // has already logged any fault that has a `when` trigger.
+      // Pin the fault to this message, so that a replay can repeat it without relying on chance.
+      // `NoteTriggeredFaultScheduler` has already logged any fault that has a `when` trigger.
       if (fault.when === undefined) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.extraDelayMs += byMs
       this.#log.addAndExtendRun({ ...fault, from: [from], to: [to], type, byMs }, Math.max(byMs, fate.extraDelayMs))

@@ -7,22 +7,20 @@ import type { FaultLog } from './fault-log.ts'
 
 type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
-/**
- * Replaces the placeholders that a fault has in place of machine names. `$0` is the machine that the note is about,
- * `$1` the next that runs the same code, and so on around the ring.
- */
+/** Replaces each placeholder `$n` in a fault with the machine `ring[n]`, wrapping around at the end. */
 const resolveTargets = (fault: NoteTriggeredFault, ring: readonly string[]): Fault =>
   JSON.parse(JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(ring[index % ring.length])))
 
 /**
  * Injects the faults that wait for a `world.note` of the type `when.note`, such as "crash `$0` once it is elected".
- * Such faults do not depend on the solution's timing.
+ * Such a fault strikes at the right moment however fast or slow the solution is. `$0` is the machine that the note is
+ * about, and `$1` the next one that runs the same code.
  *
  * One note triggers all faults of the same `when.turn`, each after its `when.waitMs`. The turns follow in order, each
  * after a new note: crash the first leader, say, and then cut off the second. Turn numbers may have gaps, because
  * shrinking a failing scenario removes faults.
  */
-export class NoteTriggeredFaults {
+export class NoteTriggeredFaultScheduler {
   #waiting: readonly NoteTriggeredFault[]
   /** Functions that end the active faults marked `when.untilNextTurn`. */
   #endOnNextTurn: (() => void)[] = []
@@ -48,9 +46,8 @@ export class NoteTriggeredFaults {
   }
 
   /**
-   * Called for each `world.note` about `machine`, such as "elected". Starts the next faults in line if they are waiting
-   * for this type of note. A note counts only between their `atMs` and the exercise's cut-off for faults (`stormMs`),
-   * and never during the final requests.
+   * Starts the faults of the next turn if they wait for this type of note. A note is ignored before the faults' `atMs`,
+   * from the exercise's `stormMs` on, and during the final requests.
    */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation

@@ -1,12 +1,12 @@
 import type { Data, Machine, World } from '../../../../lessons/exercises/netsplit.d.ts'
 import type { SeededRandom } from '../../../course/generated/seeded-random.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
-import { formatLogValues } from '../../code/format-log-values.ts'
+import { formatConsoleArguments } from '../../code/format-console-arguments.ts'
 import type { MachineRuntime } from '../../code/supplied/realm-host.ts'
-import type { Network } from '../network.ts'
+import type { ExerciseNetwork } from '../network.ts'
 import type { NoteLog } from '../note-log.ts'
 import type { ExercisePacket } from '../packet.ts'
-import type { Recorder } from '../recorder.ts'
+import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineDisk } from './disk.ts'
 import type { MachineProcess } from './machine-process.ts'
@@ -27,14 +27,14 @@ export const createMachineRuntime = (
   machineProcess: MachineProcess,
   timers: MachineTimers,
   random: SeededRandom,
-  recorder: Recorder | null,
+  recorder: ExerciseRecorder | null,
 ): MachineRuntime => ({
   isSolution: machineProcess.isSolution,
   dateMs: () => EPOCH_MS + Math.floor(machineProcess.wallClockUs / 1000),
   uptimeMs: () => machineProcess.uptimeMs(),
   random: () => random.next(),
-  // These two may halt the code, and `MachineProcess` then looks for the learner's line in a stack trace, which V8 cuts
-  // off after ten frames. Unlike an arrow function, `bind` uses up no frame.
+  // `startTimer` and `halt` can end the run with an error that cites the learner's line, which is read from a stack
+  // trace. V8 keeps only ten frames, so use `bind`, which adds none, rather than an arrow function.
   startTimer: timers.start.bind(timers),
   halt: machineProcess.halt.bind(machineProcess),
   stopTimer: id => timers.stop(id),
@@ -43,7 +43,7 @@ export const createMachineRuntime = (
     recorder?.beforeAction(machineProcess)
     recorder?.recordSentence(
       machineProcess.id,
-      `prints: ${formatLogValues(machineProcess.realm.monitor, values)}`,
+      `prints: ${formatConsoleArguments(machineProcess.realm.monitor, values)}`,
       machineProcess.line(),
     )
   },
@@ -59,7 +59,7 @@ export const createMachineApi = (
   messaging: MachineMessaging,
   timers: MachineTimers,
   disk: MachineDisk,
-  recorder: Recorder | null,
+  recorder: ExerciseRecorder | null,
 ): Machine => {
   const { id, realm } = machineProcess
   const { wrapInRealm, parse } = realm.intrinsics
@@ -94,7 +94,7 @@ export const createMachineApi = (
       validateArguments(typeof action === 'function', 'every(ms, () => { ... })')
       timers.start(ms, action, true)
     }),
-    show: wrapInRealm(text => recorder?.recordCard(id, formatLogValues(realm.monitor, [text]))),
+    show: wrapInRealm(text => recorder?.recordCard(id, formatConsoleArguments(realm.monitor, [text]))),
     inspect: wrapInRealm(state => {
       machineProcess.inspectCallback = state
     }),
@@ -104,12 +104,12 @@ export const createMachineApi = (
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value)
 
 /**
- * Advice to add a missing `await` if the rejected message is a reply, or else ''. A machine that replied at the same
- * instant as it made a call cannot have waited for that call's result.
+ * Advice for a packet that has failed `world.expect`, or ''. If the packet is a reply, and its sender made a call at
+ * the same instant, the sender cannot have awaited that call.
  */
-const missingAwaitRemedy = (rejected: ExercisePacket | null, { calls }: Network): string => {
-  if (!rejected?.call) return ''
-  const line = calls.find(({ from, atMs }) => from === rejected.from && atMs === rejected.atMs)?.request.line
+const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: ExerciseNetwork): string => {
+  if (!malformed?.call) return ''
+  const line = calls.find(({ from, atMs }) => from === malformed.from && atMs === malformed.atMs)?.request.line
   return line ? ` Is an "await" missing on line ${line}?` : ''
 }
 
@@ -124,7 +124,7 @@ interface WorldAccess {
   readonly solutionFile: string
   readonly setup: unknown
   readonly simulation: ExerciseSimulation
-  readonly network: Network
+  readonly network: ExerciseNetwork
   readonly notes: NoteLog
 }
 
@@ -142,7 +142,10 @@ export const createExerciseWorldApi = (
   const { id, realm } = machineProcess
   const { solutionFile, simulation, network, notes } = access
   const complain = (message: string): never =>
-    realm.monitor.halt({ file: solutionFile, line: messaging.lastReceived?.line ?? null }, sanitizeAndTruncate(message))
+    realm.monitor.halt(
+      { file: solutionFile, line: messaging.lastReceivedPacket?.line ?? null },
+      sanitizeAndTruncate(message),
+    )
   let setup: unknown
   return {
     get setup() {
@@ -157,10 +160,10 @@ export const createExerciseWorldApi = (
       for (const [name, types] of Object.entries(fields)) {
         const found = value?.[name]
         if (types.split('|').includes(typeOf(found))) continue
-        const what = `${messaging.lastReceived?.call ? 'answer to' : 'message'} "${messaging.lastReceived?.type}"`
+        const what = `${messaging.lastReceivedPacket?.call ? 'answer to' : 'message'} "${messaging.lastReceivedPacket?.type}"`
         const wanted = types.replace('|undefined', '').replaceAll('|', ' or ')
         complain(
-          `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${missingAwaitRemedy(messaging.lastReceived, network)}`,
+          `In the ${what}, "${name}" must be of type ${wanted}, but it is ${JSON.stringify(found) ?? 'missing'}.${missingAwaitRemedy(messaging.lastReceivedPacket, network)}`,
         )
       }
     },

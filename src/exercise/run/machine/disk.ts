@@ -1,7 +1,7 @@
 import type { Data } from '../../../../lessons/exercises/netsplit.d.ts'
 import { type DiskContents, prefixedDiskKey } from '../disk-contents.ts'
 import type { FaultInjector } from '../faults/fault-injector.ts'
-import type { Recorder } from '../recorder.ts'
+import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import type { MachineProcess } from './machine-process.ts'
 
@@ -16,14 +16,14 @@ export class MachineDisk {
   readonly #process: MachineProcess
   readonly #simulation: ExerciseSimulation
   readonly #injector: FaultInjector
-  readonly #recorder: Recorder | null
+  readonly #recorder: ExerciseRecorder | null
 
   constructor(
     contents: DiskContents,
     machineProcess: MachineProcess,
     simulation: ExerciseSimulation,
     injector: FaultInjector,
-    recorder: Recorder | null,
+    recorder: ExerciseRecorder | null,
   ) {
     this.#contents = contents
     this.#process = machineProcess

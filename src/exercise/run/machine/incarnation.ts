@@ -6,9 +6,9 @@ import type { CompiledExercise } from '../compiled-exercise.ts'
 import type { DiskContents } from '../disk-contents.ts'
 import type { FaultInjector } from '../faults/fault-injector.ts'
 import type { InvariantMonitor } from '../invariant-monitor.ts'
-import type { Network } from '../network.ts'
+import type { ExerciseNetwork } from '../network.ts'
 import type { NoteLog } from '../note-log.ts'
-import type { Recorder } from '../recorder.ts'
+import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseScenario } from '../scenario.ts'
 import type { MachineEventHandler } from '../sim-spec.ts'
 import type { ExerciseSimulation, RequestOrCustomFault } from '../simulation.ts'
@@ -25,11 +25,11 @@ interface RunEnvironment {
   readonly scenario: ExerciseScenario
   readonly simulation: ExerciseSimulation
   readonly injector: FaultInjector
-  readonly network: Network
+  readonly network: ExerciseNetwork
   readonly notes: NoteLog
   readonly quota: Quota
   readonly invariantMonitor: InvariantMonitor | null
-  readonly recorder: Recorder | null
+  readonly recorder: ExerciseRecorder | null
   readonly lineFinder: CallerLineFinder | null
 }
 

@@ -3,9 +3,9 @@ import { LEARNER_CODE_KEYWORD } from '../../../course/exercises/exercise.ts'
 import { formatSuggestion, isLikelyTypo } from '../../../kernel/suggestion.ts'
 import { sanitizeAndTruncate } from '../../code/code-error.ts'
 import type { CompiledExercise } from '../compiled-exercise.ts'
-import type { Network } from '../network.ts'
+import type { ExerciseNetwork } from '../network.ts'
 import { ExerciseCall, ExercisePacket } from '../packet.ts'
-import type { Recorder } from '../recorder.ts'
+import type { ExerciseRecorder } from '../recorder.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 import { callErrorReportOf, createCallError, uncaughtErrorOf } from './call-error.ts'
 import type { MachineProcess } from './machine-process.ts'
@@ -23,8 +23,8 @@ interface Handler {
 export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
-  /** When `world.expect` or `world.complain` rejects the learner's data, the error cites the line that sent this. */
-  lastReceived: ExercisePacket | null = null
+  /** An error from `world.expect` or `world.complain` cites the learner's line that sent this packet. */
+  lastReceivedPacket: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
   /** Messages that arrived before the starting machine had a handler for them. */
   readonly #earlyMessages: ExercisePacket[] = []
@@ -32,16 +32,16 @@ export class MachineMessaging {
   readonly #timers: MachineTimers
   readonly #compiled: CompiledExercise
   readonly #simulation: ExerciseSimulation
-  readonly #network: Network
-  readonly #recorder: Recorder | null
+  readonly #network: ExerciseNetwork
+  readonly #recorder: ExerciseRecorder | null
 
   constructor(
     machineProcess: MachineProcess,
     timers: MachineTimers,
     compiled: CompiledExercise,
     simulation: ExerciseSimulation,
-    network: Network,
-    recorder: Recorder | null,
+    network: ExerciseNetwork,
+    recorder: ExerciseRecorder | null,
   ) {
     this.#process = machineProcess
     this.#timers = timers
@@ -114,7 +114,7 @@ export class MachineMessaging {
    */
   receive(packet: ExercisePacket): void {
     this.#network.onArrival(packet, packet.call?.line ?? this.handlers.get(packet.type)?.line ?? null)
-    this.lastReceived = packet
+    this.lastReceivedPacket = packet
     if (packet.call === null) this.#handle(packet)
     else this.#pendingCalls.get(packet.call)?.(packet)
   }
