@@ -31,7 +31,7 @@ it('skips optional pages and questions, and offers them once the lesson is finis
   expect(status(trial)).toBe('finished')
   expect(text(trial)).toMatch(/Going deeper.*Move on.*Aside.*Corner.*More questions/s)
   expect(text(trial.choose('5'))).toMatch(/going deeper.*1\/3.*Aside/s)
-  expect(trial.press('enter enter').lesson.task.quiz.items).toMatchObject([{ id: 'two' }])
+  expect(trial.press('enter enter').lesson.task.quiz.questions).toMatchObject([{ id: 'two' }])
 })
 
 it('resumes on an optional page of a finished lesson', () => {
