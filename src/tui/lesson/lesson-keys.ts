@@ -6,7 +6,6 @@ import type { Goal } from '../../lab/definition/lab.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
 import { isGoalReached } from '../../lab/tasks/goal-parts.ts'
 import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
-import { editState } from '../edit-state.ts'
 import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
@@ -28,8 +27,9 @@ import { onPuzzleKeyAction, onPuzzlePageKey, tickPuzzle } from './puzzle-keys.ts
 import { goalTipText, unreachedGoalNotice } from './tips.ts'
 import { type PageTransition, turnPage } from './turn-page.ts'
 
-/** The lesson screen's `ScreenTransition`: the result of any key press or timer tick, not only of a page turn. */
+/** The lesson screen's response to a key press or a timer tick. */
 export interface LessonTransition extends PageTransition {
+  /** Changes to apply to the app's workshop state. */
   readonly workshop?: Partial<WorkshopState>
   /** The id of an incident for the app to open. */
   readonly incident?: string
@@ -63,7 +63,7 @@ const areGoalsUnreachable = ({ task }: LessonState, run: RunView): boolean => {
  * learner can see why. Playback also pauses at the moment when all remaining goals become unreachable.
  */
 const onRunChanged = (state: LessonState, run: StageRun, notice?: string): LessonTransition => {
-  const next: LessonState = { ...state, run, hasWarnedAboutSkipping: false }
+  const next: LessonState = { ...state, run }
   const noticeField = notice === undefined ? {} : { notice }
   const { task } = state
   if (task.kind !== 'goal') return { state: next, ...noticeField }
@@ -114,11 +114,7 @@ export const tickLesson = (state: LessonState, elapsedMs: number, progress: Prog
   const run = tickStageRun(state.run, elapsedMs, view => !wereUnreachable && areGoalsUnreachable(state, view))
   const isOver = state.task.kind === 'predict' && state.task.hasRunStarted && !run.playing
   if (isOver) return turnPage({ ...state, run }, 1, progress)
-  // `onRunChanged` resets `hasWarnedAboutSkipping`, so restore it. Skipping a task takes two presses of enter. While
-  // the run is playing, a tick always comes between those presses, and would otherwise make skipping impossible.
-  const transition = editState(onRunChanged(state, run), draft => {
-    draft.state.hasWarnedAboutSkipping = state.hasWarnedAboutSkipping
-  })
+  const transition = onRunChanged(state, run)
   const goal = run !== state.run && isAutoPaused(run) ? firstOpenGoal(transition.state) : undefined
   if (goal === undefined) return transition
   return {
@@ -136,6 +132,25 @@ const SKIP_WARNINGS = {
   predict: 'What do you expect? Press its number, or enter again to skip this.',
 } as const
 
+/** The warning to give before the page is left with its task unfinished. Null if it needs none. */
+const skipWarningOf = (state: LessonState): string | null => {
+  const { task } = state
+  const isUnfinished =
+    task.kind === 'predict' ||
+    (task.kind === 'goal' && firstOpenGoal(state) !== undefined) ||
+    (task.kind === 'puzzle' && task.best === null) ||
+    (task.kind === 'incidents' && task.incidents.some(id => !task.solved.includes(id)))
+  return isUnfinished ? SKIP_WARNINGS[task.kind] : null
+}
+
+const warnOrSkip = (state: LessonState, warning: string, progress: Progress): LessonTransition =>
+  state.hasWarnedAboutSkipping
+    ? turnPage(state, 1, progress)
+    : { state: { ...state, hasWarnedAboutSkipping: true }, notice: warning }
+
+/** For a key press that works on the task. Skipping the task then takes two presses of enter again. */
+const withoutSkipWarning = (state: LessonState): LessonState => ({ ...state, hasWarnedAboutSkipping: false })
+
 /**
  * Moves to the next question or page. If the page's goal, prediction, puzzle or incidents are unfinished, the first
  * call only warns, and the next one skips them.
@@ -148,24 +163,11 @@ export const advanceLesson = (state: LessonState, progress: Progress): LessonTra
   }
   // Once a prediction's run has started, enter goes straight to the next page, which shows how the run ends.
   if (task.kind === 'predict' && task.hasRunStarted) return turnPage(state, 1, progress)
-  // Ignore enter while the learner's answer is being saved, after which the run starts. A vote starts no run, so enter
-  // can still skip the page.
-  if (task.kind === 'predict' && task.chosenIndex !== null && !task.isVoting) return { state }
-  if (
-    task.kind === 'incidents' &&
-    !state.hasWarnedAboutSkipping &&
-    task.incidents.some(id => !task.solved.includes(id))
-  )
-    return { state: { ...state, hasWarnedAboutSkipping: true }, notice: SKIP_WARNINGS.incidents }
-  if (task.kind === 'puzzle' && task.best === null && !state.hasWarnedAboutSkipping)
-    return { state: { ...state, hasWarnedAboutSkipping: true }, notice: SKIP_WARNINGS.puzzle }
-  const isOpen = task.kind === 'predict' || firstOpenGoal(state) !== undefined
-  if (isOpen && !state.hasWarnedAboutSkipping)
-    return {
-      state: { ...state, hasWarnedAboutSkipping: true },
-      notice: SKIP_WARNINGS[task.kind === 'predict' ? 'predict' : 'goal'],
-    }
-  return turnPage(state, 1, progress)
+  // The run starts once the answer is saved. A vote starts no run, so it must not block enter.
+  const isSavingAnswer = task.kind === 'predict' && task.chosenIndex !== null && !task.isVoting
+  if (isSavingAnswer) return { state }
+  const warning = skipWarningOf(state)
+  return warning === null ? turnPage(state, 1, progress) : warnOrSkip(state, warning, progress)
 }
 
 /**
@@ -211,7 +213,7 @@ const answerQuestion = (state: LessonState, key: string, progress: Progress): Le
  * Handles a key on a page of questions. Such a page hides the run, so no key acts on the run. The questions can be
  * skipped only in a lesson that is already finished.
  */
-const onQuestionsKey = (state: LessonState, { id, action }: PressedKey, progress: Progress): LessonTransition => {
+const onQuestionsPageKey = (state: LessonState, { id, action }: PressedKey, progress: Progress): LessonTransition => {
   const { task } = state
   if (task.kind !== 'questions') return { state }
   const isAsking = task.quiz !== null && task.quiz.feedback === null
@@ -219,10 +221,8 @@ const onQuestionsKey = (state: LessonState, { id, action }: PressedKey, progress
   if (isBack) return turnPage(state, -1, progress)
   const isFinished = lessonProgress(progress, state.lesson.id).status === 'finished'
   if (isAsking && isFinished && action === 'next' && task.quiz !== null && isAnswerInputEmpty(task.quiz.input))
-    return state.hasWarnedAboutSkipping
-      ? turnPage(state, 1, progress)
-      : { state: { ...state, hasWarnedAboutSkipping: true }, notice: SKIP_WARNINGS.questions }
-  if (isAsking) return answerQuestion({ ...state, hasWarnedAboutSkipping: false }, id, progress)
+    return warnOrSkip(state, SKIP_WARNINGS.questions, progress)
+  if (isAsking) return answerQuestion(withoutSkipWarning(state), id, progress)
   if (action === 'next') return advanceLesson(state, progress)
   const again =
     task.quiz === null && id === '!'
@@ -252,7 +252,7 @@ const showNextTip = (state: LessonState): LessonTransition => {
 }
 
 const applyLabKeyResult = (state: LessonState, transition: LabKeyResult): LessonTransition =>
-  onRunChanged(state, transition.run, transition.notice)
+  onRunChanged(withoutSkipWarning(state), transition.run, transition.notice)
 
 /**
  * Handles a key in a lesson, according to the page's task. `tab` (the `next-view` action) is ignored here, because the
@@ -261,27 +261,28 @@ const applyLabKeyResult = (state: LessonState, transition: LabKeyResult): Lesson
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonTransition => {
   const { action } = key
   const { task } = state
-  if (task.kind === 'questions') return onQuestionsKey(state, key, progress)
+  if (task.kind === 'questions') return onQuestionsPageKey(state, key, progress)
   if (action === 'next') return advanceLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
   if (task.kind === 'puzzle' && action !== undefined && action !== 'next-view' && action !== 'share')
-    return onPuzzleKeyAction({ ...state, task, hasWarnedAboutSkipping: false }, action)
+    return onPuzzleKeyAction({ ...withoutSkipWarning(state), task }, action)
   if (action === 'tip') return showNextTip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
   if (action === 'next-view') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
   if (action !== undefined) return applyLabKeyResult(state, applyRunControlAction(state.run, action))
-  // Ignore upper and lower case if there is no exact match, because caps lock may be on.
-  const letter =
-    currentPageOf(state).offeredKeys.find(pageKey => pageKey === key.id) ??
-    currentPageOf(state).offeredKeys.find(pageKey => isSameLetter(pageKey, key.id))
-  if (task.kind === 'puzzle')
-    return onPuzzlePageKey({ ...state, task, hasWarnedAboutSkipping: false }, letter ?? key.id)
+  const letter = offeredKeyFor(state, key.id)
+  if (task.kind === 'puzzle') return onPuzzlePageKey({ ...withoutSkipWarning(state), task }, letter ?? key.id)
   return letter === undefined ? { state } : pressLessonLabKey(state, letter)
 }
 
-const isSameLetter = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase()
+/**
+ * The page's key that a typed key stands for. Shift is optional: `k` presses `K`, unless the page offers both.
+ * `resolveIntendedKey` handles only the opposite slip, a `K` typed with caps lock on.
+ */
+const offeredKeyFor = (state: LessonState, id: string): string | undefined =>
+  [id, id.toUpperCase()].find(letter => currentPageOf(state).offeredKeys.includes(letter))
 
 /** Presses a key that the lab defines, even one that the page does not list (the help menu offers those). */
 export const pressLessonLabKey = (state: LessonState, letter: string): LessonTransition =>

@@ -49,12 +49,25 @@ describe('another keyboard', () => {
     const quiz = [{ kind: 'estimate', id: 'skew', stem: '?', unit: 'ms', answer: -7, within: 1, misconceptions: [] }]
     const page = own.pages.findIndex(({ task }) => task.kind === 'questions') + 1
     const trial = new Trial({ ...course, lesson: () => ({ ...own, quiz }) }).openLesson(lesson, page)
-    expect(trial.press('- è').lesson.task.quiz.question.typed).toBe('-7')
+    expect(trial.press('- è').lesson.task.quiz.input.typed).toBe('-7')
   })
 
   it('types its own letters into the search', () => {
     expect(new Trial(course).press('/ й Q &').screen).toMatchObject({ query: 'йQ&' })
   })
+})
+
+it.each([
+  ['k', 'K', ['K']],
+  ['K', 'k', ['k']],
+  ['k', 'k', ['K', 'k']],
+  ['K', 'K', ['k', 'K']],
+])('in a lesson, %s presses %s if the page offers %j', (typed, pressed, offeredKeys) => {
+  const own = course.lesson('base/basically-available')
+  const page = own.pages.findIndex(({ offeredKeys }) => offeredKeys.includes('k') && offeredKeys.includes('K'))
+  const pages = own.pages.with(page, { ...own.pages[page], offeredKeys })
+  const trial = new Trial({ ...course, lesson: () => ({ ...own, pages }) }).openLesson(own.id, page + 1)
+  expect(trial.press(typed).lesson.run.session.commands.at(-1).do).toMatchObject({ verb: 'key', key: pressed })
 })
 
 it('a pasted lock code opens the page, and a wrong one says so', () => {

@@ -45,6 +45,14 @@ it('warns again before skipping a goal if the learner has acted since the last w
   expect(trial.press('enter').lesson).toMatchObject({ page, hasWarnedAboutSkipping: true })
 })
 
+it('keeps the warning about skipping a goal while the run plays', () => {
+  const trial = new Trial(course).openLesson(ID)
+  while (trial.lesson.task.kind !== 'goal') trial.press(trial.lesson.task.kind === 'read' ? 'enter' : 'enter enter')
+  const { page } = trial.lesson
+  expect(trial.press('w space enter').lesson.run.playing).toBe(true)
+  expect(trial.send({ type: 'tick', elapsedMs: 66 }).press('enter').lesson.page).toBe(page + 1)
+})
+
 it('before a prediction the stage shows what has happened already, and the story what is to come', () => {
   const { lesson, lab, page, task } = atPage(3).lesson
   if (task.kind !== 'predict') throw new Error(`the page is ${task.kind}`)
