@@ -21,7 +21,7 @@ import type { Size } from '../screen/layout.ts'
 import type { MenuMessage } from '../screen/menu.tsx'
 import type { AppModel } from './model.ts'
 
-/** Every input to `update`: terminal events, ticks, and the results of effects and background work. */
+/** Every input to `updateApp`: terminal events, ticks, and the results of effects and background work. */
 export type AppMessage =
   /**
    * A key was pressed. `id` is its name, such as `p` or `enter`. `text` is what it would type into a text field, if
@@ -89,14 +89,11 @@ export type AppMessage =
   /** Reports how far the sandbox has got in its search for a run with a given finding, such as a stale read. */
   | { readonly type: 'finding-search-progress'; readonly soFar: FindingSearchProgress }
   | { readonly type: 'gallery-run-opened'; readonly demo: GalleryDemo; readonly lab: Lab; readonly run: RunInputs }
-  /**
-   * An exercise is ready to be shown. `hasExplicitPath` is true if the learner named the solution file on the command
-   * line. Otherwise the next exercise of a project starts from the previous one's file (`inheritsPreviousFile`).
-   */
   | {
       readonly type: 'exercise-opened'
       readonly judgingSetup: JudgingSetup
       readonly notice?: string
+      /** Whether the learner named the solution file on the command line. */
       readonly hasExplicitPath?: boolean
     }
   /**
@@ -114,5 +111,5 @@ export type AppMessage =
 
 export type AppMessageOf<Type extends AppMessage['type']> = Extract<AppMessage, { readonly type: Type }>
 
-/** What `update` returns: the next model, and the effects to perform. A single screen returns a `ScreenTransition`. */
+/** What `updateApp` returns: the next model and its effects. A single screen returns a `ScreenTransition`. */
 export type AppUpdateResult = readonly [AppModel, readonly AppEffect[]]

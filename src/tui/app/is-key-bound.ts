@@ -8,7 +8,7 @@ import { requiredUnlockCode } from '../workshop/workshop.ts'
 import { type AppModel, currentScreen, keyScopesOf } from './model.ts'
 
 const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
-  CERTAINTY_KEYS.some(({ key }) => key === id) || (id === '-' && quiz?.input.form === 'number')
+  CERTAINTY_KEYS.some(({ key }) => key === id) || (id === '-' && quiz?.input.format === 'number')
 
 /**
  * Whether the keymap or the current screen has a use for this letter or symbol. If not, `resolveIntendedKey` may treat
@@ -16,8 +16,8 @@ const isCertaintyOrMinusKey = (quiz: QuizState | null, id: string): boolean =>
  */
 export const isKeyBound = (model: AppModel, id: string): boolean => {
   const screen = currentScreen(model)
-  // A locked page waits for the digits of its code, so a symbol from AZERTY's digit row should get the hint about
-  // digits. Other keys, such as `q`, still work, because `resolveIntendedKey` passes them on.
+  // While a page waits for its unlock code, every key counts as unbound, so that `resolveIntendedKey` answers AZERTY's
+  // `-` with "If you meant 6, hold shift". Keys such as `q` still work, because it leaves them unchanged.
   if (screen.kind === 'lesson' && requiredUnlockCode(screen.state, model.workshop) !== null) return false
   if (keyActionOf(id, keyScopesOf(screen)) !== undefined) return true
   if (screen.kind === 'quiz')

@@ -108,8 +108,8 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
   const lesson = lessonOnRoute(findRoute(model.course, route?.id), message.lesson)
   const page = route === undefined ? message.page : lesson.pages.findIndex(({ id }) => id === route.page) + 1
   const pageIndex = page === undefined ? resumePageIndex(lesson, model.progress) : resolvePageIndex(lesson, page)
-  // A page may continue the run of earlier goals. Solving those can take a second or two, which a learner who merely
-  // resumes a lesson or follows a route should not wait for. Their page continues the run with the goals unsolved.
+  // A page may continue a run in which earlier goals were solved. Simulating the author's solutions can take a second
+  // or two, so it is done only if the learner may have bypassed those goals, or must see the same run as the room.
   const jumpsToPage = message.page !== undefined
   const isInWorkshop = model.workshop.role !== 'alone'
   const followsSkippedPage = lesson.pages[pageIndex - 1]?.skipped

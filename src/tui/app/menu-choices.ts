@@ -68,7 +68,9 @@ export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult =>
       if (kind === 'page') return [popScreen(model), [{ type: 'open-lesson', id, page: Number(page) }]]
       if (kind === 'lesson') return [popScreen(model), [{ type: 'open-lesson', id }]]
       if (kind === 'system') return [openAtlasSystem(popScreen(model), id), []]
-      return kind === 'entry' ? [pushScreen(popScreen(model), { kind: 'glossary', highlighted: id }), []] : [model, []]
+      return kind === 'glossary'
+        ? [pushScreen(popScreen(model), { kind: 'glossary', highlighted: id }), []]
+        : [model, []]
     }
     case 'help':
       return onHelpChoice(model, screen, value)

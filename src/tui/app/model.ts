@@ -48,9 +48,8 @@ export interface AppModel extends ScreenContext {
   /** The stack of open screens, with the home screen first and the current one last. */
   readonly screens: readonly [AppScreen, ...AppScreen[]]
   /**
-   * The lesson that the learner left last, or the one that was loaded at start-up for "Continue". The home screen
-   * previews it, and "Continue" resumes it. Null until then, and after the learner reaches the end of a lesson or a
-   * route.
+   * The lesson that the home screen previews and "Continue" resumes: the one most recently left, or else the one loaded
+   * at start-up. Reaching the end of a lesson or a route resets it to null.
    */
   readonly lastLesson: LessonState | null
   /** The sandboxes that the learner has left, kept so that they can be resumed. */

@@ -105,8 +105,8 @@ export const runApp = (
       // The clipboard can be slow. If a later key press has shown a notice in the meantime, keep that notice.
       return model.notice === null ? dispatch({ type: 'notice', sentence }) : undefined
     }
-    // This effect has to import the spaced-repetition code, so let the first frame be drawn before it. A review that
-    // the learner has asked for cannot wait, because its screen may be the first frame.
+    // Loading the spaced-repetition code would delay the first frame, so wait for that frame. An effect that starts a
+    // review must not wait, because the review's screen may itself be the first frame.
     if (effect.type === 'schedule-review' && !effect.startsReview)
       await typeAheadGuard.firstFrame.then(() => nextTurn())
     try {

@@ -21,7 +21,7 @@ const proseIdOf = (model: AppModel): string => {
   if (kind !== 'lesson') return `${model.screens.length} ${kind}`
   const { task } = screen.state
   const page = `${screen.state.lesson.id} ${screen.state.page}`
-  // A projector should stay on the stage when a goal is reached, so its id leaves out the number of reached goals.
+  // Reaching a goal does not change the id on a projected screen, so that the room can still see the run.
   if (task.kind === 'goal' && model.size.isProjected) return `${model.screens.length} ${kind} ${page}`
   if (task.kind === 'puzzle' && task.isShowingExplanation && !isScreenPlaying(model)) return PUZZLE_EXPLANATION_ID
   const positionInTask =

@@ -9,8 +9,8 @@ import { buildMapViewOfRun } from '../stage/map-of-run.ts'
 import type { Theme } from '../theme.ts'
 
 const PHASE_WIDTH = 7
-/** The width of `experimentRequestCell`, including its phase. */
-export const REQUEST_CELL_WIDTH = 25
+const REQUEST_WIDTH = 18
+export const REQUEST_CELL_WIDTH = PHASE_WIDTH + REQUEST_WIDTH
 
 /**
  * The table cell that shows a client's request and the phase of the atlas experiment, such as `cut` or `healed`. A
@@ -22,7 +22,7 @@ export const experimentRequestCell = (
   { screenReader }: Theme,
 ): Line => [
   { text: (phase === previous?.phase && !screenReader ? '' : phase).padEnd(PHASE_WIDTH), style: 'dim' },
-  { text: request.padEnd(REQUEST_CELL_WIDTH - PHASE_WIDTH) },
+  { text: request.padEnd(REQUEST_WIDTH) },
 ]
 
 /** The table cell that shows the system's response to the row's request. */

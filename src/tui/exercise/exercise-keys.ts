@@ -47,7 +47,11 @@ const resetNotice = ({ judgingSetup }: ExerciseState): string =>
     ? 'Press ! again to go back to the starter. A copy of your file is kept.'
     : 'Press ! again to take our solution to the previous stage. Your file is kept.'
 
-const onTextModeKey = (state: ExerciseState, { action }: PressedKey, context: ScreenContext): ExerciseTransition => {
+const onFullWidthTextKey = (
+  state: ExerciseState,
+  { action }: PressedKey,
+  context: ScreenContext,
+): ExerciseTransition => {
   const { rows } = layoutOf(context.size)
   const maxScroll = Math.max(0, textModeLines(state, context).length - rows)
   const leave: ExerciseTransition = { ...switchMode(state, 'run'), focus: state.mode === 'step' ? 'stage' : 'prose' }
@@ -126,7 +130,7 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'next-part':
       return openNextExerciseOfProject(state, context) ?? { state, advancesInPlan: true }
   }
-  if (isTextMode(state)) return onTextModeKey(state, key, context)
+  if (isTextMode(state)) return onFullWidthTextKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return switchMode(state, 'solution')
   return playback === null ? { state } : onReplayKey(state, playback, key)
 }

@@ -22,15 +22,11 @@ import { hasStateToShow, machineStatePanel } from './state-panel.ts'
 const MIN_STORY_ROWS = 4
 /** The rows that the story leaves for the code on a wide screen. */
 const MIN_WIDE_CODE_ROWS = 3
-/** The parts of the map's height. A level is a distinct vertical position on the map. */
-const MAP_ROWS = {
-  min: 5,
-  minWithClientsOnSeveralLevels: 7,
-  /** A card with one line of text, and its border. */
-  perCardLevel: 3,
-  spareBesideCards: 1,
-  extraIfRoomy: 4,
-}
+const MIN_MAP_ROWS = 5
+const MIN_MAP_ROWS_WITH_STACKED_CLIENTS = 7
+/** The height of a card with one line of text and a border. */
+const CARD_ROWS = 3
+const EXTRA_ROWS_OF_ROOMY_MAP = 4
 /**
  * From this stage height upwards, two panels of the cluster's state (see `StatePanelKind`) fit above the story and the
  * code.
@@ -55,12 +51,11 @@ const drawMapWithTruncatedCards = (view: MapView, width: number, height: number,
  * the code, so it is dropped if a long line of code needs the room.
  */
 const replayMap = (view: MapView, { rows }: Layout, isRoomy: boolean): Panel => {
-  const countLevels = (items: MapView['cards' | 'clients']): number => new Set(items.map(({ spot }) => spot.y)).size
-  const needed = Math.max(
-    countLevels(view.clients) > 1 ? MAP_ROWS.minWithClientsOnSeveralLevels : MAP_ROWS.min,
-    MAP_ROWS.perCardLevel * countLevels(view.cards) + MAP_ROWS.spareBesideCards,
-  )
-  const height = Math.min(isRoomy ? needed + MAP_ROWS.extraIfRoomy : needed, Math.ceil(rows / 2))
+  const countDistinctY = (items: MapView['cards' | 'clients']): number => new Set(items.map(({ spot }) => spot.y)).size
+  const minRows = countDistinctY(view.clients) > 1 ? MIN_MAP_ROWS_WITH_STACKED_CLIENTS : MIN_MAP_ROWS
+  const rowsOfCards = CARD_ROWS * countDistinctY(view.cards)
+  const needed = Math.max(minRows, rowsOfCards + 1)
+  const height = Math.min(isRoomy ? needed + EXTRA_ROWS_OF_ROOMY_MAP : needed, Math.ceil(rows / 2))
   return {
     ...mapPanel(view, height),
     allocationOrder: 1,
@@ -101,8 +96,8 @@ interface ExerciseTabDestination extends Pick<ExerciseState, 'mode' | 'panelGrou
 }
 
 /**
- * Where the next press of `tab` leads. It cycles through the groups of panels above the story, the sequence diagram
- * and, on a small screen, the prose. Null if no run is shown.
+ * Where the next press of `tab` leads: to each of `statePanelGroupsOf` in turn, then to the sequence diagram (mode
+ * `timeline`), and then, on a small screen, to the prose. Null if no run is shown.
  */
 export const tabKeyDestinationInExercise = (
   state: ExerciseState,
@@ -145,9 +140,12 @@ const runPanels = (state: ExerciseState, playback: Playback<ReplayCursor>, layou
   const codeRows = { default: isWide ? 7 : 3, max: rows - MIN_STORY_ROWS }
   const code = lineNumber ? [codePanel(state.attempt.text, lineNumber, codeRows, theme)] : []
   const gapRows = statePanels.length + 1
-  // A long story may take every row but these, which stay free even at a step that has no line of code.
-  const reservedRows = Math.max(isWide ? MIN_WIDE_CODE_ROWS + gapRows : 1, panelStackHeightRange(code, width).min)
-  const maxStoryRows = rowsForStoryAndCode - reservedRows
+  // Some rows stay reserved even at a step that has no line of code.
+  const rowsReservedForCode = Math.max(
+    isWide ? MIN_WIDE_CODE_ROWS + gapRows : 1,
+    panelStackHeightRange(code, width).min,
+  )
+  const maxStoryRows = rowsForStoryAndCode - rowsReservedForCode
   return [
     ...statePanels,
     storyPanelOfReplay(state, playback, null, { min: MIN_STORY_ROWS, max: maxStoryRows }),

@@ -21,7 +21,7 @@ export interface ExerciseState {
   readonly mode: 'task' | 'run' | 'timeline' | 'step' | 'solution'
   /** Which group of `statePanelGroupsOf` the `run` mode shows. */
   readonly panelGroupIndex: number
-  /** The first visible row, in the modes that show a full-width text (see `isTextMode`). */
+  /** The first visible row of a full-width text (see `showsFullWidthText`). */
   readonly scrolledRows: number
   /** The replay on the stage and the position in it. Null while the verdict has no replay. */
   readonly playback: Playback<ReplayCursor> | null
@@ -69,17 +69,13 @@ const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean =
 export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
   exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : (state.playback?.replay.rule ?? null))
 
-/** Whether the screen shows full-width text (the task, a replay step's details or the solution) instead of the run. */
 export const isTextMode = ({ mode }: ExerciseState): boolean =>
   mode === 'task' || mode === 'step' || mode === 'solution'
 
 export const isExerciseReplayPlaying = (state: ExerciseState): boolean =>
   !isTextMode(state) && state.playback?.playing === true
 
-/**
- * Whether the judge tries at least as many runs as the exercise asks for. With the `--runs` flag, the judge may try
- * fewer, and so miss every run that breaks the code.
- */
+/** False if the `--runs` flag makes the judge try fewer runs, and so perhaps miss every run that breaks the code. */
 export const hasEnoughRuns = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
 
 /**
@@ -111,15 +107,13 @@ export const startReplay = (state: ExerciseState, replayIndex: number): Exercise
   }
 }
 
-/**
- * Stores a saved version of the learner's file (`attempt`), with the judge's verdict so far. A new version switches to
- * the `run` mode, unless the file is still unedited. The `step` mode closes even then, because its step belongs to the
- * old replay.
- */
+/** Stores the latest `attempt`, whose verdict may still be pending. */
 export const withJudgedVersion = (state: ExerciseState, attempt: ExerciseAttempt): ExerciseState => {
   const isNew = attempt.version !== state.attempt.version
   const judged = { ...state, attempt, tipIndex: isNew ? null : state.tipIndex }
-  const switchesToRun = isNew && (!isUnedited(judged) || state.mode === 'step')
+  const showsStepOfOldReplay = isNew && state.mode === 'step'
+  const isNewEdit = isNew && !isUnedited(judged)
+  const switchesToRun = isNewEdit || showsStepOfOldReplay
   const next: ExerciseState = switchesToRun ? { ...judged, mode: 'run', panelGroupIndex: 0 } : judged
   // The judge may first report a violated rule, and only later find that the learner's code fails with an error. The
   // replay on the stage is then replaced.

@@ -56,10 +56,7 @@ export const latestVisibleStep = (
 
 export const isAtReplayEnd = ({ replay, step }: ReplayCursor): boolean => step >= replay.steps.length - 1
 
-/**
- * The messages that are in flight at the cursor's time, except lost ones. The summary also leaves out background
- * traffic.
- */
+/** The messages in flight at the cursor's time, except those that are lost or currently hidden. */
 export const recordedMessagesInFlight = ({ replay, nowUs, showsSummary }: ReplayCursor): readonly RecordedMessage[] =>
   replay.messages.filter(
     ({ sentUs, arrivesUs, isHiddenInSummary }) =>

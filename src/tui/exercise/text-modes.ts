@@ -63,8 +63,8 @@ const adviceIfStuck = ({ id, continues }: Exercise, exercises: readonly Exercise
   ].join('')
 
 /**
- * The lines of the full-width text that the exercise screen is showing. This is the instructions, a replay step's
- * details, or the reference solution with its explanation.
+ * The instructions, a replay step's details, or the reference solution with its explanation, depending on `mode`. Call
+ * it only if `showsFullWidthText` is true.
  */
 export const textModeLines = (
   { judgingSetup: { exercise, file }, mode, playback }: ExerciseState,

@@ -6,7 +6,6 @@ import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { lessonToOpenAfter } from './next-lesson.ts'
 
-/** The value of the menu entry that skips a lesson's optional pages and goes on to whatever follows the lesson. */
 export const MOVE_ON_ENTRY = 'move-on'
 
 /**
@@ -19,8 +18,8 @@ export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): rea
     ?.optionalPages.filter(({ revealsPredictionAnswer }) => !revealsPredictionAnswer) ?? []
 
 /**
- * What comes after a lesson: an exercise in the workshop's plan, the recap at the end of a track, or the next lesson.
- * Null if the home screen follows. For what follows one of the lesson's exercises, pass its id as `finishedExercise`.
+ * The label for what follows a lesson: an exercise in the workshop's plan, a track's recap, or the next lesson. Null if
+ * the home screen follows. For what follows one of the lesson's exercises, pass its id as `finishedExercise`.
  */
 export const nextActivityAfter = (
   context: ScreenContext,
@@ -34,10 +33,7 @@ export const nextActivityAfter = (
   return next === undefined ? null : { label: next.title, isLesson: true }
 }
 
-/**
- * The entries of the "Going deeper" menu at the end of a lesson. The first is "Move on", and the rest are the lesson's
- * optional pages.
- */
+/** The entries of the "Going deeper" menu at the end of a lesson. */
 export const goingDeeperEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
   const next = nextActivityAfter(context, lesson)?.label ?? 'all lessons'

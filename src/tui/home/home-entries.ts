@@ -152,7 +152,7 @@ export const homeEntries = (context: ScreenContext, expandedId: string | null): 
     joinGroups(...top, tracks.flatMap(entriesOf), visible)
   // Blank rows between the groups make the list easier to scan, but a small screen cannot spare them.
   const blanks = isSideBySide ? top.length + 1 : 0
-  // A menu also gets the footer's row for a page's own keys.
+  // A menu leaves one of the footer's two rows of key hints empty, so its entries can use that row.
   const menuRows = rows + 1
   const freeRows = menuRows - top.flat().length - tracks.length - blanks
   const expanded = tracks.find(({ id }) => id === expandedId)

@@ -14,7 +14,6 @@ const unlockedPuzzles = ({ course, progress }: ScreenContext) =>
     .filter(({ lesson, status, puzzleMoves }) => lesson.hasPuzzle && (status === 'finished' || puzzleMoves !== null))
     .toSorted((a, b) => Number(a.puzzleMoves !== null) - Number(b.puzzleMoves !== null))
 
-/** The menu of the puzzles that the learner has solved or whose lessons are finished, unsolved ones first. */
 export const puzzleMenuEntries = (context: ScreenContext): DescribedMenuEntries =>
   unlockedPuzzles(context).map(({ lesson, puzzleMoves, solvedUnaided }) => ({
     value: lesson.id,

@@ -3,20 +3,17 @@ import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import type { GlossaryRow } from '../glossary/glossary-rows.ts'
 import { formatKey, keymap } from '../keymap.ts'
 
-/**
- * Something that the search can find. An `entry` is in the glossary, a `system` is in the atlas, a `page` is a lesson's
- * optional page, and a `key` is a keyboard shortcut.
- */
+/** Something that the `/` search can find. A `system` is in the atlas, and a `page` is a lesson's optional page. */
 export type SearchItem = { readonly title: string; readonly description: string } & (
-  | { readonly kind: 'lesson' | 'entry' | 'system'; readonly id: string }
+  | { readonly kind: 'lesson' | 'glossary' | 'system'; readonly id: string }
   | { readonly kind: 'page'; readonly lessonId: string; readonly position: number }
-  | { readonly kind: 'key' }
+  | { readonly kind: 'shortcut' }
 )
 
 /** The words that identify an item among those of its kind. */
 const identityOf = (item: SearchItem): string => {
   if (item.kind === 'page') return `${item.lessonId} ${item.position}`
-  return item.kind === 'key' ? item.title : item.id
+  return item.kind === 'shortcut' ? item.title : item.id
 }
 
 /** The value of an item's menu entry, such as `page cap/cp-or-ap 9`. `onMenuChosen` takes it apart again. */
@@ -30,7 +27,7 @@ const keyBindingItems = (): readonly SearchItem[] => {
     meanings.set(title, (meanings.get(title) ?? new Set<string>()).add(description))
   }
   return [...meanings].map(([title, descriptions]) => ({
-    kind: 'key',
+    kind: 'shortcut',
     title,
     description: [...descriptions].join('\n'),
   }))
@@ -46,7 +43,9 @@ export const createSearchIndex = (
     (lesson): SearchItem => ({ kind: 'lesson', id: lesson.id, title: lesson.title, description: lesson.about }),
   ),
   ...atlas.map(({ id, name, about }): SearchItem => ({ kind: 'system', id, title: name, description: about })),
-  ...glossary.map((entry): SearchItem => ({ kind: 'entry', id: entry.id, title: entry.term, description: entry.says })),
+  ...glossary.map(
+    (entry): SearchItem => ({ kind: 'glossary', id: entry.id, title: entry.term, description: entry.says }),
+  ),
   ...allLessons(course).flatMap(lesson =>
     lesson.optionalPages.map(
       ({ title, position }): SearchItem => ({
@@ -63,7 +62,7 @@ export const createSearchIndex = (
 
 const rankOf = (item: SearchItem, words: readonly string[]): number => {
   const title = item.title.toLowerCase()
-  const text = `${title} ${item.kind === 'key' ? '' : identityOf(item)} ${item.description.toLowerCase()}`
+  const text = `${title} ${item.kind === 'shortcut' ? '' : identityOf(item)} ${item.description.toLowerCase()}`
   if (!words.every(word => text.includes(word))) return Number.POSITIVE_INFINITY
   if (words.every(word => title.startsWith(word))) return 0
   return words.every(word => title.includes(word)) ? 1 : 2

@@ -24,7 +24,7 @@ export type IncidentPhase =
 /** A kind of evidence that the learner can open, such as the traces. Its `build` yields the `IncidentEvidence`. */
 export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
 
-/** The options of the `evidence` phase, in the order of their digits. */
+/** The menu of the `evidence` phase, whose choices are numbered from 1. The last leads to the `mitigation` phase. */
 export const EVIDENCE_PHASE_OPTIONS = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
 
 /** The state of the screen on which the learner diagnoses an outage of the simulated shop. */
@@ -43,7 +43,10 @@ export interface IncidentState {
   readonly shownMs: number
   readonly phase: IncidentPhase
   readonly shownEvidence: EvidenceKind | 'dashboard'
-  /** How many times in a row the learner has chosen `shownEvidence` again. Traces show another request each time. */
+  /**
+   * How many times in a row the learner has chosen `shownEvidence` again. The evidence "traces" uses this count to show
+   * a different request each time.
+   */
   readonly evidenceRepeatCount: number
   readonly seenEvidence: readonly EvidenceKind[]
   readonly tipsShown: number
@@ -57,7 +60,7 @@ export interface IncidentState {
  */
 export const INCIDENTS_LESSON_ID = 'incidents'
 
-/** The text to share (see `formatIncidentResult`) that was saved when the learner first solved this incident. */
+/** What `formatIncidentResult` returned when the learner first solved this incident. */
 export const savedIncidentResult = (progress: Progress, id: string): string | undefined =>
   lessonProgress(progress, INCIDENTS_LESSON_ID).incidents.get(id)
 

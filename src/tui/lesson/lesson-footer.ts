@@ -99,7 +99,7 @@ const puzzleKeyHints = (
   ]
 }
 
-/** The long and the short label of the enter key, where it turns the page. */
+/** The long and the short label for turning the page with enter. */
 const enterLabelsOf = (
   state: LessonState,
   context: ScreenContext,

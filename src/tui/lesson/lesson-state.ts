@@ -89,7 +89,7 @@ export interface LessonState {
   readonly stageMode: StageMode
   /** How many rows a full-width page, such as the lesson's closing summary, is scrolled down (default 0). */
   readonly scrolledRows?: number
-  /** Whether the learner has been warned that the task is unfinished. After the warning, enter skips the task. */
+  /** Whether the learner has been warned that the task is unfinished, so that the next enter skips it. */
   readonly hasWarnedAboutSkipping: boolean
   /** The state of the lesson's quiz, kept while the learner goes back to reread a page. */
   readonly savedQuestions: Extract<TaskState, { readonly kind: 'questions' }> | null
@@ -137,7 +137,6 @@ const predictionOf = (lab: Lab, id: string): Prediction => {
   return found
 }
 
-/** The index of the option that the learner last chose for this prediction, if any. */
 export const previousAnswerIndex = (prediction: Prediction, lesson: string, progress: Progress): number | null => {
   const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.latestChoice
   const index = indexOfStoredId(prediction.options, latest)
@@ -294,8 +293,7 @@ const inheritedRun = (lesson: Lesson, lab: Lab, page: number, progress: Progress
 /**
  * Creates the state for the page with this index, which is clamped to the lesson.
  *
- * A page for which `inheritsRun` is true continues `previousRun`. If that is null, it continues the run as it stands
- * when the previous page opens.
+ * If `inheritsRun` is true, the page continues `previousRun`, which defaults to the previous page's opening run.
  */
 export const openPage = (
   lesson: Lesson,
@@ -343,10 +341,7 @@ export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
   return index >= 0 && !lesson.pages[index]?.skipped ? index : lesson.pages.findIndex(({ skipped }) => !skipped)
 }
 
-/**
- * Unlike `isSameJson`, this counts reordered keys as a change. Their order matters in a lab's file, where it gives the
- * order of the knobs and of their values.
- */
+/** The order of keys matters in a lab's file, where it gives the order of the knobs and of their values. */
 export const isSameJsonInKeyOrder = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /**

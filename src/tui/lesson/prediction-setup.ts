@@ -13,7 +13,7 @@ const PREVIEWED_FAULT_VERBS: readonly Command['verb'][] = ['cut', 'link', 'crash
 /**
  * The faults with which `commands` begin, and the time (`atUs`) at which they are all scheduled. A page can pause its
  * run at that time, to show the faults without giving away their effect. Only `PREVIEWED_FAULT_VERBS` count. Null if
- * there are none.
+ * there are none, or if the first command has no fixed time.
  */
 export const faultsToPreview = (
   lab: Lab,
@@ -23,7 +23,6 @@ export const faultsToPreview = (
     command.verb === 'key'
       ? (labKeyOf(lab, command)?.commands.some(isFault) ?? false)
       : PREVIEWED_FAULT_VERBS.includes(command.verb)
-  // If the first command has no fixed time, it may run before the faults.
   if (commands[0]?.when.type !== 'at') return null
   const atUs = Math.min(...commands.flatMap(({ when }) => (when.type === 'at' ? when.atUs : [])))
   const first = commands.filter(
@@ -32,9 +31,9 @@ export const faultsToPreview = (
   return first.length === 0 ? null : { commands: first, atUs }
 }
 
-/** The knob's value after solving the goals on the `earlier` pages. Undefined if no solution sets it. */
-const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlier: readonly Page[]): string | undefined =>
-  earlier
+/** The knob's value after solving the goals on `earlierPages`. Undefined if no solution sets it. */
+const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlierPages: readonly Page[]): string | undefined =>
+  earlierPages
     .flatMap(({ task }) => (task.kind === 'goal' ? task.goals : []))
     .flatMap(id => lab.goals.find(goal => goal.id === id)?.solution.settings[name] ?? [])
     .at(-1)
@@ -43,17 +42,21 @@ const valueInEarlierSolutions = (lab: Lab, { name }: Knob, earlier: readonly Pag
  * Describes the knob settings that the learner needs to know to make a prediction, or returns null if there are none.
  * Only knobs that have a keyboard key and affect this run are considered.
  *
- * A knob is listed if it is not at its default. A default is listed too if it could mislead: for example, an `earlier`
- * goal had the learner raise the quorum, and the higher quorum would change the answer.
+ * A knob is listed if it is not at its default. It is also listed if a goal on one of `earlierPages` had the learner
+ * set it to a value that would change the answer.
  */
-export const describeRelevantKnobs = (lab: Lab, prediction: Prediction, earlier: readonly Page[]): string | null => {
+export const describeRelevantKnobs = (
+  lab: Lab,
+  prediction: Prediction,
+  earlierPages: readonly Page[],
+): string | null => {
   const { run } = prediction
   const spec = buildSimSpec(lab, run.settings, run.seed)
   const withValue = ({ name }: Knob, value: string): KnobSettings => ({ ...run.settings, [name]: value })
   const hasEffect = (knob: Knob): boolean =>
     knob.values.some(({ name }) => !isDeepStrictEqual(spec, buildSimSpec(lab, withValue(knob, name), run.seed)))
   const changesAnswer = (knob: Knob): boolean => {
-    const value = valueInEarlierSolutions(lab, knob, earlier) ?? knob.initial
+    const value = valueInEarlierSolutions(lab, knob, earlierPages) ?? knob.initial
     if (value === knob.initial) return false
     const variant = { ...prediction, run: { ...run, settings: withValue(knob, value) } }
     return trueOptionIndex(lab, variant) !== trueOptionIndex(lab, prediction)

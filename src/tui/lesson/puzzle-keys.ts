@@ -102,8 +102,8 @@ const showExplanation = (state: PuzzleLessonState): PuzzleLessonState => {
   return { ...state, task: { ...task, isShowingExplanation: true }, run: withSession(run, moment ?? session) }
 }
 
-const isAtDecisiveMoment = ({ stopCondition }: PuzzleTaskState, run: RunView): boolean =>
-  stopCondition !== null && conditionHolds(stopCondition, run)
+const isAtDecisiveMoment = ({ pendingDecisiveMoment }: PuzzleTaskState, run: RunView): boolean =>
+  pendingDecisiveMoment !== null && conditionHolds(pendingDecisiveMoment, run)
 
 const isAttemptOver = ({ puzzle }: PuzzleTaskState, run: RunView): boolean =>
   run.ended || isGoalReached(puzzle, run) || whyGoalIsUnreachable(puzzle, run) !== null
@@ -130,14 +130,15 @@ const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
   }
 }
 
-/**
- * Stops playback and reports the result once the test scenario has ended. Playback stops earlier at the moment that
- * illustrates the puzzle's explanation.
- */
+/** Stops playback and reports the result, once the test scenario has ended or reached its `pendingDecisiveMoment`. */
 const checkScenarioPlayback = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, run } = state
   if (!isScenarioOver(task, run) && !isAtDecisiveMoment(task, run.session)) return { state }
-  const stoppedState: PuzzleLessonState = { ...state, task: { ...task, stopCondition: null }, run: pauseStageRun(run) }
+  const stoppedState: PuzzleLessonState = {
+    ...state,
+    task: { ...task, pendingDecisiveMoment: null },
+    run: pauseStageRun(run),
+  }
   const failedIndex = task.scenarioResults.findIndex(({ isReached }) => !isReached)
   if (failedIndex < 0) return recordSolution(stoppedState)
   if (task.scenarioResults[task.scenarioIndex]?.isReached)
@@ -158,11 +159,8 @@ const checkPuzzleRun = (state: PuzzleLessonState, { run, notice }: LabKeyResult)
 })
 
 /**
- * Tests the knob settings against all scenarios, records them as a solution if they pass, and plays one scenario: the
- * one at `requestedIndex`, or else the selected one.
- *
- * Settings that pass bring up the puzzle's explanation, whose own scenario is played instead. The exception is a
- * learner who picks a scenario to watch after the settings have been tested.
+ * Tests the knob settings against all scenarios, records them as a solution if they pass, and plays one scenario.
+ * `requestedIndex` is the scenario that the learner has picked, if any.
  */
 const testSettingsAndPlay = (
   state: PuzzleLessonState,
@@ -178,7 +176,7 @@ const testSettingsAndPlay = (
     ...taskWithResults,
     scenarioIndex: explanation?.scenarioIndex ?? requestedIndex ?? taskWithResults.scenarioIndex,
     isShowingExplanation: explanation !== null,
-    stopCondition: explanation?.decisiveMoment ?? null,
+    pendingDecisiveMoment: explanation?.decisiveMoment ?? null,
   }
   const next: PuzzleLessonState = {
     ...state,
@@ -250,8 +248,8 @@ export const onPuzzleKeyAction = (state: PuzzleLessonState, action: KeyAction): 
 }
 
 /**
- * Handles the keys that the puzzle's page adds to the keymap. One of its `offeredKeys` acts on the run or changes a
- * knob. Otherwise a digit plays the test scenario with that number, if there is one.
+ * Handles a key that has no action in the keymap. A key in the page's `offeredKeys` acts on the run or changes a knob.
+ * Any other digit plays the test scenario with that number, if there is one.
  */
 export const onPuzzlePageKey = (state: PuzzleLessonState, keyId: string): PuzzleTransition => {
   const { task, run } = state
@@ -267,8 +265,8 @@ export const onPuzzlePageKey = (state: PuzzleLessonState, keyId: string): Puzzle
 }
 
 /**
- * Advances playback by `elapsedMs` of real time, and checks the result. Playback stops early once the outcome is known,
- * or at the moment that the author picked to illustrate the puzzle's explanation.
+ * Advances playback by `elapsedMs` of real time. Playback stops once the attempt has succeeded or failed, or at the
+ * task's `pendingDecisiveMoment`.
  */
 export const tickPuzzle = (state: PuzzleLessonState, elapsedMs: number): PuzzleTransition => {
   const { task } = state

@@ -25,11 +25,8 @@ export interface PuzzleTaskState {
   /** Whether the learner has had the solution shown, on this visit or an earlier one. */
   readonly hasSeenSolution: boolean
   readonly isShowingExplanation: boolean
-  /**
-   * The condition on which a scenario's playback pauses, to show the decisive moment that the author's explanation
-   * refers to. Null for no pause.
-   */
-  readonly stopCondition: Condition | null
+  /** The explanation's `decisiveMoment`, if playback has yet to pause there. */
+  readonly pendingDecisiveMoment: Condition | null
   /** The result of each test scenario with the current knob settings; empty until the scenarios have been simulated. */
   readonly scenarioResults: readonly GoalAttemptResult[]
   /** The index of the test scenario that is on the stage. It stays 0 in a "break it" puzzle, which has no scenarios. */
@@ -40,7 +37,7 @@ export interface PuzzleTaskState {
 export const FRESH_PUZZLE_ATTEMPT = {
   isShowingSolution: false,
   isShowingExplanation: false,
-  stopCondition: null,
+  pendingDecisiveMoment: null,
   scenarioResults: [],
   scenarioIndex: 0,
 } as const
@@ -48,8 +45,8 @@ export const FRESH_PUZZLE_ATTEMPT = {
 /** The task's state when the puzzle's page opens, with the learner's best score from earlier visits. */
 export const startPuzzle = (lab: Lab, { puzzleMoves: best, tipsOpened }: LessonProgress): PuzzleTaskState => {
   if (lab.puzzle === null) throw new Error(`the lab ${lab.id} has no puzzle`)
-  // The journal's format stores a request for the solution as a request for the tip after the last. If the author later
-  // adds or removes a tip, old requests are read against the new count.
+  // The journal records viewing the solution as opening tip number `tips.length + 1`. This can therefore be wrong if
+  // the author has changed the number of tips since.
   const hasSeenSolution = (tipsOpened.get(lab.puzzle.id) ?? 0) > lab.puzzle.tips.length
   return { kind: 'puzzle', lab, puzzle: lab.puzzle, best, hasSeenSolution, tipsShown: 0, ...FRESH_PUZZLE_ATTEMPT }
 }

@@ -37,7 +37,9 @@ const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog 
 
 const REPEAT_PHRASES = ['', '', ' twice', ' three times', ' four times']
 
-/** How advice asks for the run to be played. The wording differs between a learner and an instructor. */
+/**
+ * The phrases with which a `GoalAdvice` tells its reader to play the run. Learners and instructors get different ones.
+ */
 export interface PlayPrompts {
   /** Such as "Let it run". */
   readonly play: string
@@ -80,8 +82,8 @@ const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
     )
   })
   if (knownMistake === undefined || others.length > 0) return null
-  // Timing can change the outcome of the same key presses. If the author's timing rules the goal out and the learner's
-  // has not, the author's explanation would mislead.
+  // With two or more commands, timing can change the outcome. The explanation does not apply if the known mistake makes
+  // the goal unreachable, but the learner's run can still reach it.
   const rulesOutGoal = (run: RunView): boolean => whyGoalIsUnreachable(goal, run) !== null
   const wouldMislead =
     commands.length > 1 && !rulesOutGoal(session) && rulesOutGoal(attemptGoal(lab, goal, knownMistake).run)
@@ -119,9 +121,8 @@ export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: r
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
   const reason = explainWrongAttempt(goal, session) ?? explainMissingWait(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
-  // If the solution presses no key, merely playing the run is a try.
-  const hasTried =
-    reason !== null || session.commands.length > 0 || timedKeyPressesIn(goal.solution.commands).length === 0
+  const goalNeedsNoKeyPress = timedKeyPressesIn(goal.solution.commands).length === 0
+  const hasTried = reason !== null || session.commands.length > 0 || goalNeedsNoKeyPress
   const adviceRestartsRun =
     advice?.do === 'set-knob' && session.lab.knobs.some(knob => knob.key === advice.key && restartsRunWhenPressed(knob))
   if (hasTried && adviceRestartsRun) return `${reason ?? 'Not there yet.'} Try another setting, or press t for a tip.`
@@ -145,16 +146,16 @@ export const goalTipText = (
   openingSettings: KnobSettings,
 ): string => {
   const tip = goal.tips[tipNumber - 1] ?? ''
-  if (hasUsedKeyFromTip(tip, goal, session)) return describeGoalAdvice(goal, session, offeredKeys) ?? tip
-  // By convention the last tip names its keys. An earlier one may only hint at a knob, which `hasUsedKeyFromTip`
-  // misses, so it also counts as followed once the knobs have the solution's values.
   const wanted = completeKnobSettings(session.lab, goal.solution.settings)
   const knobsToChange = session.lab.knobs.filter(
     ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],
   )
   const areKnobsSet =
     knobsToChange.length > 0 && knobsToChange.every(({ name }) => session.settings[name] === wanted[name])
-  return areKnobsSet && tipNumber < goal.tips.length ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
+  // By convention, the last tip names the keys to press. An earlier tip may hint at a knob without naming its key.
+  const isLastTip = tipNumber >= goal.tips.length
+  const hasFollowedTip = hasUsedKeyFromTip(tip, goal, session) || (!isLastTip && areKnobsSet)
+  return hasFollowedTip ? (describeGoalAdvice(goal, session, offeredKeys) ?? tip) : tip
 }
 
 /**

@@ -27,7 +27,7 @@ const predictionTruthEvents = ({ lesson, task }: LessonState, progress: Progress
   const saved = lessonProgress(progress, lesson.id).predictions.get(id)
   const truth = options[task.correctIndex]?.id
   if (saved === undefined || saved.truth !== null || truth === undefined) return []
-  // The journal's format requires `option`, which in older events is the outcome that the learner reported.
+  // The journal's format requires `option`, so it repeats `truth`.
   return [{ kind: 'observed', lesson: lesson.id, prediction: id, option: truth, truth }]
 }
 
@@ -70,11 +70,10 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   let to = jumpTarget ?? state.page + direction
   while (lesson.pages[to]?.skipped) to += direction
   if (to < 0) return { state, goesBackFromFirstPage: true }
-  // The new page may continue the run of the page before it. If the learner did not come through that page, its run is
-  // rebuilt with the goals solved. Otherwise, turning back discards the current run, which shows a later page's events.
-  const followsBypassedPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
+  const bypassesPreviousPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
+  // An earlier page cannot continue the current run, which shows a later page's events.
   const currentRun = direction === 1 ? state.run : null
-  const runToContinue = followsBypassedPage ? runWithEarlierGoalsSolved(lesson, lab, to) : currentRun
+  const runToContinue = bypassesPreviousPage ? runWithEarlierGoalsSolved(lesson, lab, to) : currentRun
   const turned = openPage(lesson, lab, to, progress, runToContinue)
   const savedQuestions = state.task.kind === 'questions' ? state.task : state.savedQuestions
   const next: LessonState = {

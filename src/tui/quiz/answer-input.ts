@@ -6,7 +6,7 @@ export type QuestionForm = 'single' | 'multiple' | 'order' | 'number'
 
 /** The learner's input for one question. No option is preselected. */
 export interface AnswerInput {
-  readonly form: QuestionForm
+  readonly format: QuestionForm
   /** The options in display order, as indexes into the question's options. */
   readonly displayOrder: readonly number[]
   /** The options chosen so far, as indexes into the question's options, in the order in which they were chosen. */
@@ -25,8 +25,8 @@ export interface AnswerInputUpdate {
   readonly answered: { readonly answer: QuizAnswer; readonly certainty: Certainty } | null
 }
 
-export const createAnswerInput = (form: QuestionForm, displayOrder: readonly number[]): AnswerInput => ({
-  form,
+export const createAnswerInput = (format: QuestionForm, displayOrder: readonly number[]): AnswerInput => ({
+  format,
   displayOrder,
   picked: [],
   typed: '',
@@ -38,9 +38,9 @@ export const createAnswerInput = (form: QuestionForm, displayOrder: readonly num
 export const isAnswerInputEmpty = ({ phase, picked, typed }: AnswerInput): boolean =>
   phase === 'answer' && picked.length === 0 && typed === ''
 
-const answerOf = ({ form, displayOrder, picked, typed }: AnswerInput): QuizAnswer | null => {
-  if (form === 'order') return picked.length === displayOrder.length ? { kind: 'order', order: picked } : null
-  if (form === 'number')
+const answerOf = ({ format, displayOrder, picked, typed }: AnswerInput): QuizAnswer | null => {
+  if (format === 'order') return picked.length === displayOrder.length ? { kind: 'order', order: picked } : null
+  if (format === 'number')
     return /\d/.test(typed) && Number.isFinite(Number(typed)) ? { kind: 'number', value: Number(typed) } : null
   return picked.length === 0 ? null : { kind: 'choices', choices: picked.toSorted((a, b) => a - b) }
 }
@@ -60,11 +60,11 @@ export const CERTAINTY_KEYS = [
 ] as const
 
 const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
-  const { form, displayOrder, picked } = input
+  const { format, displayOrder, picked } = input
   const option = displayOrder[digit - 1]
   if (option === undefined) return withoutAnswer(input)
-  if (form === 'single') return submit({ ...input, picked: [option] })
-  if (form === 'multiple') {
+  if (format === 'single') return submit({ ...input, picked: [option] })
+  if (format === 'multiple') {
     const others = picked.filter(candidate => candidate !== option)
     return withoutAnswer({ ...input, picked: others.length < picked.length ? others : [...picked, option] })
   }
@@ -77,7 +77,7 @@ const pickOption = (input: AnswerInput, digit: number): AnswerInputUpdate => {
  * option has been picked. The other forms wait for enter.
  */
 export const onAnswerInputKey = (input: AnswerInput, key: string): AnswerInputUpdate => {
-  const { phase, form } = input
+  const { phase, format } = input
   if (phase === 'submitted') return withoutAnswer(input)
   const mark = CERTAINTY_KEYS.find(entry => entry.key === key)?.certainty
   if (mark !== undefined)
@@ -85,7 +85,7 @@ export const onAnswerInputKey = (input: AnswerInput, key: string): AnswerInputUp
   if (key === 'enter') return submit(input)
   if (key === 'backspace')
     return withoutAnswer({ ...input, typed: input.typed.slice(0, -1), picked: input.picked.slice(0, -1) })
-  if (form === 'number')
+  if (format === 'number')
     return withoutAnswer(
       /^[0-9.-]$/.test(key) && input.typed.length < 12 ? { ...input, typed: input.typed + key } : input,
     )

@@ -12,7 +12,7 @@ import { currentQuizQuestion, type QuizState } from './quiz-state.ts'
  * multiple-answer question, a right option that was left out gets a circle.
  */
 export const optionMarkOf = ({ right, chosen }: OptionFeedback, { input }: QuizState, { glyph }: Theme): TextSpan =>
-  right && !chosen && input.form === 'multiple'
+  right && !chosen && input.format === 'multiple'
     ? { text: `${glyph.open} `, style: 'unknown' }
     : right
       ? { text: `${glyph.ok} `, style: 'ok' }
@@ -47,14 +47,14 @@ const displayedSteps = (steps: readonly OptionFeedback[], picked: readonly numbe
 
 const displayedOptions = ({ input, feedback }: QuizState): readonly DisplayedOption[] => {
   const options = feedback?.grade.options ?? []
-  if (input.form === 'order') return displayedSteps(options, input.picked)
-  const ordered = input.form === 'number' ? options : input.displayOrder.flatMap(index => options[index] ?? [])
+  if (input.format === 'order') return displayedSteps(options, input.picked)
+  const ordered = input.format === 'number' ? options : input.displayOrder.flatMap(index => options[index] ?? [])
   return ordered.map(option => ({ ...option, showsExplanation: option.chosen || option.right }))
 }
 
 const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[] =>
   displayedOptions(quiz).map((option, position) => {
-    const number = quiz.input.form === 'number' ? [] : line(`${position + 1} `, 'dim')
+    const number = quiz.input.format === 'number' ? [] : line(`${position + 1} `, 'dim')
     return { ...option, prefix: [...number, optionMarkOf(option, quiz, theme)] }
   })
 
@@ -63,7 +63,7 @@ const gradedOptionsOf = (quiz: QuizState, theme: Theme): readonly GradedOption[]
  * ✗ directly before the explanation would seem to mark the explanation as false.
  */
 const explanationOf = ({ right, chosen, why }: GradedOption, { input }: QuizState): Line => {
-  const lead = !right ? 'Not quite. ' : input.form === 'multiple' && !chosen ? 'You left this out. ' : ''
+  const lead = !right ? 'Not quite. ' : input.format === 'multiple' && !chosen ? 'You left this out. ' : ''
   return [{ text: lead, style: 'strong' }, { text: sanitizeLine(why) }]
 }
 

@@ -45,8 +45,8 @@ export const questionKeyHints = (quiz: QuizState): readonly KeyHint[] => {
  * The hint for enter, if the question's answer has to be submitted with that key: several marked options, or a typed
  * number.
  */
-export const keyHintsForSubmitting = ({ input: { form } }: QuizState): readonly KeyHint[] =>
-  form === 'multiple' || form === 'number' ? [{ key: 'enter', label: 'done' }] : []
+export const keyHintsForSubmitting = ({ input: { format } }: QuizState): readonly KeyHint[] =>
+  format === 'multiple' || format === 'number' ? [{ key: 'enter', label: 'done' }] : []
 
 /** The number being typed, in a question that asks for an estimate instead of offering options. */
 const TypedNumber = ({
@@ -85,7 +85,7 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
   if (question.kind === 'estimate') return <TypedNumber quiz={quiz} question={question} />
   if (input.phase !== 'answer') return <ChosenOptions options={textsOf(input.picked)} />
   const chosen = input.picked.map(option => input.displayOrder.indexOf(option))
-  const isOrder = input.form === 'order'
+  const isOrder = input.format === 'order'
   return (
     <>
       {isOrder && chosen.length > 0 ? <ChosenOptions options={textsOf(input.picked)} /> : null}
@@ -94,13 +94,13 @@ const Answers = ({ quiz }: { readonly quiz: QuizState }): ReactNode => {
         chosen={isOrder ? [] : chosen}
         omitted={isOrder ? chosen : []}
         compact={question.isCompact === true}
-        multiSelect={input.form === 'multiple'}
+        multiSelect={input.format === 'multiple'}
       />
     </>
   )
 }
 
-/** The rows below a lesson's heading with both panes (at 80x24), and with one (at 60x18). */
+/** The rows available for a question below a lesson's heading. The two layouts are measured at 80x24 and 60x18. */
 const LESSON_PROSE_ROWS = { sideBySide: 17, singlePane: 12 }
 
 interface QuestionProseProps {

@@ -79,7 +79,7 @@ const onResultKey = (
 
 /**
  * Handles a key press in a quiz outside a lesson. Every such quiz has a topic, such as a track, a lesson or the
- * spaced-repetition review (`REVIEW_TOPIC`).
+ * spaced-repetition review (`SPACED_REVIEW_TOPIC`).
  */
 export const onTopicQuizKey = (
   state: TopicQuizState,

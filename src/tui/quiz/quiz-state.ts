@@ -5,7 +5,7 @@ import { type AnswerGrade, type Certainty, gradeAnswer, optionTexts, type QuizAn
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { predictionQuestionId } from '../../course/review/question-history.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { type AnswerInput, createAnswerInput } from './answer-input.ts'
+import { type AnswerInput, createAnswerInput, type QuestionForm } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
 
 /** The part of a `QuizState` that carries over from one question to the next. */
@@ -31,8 +31,8 @@ interface QuizSoFar {
 }
 
 /**
- * A list of questions that are asked one at a time, with immediate feedback. A lesson's page puts all its questions
- * into one. A `TopicQuizState` makes a new one for each question.
+ * Questions that are asked in turn, with immediate feedback. A lesson's page has a single `QuizState` for all its
+ * questions, whereas a `TopicQuizState` creates a `QuizState` per question.
  */
 export interface QuizState extends QuizSoFar {
   readonly questionIndex: number
@@ -42,14 +42,14 @@ export interface QuizState extends QuizSoFar {
   readonly feedback: { readonly grade: AnswerGrade; readonly certainty: Certainty } | null
 }
 
-/** How the learner did on one question. Unlike a `ScorableAnswer`, it holds the question rather than a reference. */
+/** A question that has been answered, and how the learner did on it. */
 export interface AnswerResult {
   readonly question: GradableQuestion
   readonly right: boolean
   readonly certainty: Certainty
 }
 
-const formOf = (question: GradableQuestion): AnswerInput['form'] => {
+const answerFormatOf = (question: GradableQuestion): QuestionForm => {
   if (question.kind === 'order') return 'order'
   if (question.kind === 'estimate') return 'number'
   return question.kind === 'multiple' ? 'multiple' : 'single'
@@ -82,11 +82,11 @@ export const optionOrderOf = (question: GradableQuestion, timesAsked = 0): reado
   return candidates.find(order => !isNearlySolved(order) && !areShallowEqual(order, previousOrder)) ?? shuffled
 }
 
-/** Asks the question at `questionIndex`. Undefined if there is none. */
+/** The quiz with the question at `questionIndex` open and still unanswered. Undefined past the last question. */
 export const goToQuestion = (quiz: QuizSoFar, questionIndex: number): QuizState | undefined => {
   const question = quiz.questions[questionIndex]
   if (question === undefined) return undefined
-  const input = createAnswerInput(formOf(question), optionOrderOf(question, quiz.timesAsked[questionIndex]))
+  const input = createAnswerInput(answerFormatOf(question), optionOrderOf(question, quiz.timesAsked[questionIndex]))
   return { ...quiz, questionIndex, input, answerBeingSaved: null, feedback: null }
 }
 

@@ -109,19 +109,19 @@ const drawWeakLessons = (state: TopicQuizState, context: ScreenContext, table: T
 
 /**
  * Lists the lessons on which every answer in this quiz (`scores`) was right, and marks those that seem safe to skip.
- * `unstartedLessonScores` has the scores of the unstarted ones, summed over all quizzes so far.
+ * Only `skipCandidates`, which come from `unstartedLessonsWithPerfectScore`, can be marked.
  */
 const drawFlawlessLessons = (
   scores: readonly LessonScore[],
-  unstartedLessonScores: readonly LessonScore[],
+  skipCandidates: readonly LessonScore[],
   table: Table,
   { columns, rows }: Size,
 ): LineBlock => {
   const isSafeToSkip = ({ id }: LessonScore): boolean =>
-    unstartedLessonScores.some(skip => skip.id === id && skip.rightWithoutGuessing >= MIN_RIGHT_ANSWERS_TO_SKIP_LESSON)
+    skipCandidates.some(score => score.id === id && score.rightWithoutGuessing >= MIN_RIGHT_ANSWERS_TO_SKIP_LESSON)
   const flawless = scores.filter(({ asked, right }) => right === asked)
   const caveat =
-    unstartedLessonScores.length > 0 && !flawless.some(isSafeToSkip)
+    skipCandidates.length > 0 && !flawless.some(isSafeToSkip)
       ? wrapAfterPrefix(
           [],
           line('One or two right answers may be luck. Answer more before you skip a lesson.', 'dim'),
@@ -159,12 +159,12 @@ export const drawTopicQuizResult = (state: TopicQuizState, context: ScreenContex
   const columns = size.columns - 2
   const answers = firstTryResults(state)
   const scores = lessonScores(course, answers)
-  const unstartedLessonScores = unstartedLessonsWithPerfectScore(course, progress, scores)
+  const skipCandidates = unstartedLessonsWithPerfectScore(course, progress, scores)
   const table = createScoreTable(scores, context)
   const correctlyAnswered = answers.flatMap(({ question, right }) => (right ? (question ?? []) : []))
   const sections: readonly ((room: Size) => LineBlock)[] = [
     () => drawWeakLessons(state, context, table),
-    room => drawFlawlessLessons(scores, unstartedLessonScores, table, room),
+    room => drawFlawlessLessons(scores, skipCandidates, table, room),
     room => drawMisconceptions(state, context, room),
     room => drawCorrectlyAnsweredQuestions(correctlyAnswered, room, theme),
   ]

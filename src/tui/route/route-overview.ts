@@ -9,8 +9,8 @@ import { layoutOf } from '../screen/layout.ts'
 import { wrapAfterPrefix, wrapText } from '../wrap-text.ts'
 
 /**
- * The state of the screens before a route's first page and after its last. The introduction lists the route's lessons.
- * The summary lists the remedy for the problem that each lesson shows, such as "Give each call a timeout".
+ * The state of a route's introduction, which lists its lessons, or of its closing summary, which lists each stop's
+ * `advice`, such as "Give each call a timeout".
  */
 export interface RouteOverviewState {
   readonly route: Route
@@ -20,10 +20,7 @@ export interface RouteOverviewState {
 
 const MAX_COLUMNS = 78
 
-/**
- * Whether the route ends with a summary screen, which needs at least one lesson with a `remedy`. A remedy is a line of
- * advice on the problem that the lesson shows, such as "Give each call a timeout".
- */
+/** Whether the route ends with a summary screen. */
 export const hasRouteSummary = ({ stops }: Route): boolean => stops.some(({ advice }) => advice !== undefined)
 
 /** A sentence with the route's number of pages and minutes. */

@@ -13,21 +13,22 @@ import { createSweepMode } from './sweep.ts'
 
 /**
  * The input of a search for a run with a given finding (an anomaly such as a stale read). The search first repeats the
- * run on the screen with other seeds, and then tries all runs with at most two faults.
+ * current run with other seeds, and then tries all runs with at most two faults.
  */
 export interface FindingSearchJob {
   /** The search's first phase, which tries the current run with other seeds. */
   readonly seedSweep: SeedSweep
   /**
    * Whether client requests were made up for `seedSweep`, because the learner has sent none. If so, the run that is
-   * found is shrunk to just the commands that are needed to produce the finding.
+   * found is shrunk, to drop the commands that the finding does not need. Otherwise it keeps all the learner's
+   * commands.
    */
   readonly usesSyntheticRequests: boolean
   /** The knob settings with which the exhaustive search starts its runs. They are the current ones. */
   readonly settings: KnobSettings
   /**
-   * The client requests that the exhaustive search interleaves: those that the learner chose from a menu, without any
-   * that a lab key sent. If there are none, `requestsToInterleave` takes the lab's keys that send only requests.
+   * The run's `request` commands, for the exhaustive search to interleave. Key presses are not included. For an empty
+   * list, `requestsToInterleave` falls back on the lab's keys.
    */
   readonly requests: readonly ScheduledCommand[]
   readonly finding: FindingName
@@ -49,16 +50,18 @@ export type SandboxSearchMode =
 const FINDING_NAMES = Object.keys(FINDING_PHRASES) as readonly FindingName[]
 /** How many seeds the search tries on the learner's run, before it searches exhaustively. */
 const SEEDS_TO_TRY = 300
-/** How many findings a page of the menu lists: one for each of the digits 1 to 9. The digit 0 turns the page. */
-const FINDINGS_PER_PAGE = 9
-const findingsOnPage = (page: number): readonly FindingName[] => {
-  const from = (page * FINDINGS_PER_PAGE) % (Math.ceil(FINDING_NAMES.length / FINDINGS_PER_PAGE) * FINDINGS_PER_PAGE)
-  return FINDING_NAMES.slice(from, from + FINDINGS_PER_PAGE)
+/** One for each of the digits 1 to 9. The digit 0 turns the page. */
+const FINDINGS_PER_MENU_PAGE = 9
+const findingsOnMenuPage = (page: number): readonly FindingName[] => {
+  const from =
+    (page * FINDINGS_PER_MENU_PAGE) %
+    (Math.ceil(FINDING_NAMES.length / FINDINGS_PER_MENU_PAGE) * FINDINGS_PER_MENU_PAGE)
+  return FINDING_NAMES.slice(from, from + FINDINGS_PER_MENU_PAGE)
 }
 
-/** One page of the menu of findings, such as stale reads, to search for. Pages count from 0 and wrap around. */
+/** Pages count from 0 and wrap around. */
 export const labelsOfFindingsOnPage = (page: number): readonly string[] =>
-  findingsOnPage(page).map(name => FINDING_PHRASES[name])
+  findingsOnMenuPage(page).map(name => FINDING_PHRASES[name])
 
 /**
  * The most events that `seekToFinding` simulates ahead. The limit is needed because the screen does not respond in the
@@ -67,7 +70,7 @@ export const labelsOfFindingsOnPage = (page: number): readonly string[] =>
 const MAX_LOOKAHEAD_EVENTS = 3000
 
 /**
- * Rewinds or fast-forwards the run on the screen to just after the finding occurs. It looks ahead by at most
+ * Rewinds or fast-forwards the run to just after the finding occurs. It looks ahead by at most
  * `MAX_LOOKAHEAD_EVENTS`, and not past the lab's end. Null if the finding does not occur.
  */
 export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | null => {
@@ -90,9 +93,8 @@ export const seekToFinding = (run: StageRun, finding: FindingName): StageRun | n
 const SYNTHETIC_REQUEST_INTERVAL_US = 20_000
 
 /**
- * Prepares to repeat the run on the screen with other seeds. If the run has no client requests, some are made up by
- * pressing each of the lab's request keys once. In that case the current knob settings apply from the start, and the
- * learner's knob changes are not replayed.
+ * Prepares to repeat the current run with other seeds. A run without client requests is first given some, by pressing
+ * each of the lab's request keys once, and starts with the knobs at their current values.
  */
 const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' | 'usesSyntheticRequests'> => {
   const { lab, commands, settings, nowUs, servers, clients } = session
@@ -110,9 +112,12 @@ const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' 
         when: { type: 'at', atUs: nowUs + 1 + index * SYNTHETIC_REQUEST_INTERVAL_US },
       }),
     )
-  const done = commands.filter(({ do: command }) => !isKnobCommand(lab, command))
+  const withoutKnobChanges = commands.filter(({ do: command }) => !isKnobCommand(lab, command))
   return {
-    seedSweep: { ...seedSweep, inputs: { ...seedSweep.inputs, settings, commands: [...done, ...requestKeys] } },
+    seedSweep: {
+      ...seedSweep,
+      inputs: { ...seedSweep.inputs, settings, commands: [...withoutKnobChanges, ...requestKeys] },
+    },
     usesSyntheticRequests: true,
   }
 }
@@ -120,7 +125,7 @@ const prepareSeedSweep = (session: Session): Pick<FindingSearchJob, 'seedSweep' 
 /** Handles a digit in the menu of findings: 0 turns the page, and any other starts the search for that finding. */
 export const onFindingMenuDigit = (page: number, digit: number, session: Session): SandboxSearchMode => {
   if (digit === 0) return { kind: 'finding-menu', page: page + 1 }
-  const finding = findingsOnPage(page)[digit - 1]
+  const finding = findingsOnMenuPage(page)[digit - 1]
   if (finding === undefined) return { kind: 'finding-menu', page }
   const requests = session.commands.flatMap(({ do: command }): readonly ScheduledCommand[] =>
     command.verb === 'request' ? [{ do: command, when: { type: 'soon' } }] : [],

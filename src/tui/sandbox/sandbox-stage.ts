@@ -42,13 +42,12 @@ export const sandboxStageOptions = (
     fillsSpareRows: true,
     ...(layout.isWide && { minStoryRows: MIN_STORY_ROWS }),
   }
-  const isChoosing = selection !== null || mode.kind === 'letters'
-  // The lab's panel is left out in two cases: to give the story more room while it shows only causes and effects, and
-  // to make room for the map when the learner is selecting something on it.
-  const omitsPanel =
-    (isStoryCausallyFiltered && !layout.isWide) || (isChoosing && mapHeightOf(run, layout, options) === 0)
+  const isSelecting = selection !== null || mode.kind === 'letters'
+  const storyNeedsRoom = isStoryCausallyFiltered && !layout.isWide
+  const mapNeedsRoom = isSelecting && mapHeightOf(run, layout, options) === 0
+  const omitsLabPanel = storyNeedsRoom || mapNeedsRoom
   const selectionState = { selection, letters: mode.kind === 'letters' ? selectableItemsByLetter(run) : new Map() }
-  return omitsPanel ? { selectionState } : { ...options, selectionState }
+  return omitsLabPanel ? { selectionState } : { ...options, selectionState }
 }
 
 /**

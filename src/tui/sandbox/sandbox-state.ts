@@ -49,7 +49,7 @@ export interface SandboxState {
   readonly counterfactual: { readonly index: number; readonly original: StageRun } | null
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
-  /** A sandbox has no lesson page, so `page` stands for its own usual panels (see `sandboxStageOptions`). */
+  /** What the stage shows. In a sandbox, the mode `'page'` means the default panels (see `sandboxStageOptions`). */
   readonly stageMode: StageMode
   /** The runs that were on the stage before a search showed its result, oldest first. Undo restores them. */
   readonly replacedRuns: readonly StageRun[]
@@ -75,7 +75,7 @@ export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = n
   replacedRuns: [],
 })
 
-/** Opens a sandbox with a ready-made run, which starts playing at once. */
+/** Opens a sandbox that plays the run `inputs` at once, with the texts and the stopping point of `demo`. */
 export const openDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const state = openSandbox(lab, inputs)
   return { ...state, demo, run: playStageRun(state.run) }
@@ -92,11 +92,12 @@ export const openFromGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs):
   return { ...state, run: { ...state.run, script: inputs.commands ?? [] } }
 }
 
-/** Playback speeds up the longer it has been watched, so resetting that time keeps its speed. */
+/** Cancels the automatic speed-up of playback, which grows with `watchedMs`. */
 const withoutSpeedup = (run: Extract<StageRun, { playing: true }>): StageRun => ({ ...run, watchedMs: 0 })
 
 /**
- * Advances a demo's playback. Unlike `tickStageRun`, it does not speed up before the demo has shown what it is about.
+ * Advances a demo's playback, which keeps its initial speed until it pauses at `stopAtGoal`. Without a goal, it keeps
+ * that speed while commands from a key press are waiting.
  */
 const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: number): StageRun => {
   const run = tickStageRun(before, elapsedMs)

@@ -39,7 +39,7 @@ export const instructorNotice = (state: LessonState, focus: Pane): string | null
  * question that asks to put the options in order.
  */
 const gradedOptions = (task: TaskState): readonly OptionFeedback[] => {
-  if (task.kind !== 'questions' || task.quiz === null || task.quiz.input.form === 'order') return []
+  if (task.kind !== 'questions' || task.quiz === null || task.quiz.input.format === 'order') return []
   const { input, feedback } = task.quiz
   return input.displayOrder.flatMap(index => feedback?.grade.options[index] ?? [])
 }

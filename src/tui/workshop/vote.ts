@@ -8,7 +8,10 @@ import type { WorkshopHints, WorkshopRole } from './workshop.ts'
 // In a workshop, a prediction is answered by peer instruction (Mazur, 1997): participants vote on their own, talk to a
 // neighbour, vote again, and only then see the run.
 
-/** The task's `lastVoteRound`, or null if no vote is in progress. A workshop votes until the run starts. */
+/**
+ * How many of the two rounds the learner has voted in. Null unless a prediction is being voted on. Voting begins when
+ * the page opens in a workshop, or else with `isVoting`, and ends when the run starts.
+ */
 const roundsVoted = (task: TaskState, role: WorkshopRole): number | null =>
   task.kind === 'predict' && !task.hasRunStarted && (task.isVoting || role !== 'alone') ? task.lastVoteRound : null
 

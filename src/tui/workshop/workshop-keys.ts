@@ -44,7 +44,7 @@ const startVoteOrShowBanner = (state: LessonState): LessonTransition => {
   if (task.kind !== 'predict') return { state, notice: 'This page has no prediction to vote on.' }
   if (task.chosenIndex === null) return { state: withTaskChanges(state, task, { isVoting: true }) }
   const banner = { digit: task.order.indexOf(task.chosenIndex) + 1, optionText: chosenOptionOf(task)?.say ?? '' }
-  // With this key press in between, the next digit is no double tap.
+  // The learner has pressed another key since voting, so the next digit is deliberate (see `DOUBLE_TAP_MS`).
   return { state, workshop: { banner, doubleTapGuardStartMs: null } }
 }
 

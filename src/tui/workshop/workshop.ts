@@ -21,9 +21,7 @@ export interface WorkshopHints {
   readonly keys: readonly KeyHint[]
 }
 
-/**
- * The user's role in a workshop, and the state of their banner and of locked pages. It exists outside a workshop too.
- */
+/** The user's role, their banner and their progress with locked pages. Outside a workshop, `role` is `alone`. */
 export interface WorkshopState {
   readonly role: WorkshopRole
   /** The banner that the learner is showing to the room, if any. It fills their own screen until the next key press. */
@@ -35,7 +33,10 @@ export interface WorkshopState {
    * reveals these digits.
    */
   readonly typedUnlockDigits: string
-  /** The time of the first-round vote, while the next digit could be a double tap of that key. Otherwise null. */
+  /**
+   * When the learner cast the first of two votes. A digit within `DOUBLE_TAP_MS` of that time is ignored. Null before
+   * that vote, and once its banner has been shown.
+   */
   readonly doubleTapGuardStartMs: number | null
 }
 

@@ -52,11 +52,11 @@ describe.each(LESSONS)('$id', ({ id, course }) => {
       else if (task.kind === 'questions' && task.quiz !== null && task.quiz.feedback === null) {
         const { input } = task.quiz
         trial.press(
-          input.form === 'number'
+          input.format === 'number'
             ? '4 2 enter 2'
-            : input.form === 'multiple'
+            : input.format === 'multiple'
               ? '1 enter 2'
-              : input.form === 'order'
+              : input.format === 'order'
                 ? [...input.displayOrder.map((_, index) => index + 1), 2].join(' ')
                 : '1 2',
         )

@@ -27,7 +27,7 @@ const quizOf = ({ screen }: Trial) => {
 const KEYS = { single: '1', multiple: '1 enter', order: '1 2 3 4 5 6', number: '1 enter' }
 const answer = (trial: Trial, count = 99) => {
   for (let done = 0; done < count && quizOf(trial); done++) {
-    trial.press(KEYS[quizOf(trial)!.input.form])
+    trial.press(KEYS[quizOf(trial)!.input.format])
     while (quizOf(trial)?.feedback) trial.press('enter')
   }
   return trial

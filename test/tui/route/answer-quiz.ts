@@ -10,7 +10,7 @@ export const answerQuiz = (trial: Trial): number => {
     if (currentQuestion === null) trial.press('escape')
     else if (currentQuestion.feedback !== null) trial.press('enter')
     else {
-      trial.press(KEYS[currentQuestion.input.form] ?? '1 2')
+      trial.press(KEYS[currentQuestion.input.format] ?? '1 2')
       count++
     }
   }
