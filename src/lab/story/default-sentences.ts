@@ -32,26 +32,33 @@ export const DEFAULT_SENTENCE_TEMPLATES: { readonly [key: string]: string } = {
 }
 
 /**
- * The default template for each finding, short enough for one line of the story. `{by}` is the affected client.
- * `{nodes}` are all the nodes involved, `{node}` is the first of them, and `{others}` are the rest.
+ * The default template for each finding, short enough for one line of the story. `{by}` is the affected client, and
+ * `{key}` the data key. `{nodes}` are all the nodes involved, `{node}` is the first of them, and `{others}` are the
+ * rest.
+ *
+ * A sentence must be true of every run in which its detector reports, and of several findings merged into one line.
  */
 export const FINDING_SENTENCE_TEMPLATES: { readonly [name in FindingName]: string } = {
-  'stale-read': '{by} reads an old value',
-  'new-then-old': '{by} reads the new value, then the old one',
-  'acked-write-lost': "{by}'s confirmed write is gone",
-  'unacked-but-kept': "{by}'s write counts after all",
-  'dirty-read': '{by} reads a value that is rolled back',
-  'lost-update': "{by}'s change is overwritten unseen",
+  'stale-read': '{by} {reads|read} an old value',
+  // The earlier read may be another client's.
+  'new-then-old': '{by} {gets|get} an older value than an earlier read',
+  'acked-write-lost': "{by}'s confirmed {write is|writes are} gone",
+  'unacked-but-kept': "{by}'s {write counts|writes count} after all",
+  'dirty-read': '{by} {reads|read} a value that is rolled back',
+  // `{by}` got the first OK, but its change may be the one that survives.
+  'lost-update': 'One change overwrites another unseen',
   'invariant-broken': '{nodes} {breaks|break} an invariant',
   'split-brain': '{nodes} both act as the one in charge',
   'two-leaders': '{nodes} both think they lead',
   diverged: '{nodes} hold different values',
-  converged: 'All machines agree again',
-  'refused-at-live-node': '{node} is up, but does not serve {by}',
+  // Other keys may still differ.
+  converged: 'All machines agree on {key} again',
+  'refused-at-live-node': '{node} {is|are} up, but {does|do} not serve {by}',
   'duplicate-applied': '{nodes} {does|do} the same work twice',
   'out-of-order': '{nodes} {does|do} the second before the first',
   'false-suspicion': '{others} {is|are} up, but {seems|seem} dead',
-  disagreement: '{nodes} decide differently',
+  // One node can make both decisions, if it loses its disk in between.
+  disagreement: '{nodes} {changes its decision|decide differently}',
 }
 
 /** For each kind of finding, a phrase that names no node. The sandbox's sweep and its search for a finding use them. */
@@ -66,7 +73,7 @@ export const FINDING_PHRASES: { readonly [name in FindingName]: string } = {
   'split-brain': 'two machines act as the leader',
   'two-leaders': 'two machines think they lead',
   diverged: 'machines hold different values',
-  converged: 'all machines agree again',
+  converged: "a key's copies agree again",
   'refused-at-live-node': 'a live machine does not serve',
   'duplicate-applied': 'the same work is done twice',
   'out-of-order': 'a request overtakes another',

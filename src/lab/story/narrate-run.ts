@@ -116,7 +116,12 @@ const linesCache = new WeakMap<
 
 const hasSameNarration = (a: Finding, b: Finding | undefined): boolean =>
   a === b ||
-  (a.name === b?.name && a.atIndex === b.atIndex && a.atUs === b.atUs && a.by === b.by && `${a.nodes}` === `${b.nodes}`)
+  (a.name === b?.name &&
+    a.atIndex === b.atIndex &&
+    a.atUs === b.atUs &&
+    a.by === b.by &&
+    a.key === b.key &&
+    `${a.nodes}` === `${b.nodes}`)
 
 /** The lines of a run's story, with a line for each finding (such as a stale read) inserted in event order. */
 export const storyLinesOfRun = (

@@ -349,7 +349,7 @@ const lineOf = (entry: StoryEntry, { network }: Story): StoryLine => {
 }
 
 const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
-  const [first = [], ...others] = finding.nodes.map(node => [context.nameOf(node)])
+  const nodes = [...new Set(finding.nodes)].map(node => context.nameOf(node))
   const by = finding.by === undefined ? [] : [context.nameOf(finding.by)]
   return {
     atUs: finding.atUs,
@@ -357,7 +357,7 @@ const findingEntry = (finding: Finding, context: StoryContext): StoryEntry => {
     kind: 'finding',
     good: finding.name === 'converged',
     template: context.templateFor(finding.name, null) ?? FINDING_SENTENCE_TEMPLATES[finding.name],
-    values: { by, node: first, others: others.flat(), nodes: [...first, ...others.flat()] },
+    values: { by, key: toPlaceholderValues(finding.key), node: nodes.slice(0, 1), others: nodes.slice(1), nodes },
     times: 1,
     arrows: [],
   }
@@ -371,7 +371,9 @@ const mergeFindings = (last: StoryEntry | undefined, entry: StoryEntry): StoryEn
   if (entry.kind !== 'finding' || last?.kind !== 'finding' || last.template !== entry.template) return null
   const [name, ...more] = differingPlaceholders(last, entry)
   if (name === undefined) return { ...last, times: last.times + 1 }
-  if (more.length > 0 || last.times > 1) return null
+  // Two pairs of leaders are not one group: `n1, n2 and n3 both think they lead` would be false.
+  const isGroup = (entry.values[name]?.length ?? 0) > 1
+  if (more.length > 0 || last.times > 1 || isGroup) return null
   const both = [...new Set([...(last.values[name] ?? []), ...(entry.values[name] ?? [])])]
   return { ...last, values: { ...last.values, [name]: both } }
 }

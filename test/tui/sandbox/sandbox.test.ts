@@ -239,17 +239,17 @@ test('* looks for the nearest run with a finding, which takes the place of the o
 test('* goes to the moment of a finding that the run on the screen shows already', () => {
   const trial = new Trial(bundledCourse).press('escape').choose('sandbox').choose('database').press('w b space').play()
   const { session } = trial.sandbox.run
-  expect(trial.rows.join('\n')).toContain("Alice's change is overwritten unseen")
+  expect(trial.rows.join('\n')).toContain('One change overwrites another unseen')
   trial.press('left left * 6')
   expect(backgroundWork(trial.model)).toBeUndefined()
   expect(trial.rows.join('\n')).toContain('It happens in this run, at 0.30 s.')
-  expect(trial.rows.join('\n')).toContain("▸ 0.30 ◆ Alice's change is overwritten unseen")
+  expect(trial.rows.join('\n')).toContain('▸ 0.30 ◆ One change overwrites another unseen')
   expect(trial.sandbox.run.session.commands).toEqual(session.commands)
 })
 
 test('* also sees what comes later in the run on the screen', () => {
   const trial = new Trial(bundledCourse).press('escape').choose('sandbox').choose('database').press('w b * 6')
-  expect(trial.rows.join('\n')).toContain("▸ 0.30 ◆ Alice's change is overwritten unseen")
+  expect(trial.rows.join('\n')).toContain('▸ 0.30 ◆ One change overwrites another unseen')
 })
 
 test('* stands at the bottom of a wide screen, also when something was done', () => {
