@@ -2,7 +2,7 @@ import { stateShowsFinding } from './state-shows-finding.ts'
 import type { StateSpace } from './state-space.ts'
 import { nodeOfTransition } from './transitions.ts'
 
-/** The field names are keys in the JSON output of `netsplit explore --count`. */
+/** `netsplit explore --count` prints this as JSON, so the fields must keep their names. */
 export interface InterleavingCounts {
   readonly total: number
   /** How many of the interleavings end with the finding. */

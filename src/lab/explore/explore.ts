@@ -73,7 +73,7 @@ export interface ExploreOptions {
   readonly limits: SearchLimits
 }
 
-/** The result of a model checker's search for a counterexample, or its progress so far. */
+/** The result of a model checker's search for a counterexample, or its result so far. */
 export interface Exploration {
   /**
    * The number of states that the exhaustive and the delay-bounded search have stored. A state that both have reached
@@ -153,7 +153,7 @@ function* reproduce(
       if (commands === null) continue
       wasReplayed = true
       // A finding with a grace period, such as a lost write, is reported only if the run outlasts that period. So also
-      // try the run with an extra read at its end, by the client of the first request, which makes it longer.
+      // try a longer run, in which the first request's client makes a late read.
       const variants = [commands, ...requests.slice(0, 1).map(first => withLateRead(lab, commands, first))]
       for (const variant of GRACE_PERIOD_BY_FINDING[finding] === undefined ? [commands] : variants) {
         const found = yield* shrinkIfReproduced(lab, { ...inputs, seed, commands: variant }, finding)
@@ -246,9 +246,9 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
 }
 
 /**
- * Wraps `shrinkCommandsStepwise` as an `Exploration` of one run, so that callers can report it like the result of
- * `explore`. It is `complete` unless the caller stops the work, and `found` is null if the run does not reproduce the
- * finding.
+ * Wraps `shrinkCommandsWithProgress` as an `ExplorationResult` of one run, so that callers can report it like the
+ * result of `explore`. It is `complete` unless the caller stops the work, and `found` is null if the run does not
+ * reproduce the finding.
  */
 export function* shrinkCounterexample(
   lab: Lab,

@@ -17,11 +17,10 @@ interface MonitorState {
   readonly isFound: boolean
 }
 
-/** Detectors need timestamps, so each logical time stands for two microseconds. */
+/** Detectors need timestamps. Each logical time has two, so that a client's event never ties with any other kind. */
 const US_PER_LOGICAL_TIME = 2
 /** The timestamp of an invocation or a response. */
 const clientEventUs = (logicalTime: number): number => US_PER_LOGICAL_TIME * logicalTime
-/** The timestamp of any other event, which must not tie with an invocation or a response. */
 const otherEventUs = (logicalTime: number): number => clientEventUs(logicalTime) + 1
 
 const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
@@ -69,8 +68,8 @@ export interface FindingGracePeriod {
 }
 
 /**
- * The grace period of each finding that has one. A detector cannot measure it in logical time, so `stateShowsFinding`
- * simulates the period before it counts the finding.
+ * The grace period of each finding that has one. In the model checker, a detector learns only the order of events and
+ * cannot measure a period. `stateShowsFinding` therefore simulates the period before it counts the finding.
  */
 export const GRACE_PERIOD_BY_FINDING: { readonly [name in FindingName]?: FindingGracePeriod } = {
   'acked-write-lost': { durationField: 'settlingUs', requiresNoFaults: true },
@@ -121,8 +120,8 @@ export class FindingMonitor {
   /** Undefined if the finding is reported as soon as it occurs. */
   readonly gracePeriod: FindingGracePeriod | undefined
   /**
-   * Whether every invocation and response advances logical time. True for a finding that depends on whether an event,
-   * such as an election, came before or after an invocation. If false, more paths merge into one state.
+   * True if the finding depends on whether an event, such as an election, came before or after an invocation. If false,
+   * consecutive invocations share one logical time, as do consecutive responses, so more paths merge into one state.
    */
   readonly #keepsExactOrder: boolean
 
@@ -167,7 +166,7 @@ export class FindingMonitor {
 
   /**
    * Returns the id of the monitor state that follows `stateId` when a node handles one input. `cluster` must return a
-   * snapshot of the cluster after that transition.
+   * view of the cluster after that transition.
    */
   advance(stateId: number, localTransition: LocalTransition, cluster: () => ClusterSnapshot): number {
     if (this.readsClusterState) return this.#computeNext(stateId, localTransition, cluster())
@@ -185,9 +184,9 @@ export class FindingMonitor {
     const { history, logicalTime, detectorState } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
     const atUs = otherEventUs(logicalTime)
-    const snapshot = { ...cluster, nowUs: atUs, history, ended: true, endedWithEventsPending: false, settlingUs: 0 }
-    const state = this.#detector.observe(detectorState, { index: atUs, atUs, cause, effects: [] }, snapshot)
-    return this.#detector.report(state, snapshot).some(({ final }) => final)
+    const context = { ...cluster, nowUs: atUs, history, ended: true, endedWithEventsPending: false, settlingUs: 0 }
+    const state = this.#detector.observe(detectorState, { index: atUs, atUs, cause, effects: [] }, context)
+    return this.#detector.report(state, context).some(({ final }) => final)
   }
 
   #computeNext(stateId: number, { cause, effects, completions }: LocalTransition, cluster: ClusterSnapshot): number {
@@ -203,7 +202,7 @@ export class FindingMonitor {
     for (const { op, result } of completions)
       history = history.map(item => (item.id === op ? completeOperation(item, result, atUs) : item))
     const event: TraceEvent = { index: atUs, atUs, cause, effects }
-    const snapshot: DetectorContext = {
+    const context: DetectorContext = {
       ...cluster,
       nowUs: atUs,
       history,
@@ -211,8 +210,8 @@ export class FindingMonitor {
       endedWithEventsPending: false,
       settlingUs: Number.POSITIVE_INFINITY,
     }
-    const state = this.#detector.observe(detectorState, event, snapshot)
-    const isFound = state !== detectorState && this.#detector.report(state, snapshot).some(({ final }) => final)
+    const state = this.#detector.observe(detectorState, event, context)
+    const isFound = state !== detectorState && this.#detector.report(state, context).some(({ final }) => final)
     return this.#intern({ history, logicalTime, detectorState: state, isFound })
   }
 
@@ -300,7 +299,7 @@ const completeOperation = (
   return { ...rest, ...result, returnedUs: atUs }
 }
 
-const partitionStandIn = (kind: 'cut' | 'heal'): LocalTransition => ({
+const dummyPartitionTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
   id: -1,
   nextLocalStateId: 0,
   timers: [],
@@ -311,7 +310,10 @@ const partitionStandIn = (kind: 'cut' | 'heal'): LocalTransition => ({
   changesAuthority: false,
 })
 /**
- * Dummy transitions that tell `FindingMonitor` when a partition starts or ends. They are needed because
- * `FindingMonitor.advance` takes a `LocalTransition`, and a partition is not a transition of any node.
+ * These tell `FindingMonitor` that a partition starts or ends. `advance` takes a `LocalTransition`, but a partition is
+ * not a transition of any node.
  */
-export const PARTITION_STAND_IN_TRANSITIONS = { cut: partitionStandIn('cut'), heal: partitionStandIn('heal') }
+export const PARTITION_STAND_IN_TRANSITIONS = {
+  cut: dummyPartitionTransition('cut'),
+  heal: dummyPartitionTransition('heal'),
+}

@@ -22,8 +22,8 @@ export interface NodeLocalState {
   /** The protocol's memory and disk. Null while the node is down, when only `durable` remains. */
   readonly state: ProtocolState<Json, Json> | null
   /**
-   * The disk contents that would survive a crash. While a node whose syncs take no time is running, `state.disk` says
-   * that instead, and this field is unused.
+   * The disk contents that would survive a crash. Unused while the node is up and has instant syncs, because all of
+   * `state.disk` is then durable.
    */
   readonly durable: Json
   /** The names of the node's pending timers, sorted. */

@@ -70,9 +70,7 @@ export class LocalTransitionCache {
    * Nodes that ignore their clock use these at any time, which saves building a string key.
    */
   readonly #transitionsAtStartTime: Map<number, LocalTransition>[][]
-  /**
-   * The cached transitions for later times, with the time in the key. Nodes that ignore their clock never need these.
-   */
+  /** The cached transitions for times after the search's start. The key includes the time. */
   readonly #transitionsAtLaterTimes: Map<string, LocalTransition> = new Map()
   readonly #nodeIndexes: ReadonlyMap<string, number>
   readonly #spec: SimSpec

@@ -105,8 +105,9 @@ class PathReplayer {
   }
 
   /**
-   * Makes sure that the next request gets a later timestamp than a response or a restart that has just happened,
-   * because the checkers order events by time. To do so, it moves the clock on by 1 µs, unless an event is due by then.
+   * The checkers order events by time, so a request should not tie with a response or a restart that has just happened.
+   * This moves the clock on by 1 µs to break the tie. If an event is due by then, the tie stays, because the clock
+   * cannot skip that event.
    */
   #waitBeforeRequest(): void {
     const { world } = this.#run

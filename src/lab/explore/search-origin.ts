@@ -66,7 +66,7 @@ const observingOutbox = (
   open: sealed => out.open(sealed),
 })
 
-/** The messages in flight in order of arrival, followed by the messages that a `hold` command has stopped. */
+/** Like `messagesInFlight`, held messages included, but with each message's content. */
 export const pendingEnvelopes = ({ queue, held }: World): readonly Envelope[] => [
   ...queue
     .toSorted((a, b) => a.us - b.us || a.seq - b.seq)

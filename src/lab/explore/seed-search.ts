@@ -14,8 +14,8 @@ const REQUEST_GAPS_MS = [10, 100, 0, 1000]
 type SearchTarget = { readonly lab: Lab; readonly inputs: RunInputs; readonly finding: FindingName }
 
 /**
- * A time by which the cluster has recovered from the commands that have a fixed time; when the others run is not known
- * in advance. It allows twice as long for recovery as the checkers do.
+ * A time by which the cluster has recovered from `commands`, allowing twice as long as the detectors do. Commands
+ * without a fixed time are ignored.
  */
 const settledUs = (lab: Lab, commands: readonly ScheduledCommand[] = []): number =>
   commands.reduce((last, { when }) => (when.type === 'at' ? Math.max(last, when.atUs) : last), 0) + 2 * lab.settlingUs
@@ -37,9 +37,9 @@ export const withLateRead = (
 ]
 
 /**
- * Shrinks a candidate run with `shrinkCommandsStepwise`, or returns null if it does not reproduce the finding. It also
- * chooses the run's end: `lab.untilUs`, or later if the finding needs the cluster to settle first. The generator yields
- * now and then, so that the caller can pause.
+ * Shrinks a candidate run with `shrinkCommandsWithProgress`, or returns null if it does not reproduce the finding. It
+ * also chooses the run's end: `lab.untilUs`, or later if the finding needs the cluster to settle first. The generator
+ * yields now and then, so that the caller can pause.
  */
 export function* shrinkIfReproduced(
   lab: Lab,

@@ -12,8 +12,8 @@ const MAX_GRACE_PERIOD_TRANSITIONS = 5000
  * Whether the state shows the finding that is searched for. Some findings, such as a lost write, count only if they
  * outlast a grace period (`GRACE_PERIOD_BY_FINDING`).
  *
- * That period is not simulated if the search is delay-bounded and may withhold messages, because a withheld message
- * might have repaired the anomaly. Only `monitor.isFound` counts then.
+ * Outlasting it proves nothing in a search that withholds messages, because the message that would repair the anomaly
+ * may never arrive. Such a search counts only findings that the detector has already made final.
  */
 export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayBounded = false): boolean => {
   const { monitor } = space

@@ -36,8 +36,8 @@ const transitionCost = (transition: number): number => {
  * Visits the states of a state space, cheapest path first.
  *
  * An `exhaustive` search is breadth-first, so its first counterexample is a shortest one. In a `delay-bounded` search,
- * deliveries cost nothing, unlike withheld messages, faults and timeouts. It therefore reaches long paths even if there
- * are too many interleavings to cover.
+ * delivering a message is free, while a fault, a timeout or withholding a message for good each have a cost. Paths with
+ * few disturbances thus come first, however long they are.
  */
 export class StateSpaceSearch {
   /** Every state reached so far, expanded or not. */

@@ -32,7 +32,6 @@ import {
   KIND_TIMER,
   KIND_WITHHOLD,
   KIND_WITHHOLD_ISOLATED,
-  MAX_ENCODED_NODES,
   type StateSpaceOptions,
   TRANSITION_KIND_COUNT,
   type TransitionTables,
@@ -196,7 +195,7 @@ export class StateSpace {
         localTransitions.messages.at(state[index] as number).to === to
       )
         this.#expandMessage(state, firstMessage, index, visit)
-    // Only the first message is considered, because the others can be withheld in later states.
+    // Only the first message may be withheld here. The others get their turn in later states.
     if (this.mayWithholdMessages) {
       this.#visitSuccessor(state, KIND_WITHHOLD, visit, { removedMessageSlot: firstMessage })
       if (state[BLOCKED_LINKS_SLOT] === 0 && this.#isServer[from])
@@ -268,7 +267,7 @@ export class StateSpace {
 
   #fire(state: Int32Array, { node, name, earliestInUs }: EnabledTimer, visit: SuccessorVisitor): void {
     const timerId = this.#timerIdOf(name)
-    const transition = KIND_TIMER + TRANSITION_KIND_COUNT * (timerId * MAX_ENCODED_NODES + node)
+    const transition = KIND_TIMER + TRANSITION_KIND_COUNT * (timerId * this.#ids.length + node)
     this.#applyInput(state, node, this.#timerInputIds[timerId] as number, transition, visit, {
       elapsedUs: earliestInUs,
     })
@@ -371,11 +370,11 @@ export class StateSpace {
           this.inspector.snapshotOf(next.subarray(0, length)),
         )
     } else if (networkAction !== undefined && monitor.readsClusterState) {
-      const snapshot = this.inspector.snapshotOf(next.subarray(0, length))
+      const cluster = this.inspector.snapshotOf(next.subarray(0, length))
       next[MONITOR_SLOT] = monitor.advance(
         state[MONITOR_SLOT] as number,
         PARTITION_STAND_IN_TRANSITIONS[networkAction],
-        () => snapshot,
+        () => cluster,
       )
     }
     visit(transition, next, length)
@@ -387,9 +386,8 @@ export class StateSpace {
   }
 
   /**
-   * Whether the delay-bounded search may withhold messages. False if the detector reports the finding only after a
-   * grace period: `commandsForPath` releases withheld messages at the end, and they might repair the anomaly during
-   * that period.
+   * False if the anomaly has to last a while to count, as a lost write does. A message that the search leaves
+   * undelivered still arrives when the simulator replays the path, and might repair the anomaly in time.
    */
   get mayWithholdMessages(): boolean {
     const { gracePeriod } = this.monitor

@@ -41,8 +41,8 @@ export type SearchTransition =
   | { readonly type: 'cut'; readonly cut: PartitionChoice }
   | { readonly type: 'heal' }
   /**
-   * The delay-bounded search models an endless delay by removing messages from the state. These transitions do not
-   * record the message, because a replay holds back whatever the path does not deliver.
+   * The delay-bounded search delays a message until the end of the path, by removing it from the state. These
+   * transitions need not name the message, because the simulator's replay holds back all that no `deliver` names.
    * - `withhold` removes the first message in flight.
    * - `isolate` cuts off the server that sent the first message in flight.
    * - `withhold-isolated` removes the first message in flight, because its sender or receiver is isolated.
@@ -67,8 +67,8 @@ const KINDS = [
 ] as const
 
 /**
- * The number of kinds of transition. A search encodes a transition as one integer, `operand * TRANSITION_KIND_COUNT +
- * kind`, where the operand identifies its message, timer, client, node or partition.
+ * A search encodes a transition as one integer, `operand * TRANSITION_KIND_COUNT + kind`. The operand is the index of
+ * its message, client, node or partition. For a timer, it is `timerId * nodeCount + node`.
  */
 export const TRANSITION_KIND_COUNT = KINDS.length
 /** The kinds of transition, as indexes into `KINDS`. */
@@ -87,8 +87,6 @@ export const [
   KIND_WITHHOLD_ISOLATED,
   KIND_END_ISOLATION,
 ] = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
-/** The radix of the node in a timer's operand, `timerId * MAX_ENCODED_NODES + node`. Clients count too. */
-export const MAX_ENCODED_NODES = 256
 
 /**
  * The lookup tables for decoding a transition. An encoded transition refers to its node, message, timer, client or
@@ -103,12 +101,12 @@ export interface TransitionTables {
 }
 
 /** The index of the node at which an encoded transition happens, or -1 if it has none, as with `cut` and `heal`. */
-export const nodeOfTransition = (transition: number, { messages, clients }: TransitionTables): number => {
+export const nodeOfTransition = (transition: number, { nodeIds, messages, clients }: TransitionTables): number => {
   const operand = Math.floor(transition / TRANSITION_KIND_COUNT)
   const kind = transition % TRANSITION_KIND_COUNT
   if (kind === KIND_DELIVER || kind === KIND_DROP) return messages.at(operand).to
   if (kind === KIND_REQUEST) return clients[operand]?.node ?? -1
-  return kind >= KIND_CUT ? -1 : operand % MAX_ENCODED_NODES
+  return kind >= KIND_CUT ? -1 : operand % nodeIds.length
 }
 
 /** Unpacks a transition from its integer form (see `TRANSITION_KIND_COUNT`). */
@@ -121,7 +119,7 @@ export const decodeTransition = (transition: number, tables: TransitionTables): 
     case 'drop':
       return { type, message: tables.messages.at(operand) }
     case 'timer':
-      return { type, node, timer: tables.timerNames[Math.floor(operand / MAX_ENCODED_NODES)] as string }
+      return { type, node, timer: tables.timerNames[Math.floor(operand / tables.nodeIds.length)] as string }
     case 'request':
       return { type, client: node }
     case 'cut':

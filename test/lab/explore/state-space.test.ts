@@ -6,7 +6,9 @@ import { countInterleavings } from '../../../src/lab/explore/count-interleavings
 import { createSearchOrigin } from '../../../src/lab/explore/search-origin.ts'
 import { StateSpace } from '../../../src/lab/explore/state-space.ts'
 import { StateSpaceSearch } from '../../../src/lab/explore/state-space-search.ts'
+import { decodeTransition, type SearchTransition } from '../../../src/lab/explore/transitions.ts'
 import { defineOptions, type ProtocolWithOptions, textListOption, textOption } from '../../../src/protocols/options.ts'
+import { protocolsByName } from '../../../src/protocols/registry.ts'
 import { quietLab, raftLab } from '../mini-labs.ts'
 import { resourceManager, transactionManager } from './two-phase.ts'
 
@@ -66,4 +68,21 @@ test('two clients that read and write back do so in 6 orders, 4 of which lose an
 test('orders are not counted where timers go off without end', () => {
   const bounds = { finding: 'stale-read', requests: [], faults: [], maxFaults: 0, deliversBeforeTimers: true } as const
   expect(countInterleavings(new StateSpace(createSearchOrigin(raftLab, {}, 0), bounds), 1e6)).toBeNull()
+})
+
+test('a timer is attributed to its node in a lab with hundreds of nodes', () => {
+  const lab = resolveLab(
+    {
+      id: 'test/crowd',
+      title: 'A crowd',
+      nodes: { 'c1..c256': { role: 'client' }, n1: { role: 'store' } },
+      roles: { client: { protocol: 'client' }, store: { protocol: 'raft' } },
+    },
+    protocolsByName,
+  )
+  const bounds = { finding: 'stale-read', requests: [], faults: [], maxFaults: 0 } as const
+  const space = new StateSpace(createSearchOrigin(lab, {}, 0), bounds)
+  const transitions: SearchTransition[] = []
+  space.expand(space.start, transition => transitions.push(decodeTransition(transition, space.tables)))
+  expect(transitions).toEqual([{ type: 'timer', node: 'n1', timer: 'election' }])
 })
