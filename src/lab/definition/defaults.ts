@@ -5,7 +5,7 @@ export const labDefaults = {
   deadlineMs: 2000,
   openAtMs: 0,
   paceMsPerS: 1000,
-  /** The values that writes make up: 1, 2, 3 or A, B, C. */
+  /** The kind of value that is generated for a write that gives none: numbers (1, 2, 3) or letters (A, B, C). */
   values: 'numbers',
   /** The value of every data key before the first write. */
   initial: null,

@@ -3,7 +3,7 @@ import type { ProtocolWithOptions } from '../../protocols/options.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, KnobValue, Lab, LabNode, ProtocolConfig } from './lab.ts'
 
-/** A value for every knob: the chosen one, or else its initial value. */
+/** A knob that is missing from `chosen` gets its initial value. */
 export const completeKnobSettings = (lab: Lab, chosen: KnobSettings): KnobSettings =>
   Object.fromEntries(lab.knobs.map(knob => [knob.name, chosen[knob.name] ?? knob.initial]))
 

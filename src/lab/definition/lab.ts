@@ -17,7 +17,10 @@ import type { PanelDefinition } from './panels/panel-schema.ts'
 /** The name of each knob's chosen value, keyed by the knob's name. */
 export type KnobSettings = { readonly [knob: string]: string }
 
-/** The protocol options that one role, node or knob value sets, by name. `buildSimSpec` merges them for each node. */
+/**
+ * Values for some of the options that a protocol declares. A role, a node and a knob value can each set some, and
+ * `buildSimSpec` merges them.
+ */
 export type ProtocolConfig = { readonly [option: string]: Json }
 
 /** The protocols that a lab file can name, by that name. */
@@ -77,6 +80,7 @@ export interface ResourcePrice {
 
 /** One value of a knob, with everything that it overrides in the lab. */
 export interface KnobValue {
+  /** What `KnobSettings` stores when this value is chosen. */
   readonly name: string
   readonly label: string
   /** Replacement protocols, keyed by the name of the `LabRole` whose nodes run them. */
@@ -111,13 +115,12 @@ export interface Knob {
    */
   readonly canChangeDuringRun: boolean
   /**
-   * Whether pressing the knob's `key` starts a new run even if `canChangeDuringRun` is true. A scripted `set` command
-   * never restarts the run.
+   * Whether the lab asks for a new run when `key` is pressed, even if `canChangeDuringRun` is true. A scripted `set`
+   * command never restarts the run. To learn what a press does, call `restartsRunWhenPressed`.
    */
   readonly restartsOnKeyPress: boolean
 }
 
-/** A keyboard key that the lab binds to commands. */
 export interface LabKey {
   readonly letter: string
   readonly label: string
@@ -151,8 +154,8 @@ export interface Workload {
 }
 
 /**
- * A run that a lab file declares, such as a goal's solution: a `RunDefinition` with its commands parsed and its
- * defaults filled in. It can be passed as `RunInputs`.
+ * A run from a lab file, such as a goal's solution, with its commands parsed and its defaults filled in. It can be
+ * passed as `RunInputs`.
  */
 export interface DeclaredRun {
   /**
@@ -182,7 +185,9 @@ export interface Prediction {
   readonly run: DeclaredRun
   readonly options: readonly {
     readonly id: string
+    /** The option's text. */
     readonly say: string
+    /** Explains to the learner why this option is right or wrong. */
     readonly why: string
     /** The answer is right if this condition holds at the end of the run. Null for an answer that is always wrong. */
     readonly rightWhen: Condition | null
@@ -213,18 +218,14 @@ export interface Goal {
   readonly parts: readonly GoalPart[]
   readonly when: Condition
   readonly requiredSettings: KnobSettings
-  /**
-   * The lab file's `needs`. Only `lesson check` reads it, and fails if it can reach the goal without changing one of
-   * these knobs.
-   */
+  /** `lesson check` fails if the goal can be reached with any of these left alone. The lab file calls them `needs`. */
   readonly knobsThatMustChange: readonly string[]
   /**
-   * The goal's `tradeoff: true`, which is unrelated to the `TradeoffChart`. `lesson check` then fails if a learner can
-   * reach the goal without thinking: by turning everything on (each offered knob to its last value), or by pressing
-   * each offered key once.
+   * If true, `lesson check` fails if a learner can reach the goal without thinking: by setting each offered knob to its
+   * last value, or by pressing each offered key once. The lab file calls this `tradeoff`.
    */
   readonly mustResistShortcuts: boolean
-  /** Must be true of every run that reaches the goal. */
+  /** The text that is shown when the goal is reached. Its author must word it to fit every way of reaching the goal. */
   readonly successExplanation: string | null
   /**
    * Conditions that end the attempt as a failure, each with the reason that the learner is given.
@@ -286,8 +287,8 @@ export interface Claim {
   /** How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`. */
   readonly seedCount: number
   /**
-   * If set, the runs are all interleavings of the requests and their messages, and `expect` is this finding.
-   * `seedCount`, `measure` and its bounds are then ignored.
+   * If set, the claim is checked over every interleaving of the requests and their messages, instead of over seeds.
+   * `expectedFrequency` then says in how many of them this finding must occur, and `measure` is ignored.
    */
   readonly findingInAllInterleavings: FindingName | null
   /** The condition that is tested at the end of each run. Null if only `measure` is checked. */
@@ -295,13 +296,11 @@ export interface Claim {
   /** In how many runs `expect` must hold. A pair is a range: `[0.1, 0.3]` means 10% to 30% of them. */
   readonly expectedFrequency: 'always' | 'sometimes' | 'never' | readonly [number, number]
   /**
-   * Null if only `expect` is checked. A sum or count is averaged over the runs. Any other statistic, such as a p99, is
-   * taken over the samples of all runs together.
+   * The quantity that must lie between `atLeast` and `atMost`, if any. If its statistic is a sum or a count, that is
+   * averaged over the runs. Any other, such as a p99, is taken over the samples of all runs together.
    */
   readonly measure: MeasureSelector | null
-  /** The lower bound for `measure`, if any. */
   readonly atLeast: number | null
-  /** The upper bound for `measure`, if any. */
   readonly atMost: number | null
 }
 
@@ -333,8 +332,9 @@ export interface LabChart {
 }
 
 /**
- * The chart of request latency against stale reads (a lab file's top-level `tradeoff`). Each value of `knob` gives one
- * point: `writer` writes `key` to a quorum store, and `readers` read it `afterMs` after the write is acknowledged.
+ * How to compute the chart of request latency against stale reads (a lab file's top-level `tradeoff`). Each value of
+ * `knob` gives one point: `writer` writes `key` to a quorum store, and `readers` read it `afterMs` after the write is
+ * acknowledged.
  */
 export interface TradeoffChart {
   readonly knob: Knob
@@ -386,7 +386,6 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The data type, such as a register or a counter, that the checkers assume for each key. */
   readonly model: ObjectModelName
   readonly knobs: readonly Knob[]
-  /** The keyboard keys that the lab binds to commands. */
   readonly keys: readonly LabKey[]
   /** The names of the nodes, groups, lab keys, knobs and prices that commands and conditions may use. */
   readonly names: LabNames

@@ -1,7 +1,7 @@
 import type { AnyProtocol } from '../../kernel/protocol.ts'
 import type { Lab } from './lab.ts'
 
-/** The protocols that `role`, or else any role of the lab, can run: by default, or because a knob chooses them. */
+/** The protocols that `role` can run: its own, and any that a knob selects. Without `role`, those of all roles. */
 export const possibleProtocols = (
   { roles, knobs }: Pick<Lab, 'roles' | 'knobs'>,
   role?: string,

@@ -113,7 +113,7 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
     restartsOnKeyPress: definition.restarts === 'on-screen',
     canChangeDuringRun:
       definition.restarts !== true &&
-      // In a puzzle, knobs with a keyboard shortcut are the learner's, who must choose them before each attempt.
+      // In a puzzle, the learner sets each knob that has a key before the attempt, and cannot change it later.
       (context.definition.puzzle === undefined || definition.key === undefined) &&
       // A knob cannot change during the run if any of its values leaves nodes out (`without`) or replaces a protocol.
       values.every(value => value.without.length === 0 && Object.keys(value.protocolByRole).length === 0),

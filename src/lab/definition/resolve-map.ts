@@ -76,8 +76,8 @@ const layOutServers = (servers: readonly MapNode[]): MapPositions => {
 const CLIENT_MARGIN = 0.26
 
 /**
- * With at least this many servers, only the rows that contain a client leave a margin for clients. This heuristic gives
- * the servers more room, but their columns no longer line up.
+ * Normally every row of the map leaves a margin for clients, so that the servers line up. With at least this many
+ * servers, only the rows that contain a client do, which gives the servers more room.
  */
 const MIN_CROWDED_SERVERS = 7
 

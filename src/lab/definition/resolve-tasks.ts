@@ -19,7 +19,7 @@ import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefiniti
  */
 export type RunDefinitionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
-/** Parses a condition in a lab definition. If it is invalid, throws a LabError at `path`. */
+/** Throws a LabError at `path` if the condition is invalid. */
 export const parseConditionField = (text: string, names: LabNames, path: DefinitionPath): Condition =>
   withLabErrorPath(path, () => parseCondition(text, names))
 

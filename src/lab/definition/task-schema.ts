@@ -62,7 +62,10 @@ const deadEnds = z
   .exactOptional()
   .describe('Dead ends at which the run stops. A count that has passed its limit stops it without an entry here.')
 
-/** An entry of a lab file's `goals`: a condition that the learner has to bring about in a run. */
+/**
+ * An entry of a lab file's `goals`. In `Goal`, `knobs` becomes `requiredSettings`, `needs` becomes
+ * `knobsThatMustChange`, `tradeoff` becomes `mustResistShortcuts`, and `lost` becomes `deadEnds`.
+ */
 export const goalSchema = z
   .strictObject({
     id,
@@ -84,7 +87,6 @@ export const goalSchema = z
       .describe(
         'The names of knobs that the learner must change: `[repair]`. Only `lesson check` uses them, to test that the goal needs each.',
       ),
-    // Unrelated to the lab's top-level `tradeoff`, which is a chart.
     tradeoff: z
       .boolean()
       .exactOptional()
@@ -218,8 +220,8 @@ export type PuzzleDefinition = DeepReadonly<z.infer<typeof puzzleSchema>>
 /** A statement to verify by simulation, as written in a lab file, with its commands and conditions still unparsed. */
 export type ClaimDefinition = DeepReadonly<z.infer<typeof claimSchema>>
 /**
- * A run as a lab file writes it, before `resolveRunDefinition` parses it into a `DeclaredRun`. The type is taken from a
- * claim's run, which has every field that other runs have.
+ * A run as a lab file writes it, before `resolveRunDefinition` parses it into a `ResolvedRunDefinition`. The type is
+ * taken from a claim's run, which has every field that other runs have.
  *
  * Only a claim's run may also have `over`, and then it resolves to several runs. For example, `over: {who: [alice,
  * bob]}` runs once with `alice` and once with `bob` as `$who`.

@@ -91,14 +91,14 @@ export type Command =
 export interface RunPosition {
   readonly atUs: number
   /**
-   * How many of the events at `atUs` come before this position. If omitted, all of them do. Events that a command
-   * caused, such as a crash, are not counted.
+   * How many of the events at `atUs` come before this position. If omitted, all of them do. A command's own events,
+   * such as a crash, are not counted, so other commands at that time do not shift the position.
    */
-  readonly after?: number
+  readonly eventsBefore?: number
 }
 
 /** The start of a run: time 0, before any of the events at that time. */
-export const RUN_START: RunPosition = { atUs: 0, after: 0 }
+export const RUN_START: RunPosition = { atUs: 0, eventsBefore: 0 }
 
 /**
  * When a command is executed: as soon as possible, at a given time, after a given event, or once a condition holds.

@@ -57,7 +57,10 @@ export type Condition =
   | { readonly type: 'has'; readonly nodes: NodeSet; readonly key: string; readonly value: Json }
   /** Every node of the set currently shows `value` on its card, under the label `fact`, such as `commitIndex`. */
   | { readonly type: 'shows'; readonly nodes: NodeSet; readonly fact: string; readonly value: string }
-  /** No link from a node in `nodes` to a node in `to` is cut. False while no node has a role that either set names. */
+  /**
+   * No link from a node in `nodes` to a node in `to` is cut. Also false if either set names a protocol role that no
+   * node has now, such as `leader` during an election.
+   */
   | { readonly type: 'reaches'; readonly nodes: NodeSet; readonly to: NodeSet }
   /** The latest event sent, delivered or lost a matching message. */
   | { readonly type: 'message'; readonly happened: 'sent' | 'delivered' | 'lost'; readonly selector: MessageSelector }

@@ -94,4 +94,5 @@ export const linkProperties = {
   },
 } satisfies { readonly [name in keyof LinkSpec]-?: OptionDeclaration<Exclude<LinkSpec[name], undefined>> }
 
+/** A link's properties where the lab file's `network` does not set them. */
 export const defaultLinkSpec: LinkSpec = defineOptions(linkProperties).defaults

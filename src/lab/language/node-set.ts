@@ -108,8 +108,8 @@ const resolveStaticEntry = (
 }
 
 /**
- * Whether the set is sure to select the same nodes throughout a run: it contains neither `others` nor a changing role
- * such as `leader`. An undefined set stands for no filter, and is static.
+ * Whether the set is sure to select the same nodes throughout a run. A role such as `leader` can move, and `others`
+ * depends on the command's other sets, which may name a role. An omitted set is static.
  */
 export const isStaticNodeSet = (set: NodeSet | undefined, names: NodeNames): boolean =>
   set === undefined || set.every(entry => resolveStaticEntry(entry, names) !== null)
@@ -164,8 +164,8 @@ export const isInNodeSet = (node: NodeId, set: NodeSet, context: NodeSetContext)
   set.some(entry => entry === node || resolveEntry(entry, context, []).includes(node))
 
 /**
- * Scans a node set in a lab file and resolves it to node ids, without duplicates. It accepts names, ranges, groups,
- * `servers`, `clients` and `all`, but not `others` or roles such as `leader`, because there is no run yet.
+ * Returns node ids, without duplicates. It accepts names, ranges, groups, `servers`, `clients` and `all`. It rejects a
+ * role such as `leader`, which needs a run, and `others`, which needs a second set.
  */
 export const scanStaticNodes = (scanner: Scanner, names: NodeNames): readonly NodeId[] => {
   const start = scanner.at

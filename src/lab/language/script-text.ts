@@ -44,7 +44,7 @@ const scanTiming = (scanner: Scanner): CommandTiming => {
   }
   const atUs = scanMsAsUs(scanner, 'after "@" a time in ms, when(...) or i and the index of an event')
   const position: RunPosition = scanner.eat('+')
-    ? { atUs, after: scanCount(scanner, 'the number of events') }
+    ? { atUs, eventsBefore: scanCount(scanner, 'the number of events') }
     : { atUs }
   if (!scanner.eat('&')) return { type: 'at', ...position }
   if (!scanner.eatWord('when')) scanner.fail('"&" must be followed by when(...).')
@@ -88,8 +88,8 @@ export const parseKnobsAndScript = (
 
 const formatUsAsMs = (us: number): string => String(us / 1000)
 
-const formatPosition = ({ atUs, after }: RunPosition): string =>
-  `${formatUsAsMs(atUs)}${after === undefined ? '' : `+${after}`}`
+const formatPosition = ({ atUs, eventsBefore }: RunPosition): string =>
+  `${formatUsAsMs(atUs)}${eventsBefore === undefined ? '' : `+${eventsBefore}`}`
 
 const formatTiming = (when: CommandTiming): string => {
   switch (when.type) {
@@ -100,7 +100,7 @@ const formatTiming = (when: CommandTiming): string => {
     case 'index':
       return `@i${when.index}`
     case 'when': {
-      const from = when.from.atUs === 0 && when.from.after === 0 ? '' : `${formatPosition(when.from)}&`
+      const from = when.from.atUs === 0 && when.from.eventsBefore === 0 ? '' : `${formatPosition(when.from)}&`
       const delay = when.delayUs === 0 ? '' : `+${formatUsAsMs(when.delayUs)}`
       return `@${from}when(${formatCondition(when.condition)})${delay}`
     }

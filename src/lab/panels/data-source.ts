@@ -20,8 +20,8 @@ export interface PanelPageContext {
 }
 
 /**
- * Supplies a panel's content. It turns the run into a `Picture`: plain data that `tui/stage/` draws. `State` is what
- * the data source remembers of earlier events.
+ * Supplies a panel's content. It turns the run into a `PanelPicture`: plain data that `tui/stage/` draws. `State` is
+ * what the data source remembers of earlier events.
  */
 export interface PanelDataSource<State = unknown> {
   /**

@@ -16,7 +16,7 @@ import { fillWildcard } from './wildcard.ts'
  */
 export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
-/** Computes how much an event adds to a gauge's running total, such as the size of the message delivered. */
+/** What an event adds to a gauge's running total, such as the size of the message delivered. */
 export type IncrementEvaluator = (event: TraceEvent, run: RunView) => number
 
 /** What it takes to turn a gauge's formula from the lab file into an `AmountEvaluator`. */

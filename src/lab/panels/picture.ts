@@ -7,7 +7,7 @@ import type { TextShape } from './shapes/text.ts'
 import type { BranchesShape, TreeShape } from './shapes/tree.ts'
 
 /**
- * One part of a panel's `Picture`, such as a grid or a tree, as plain data. Each kind has a renderer in
+ * One part of a panel's `PanelPicture`, such as a grid or a tree, as plain data. Each kind has a renderer in
  * `tui/stage/shapes/`.
  */
 export type Shape =

@@ -9,7 +9,7 @@ export interface StateChange {
   readonly to: string | undefined
 }
 
-/** The change from the current state (`latest.to`) to `state`, or `latest` itself if the two are the same. */
+/** Returns `latest` if `state` is still `latest.to`, and otherwise a new change from `latest.to` to `state`. */
 export const latestStateChange = (
   latest: StateChange | undefined,
   state: string | undefined,

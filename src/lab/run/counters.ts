@@ -15,7 +15,7 @@ export interface RunCounters {
   /** By sender. */
   readonly lostMessages: CountsByNode
   readonly receivedRequests: CountsByNode
-  /** A protocol reports each write with `out.note('applied')`. */
+  /** By replica, counted from its `applied` notes. */
   readonly appliedWrites: CountsByNode
   /** How many request messages the client has sent for each pending operation. */
   readonly attemptsByPendingOp: { [op: string]: number }

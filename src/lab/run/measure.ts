@@ -198,7 +198,7 @@ export const evaluateMeasure = (
 ): number | null =>
   computeStatistic(measuredValues(selector, history, counters, context), selectedStatisticOf(selector))
 
-/** Counts values in `bins` intervals of equal width, from the smallest value to the largest. */
+/** The bins have equal width, and reach from the smallest value to the largest. */
 export const binValues = (
   values: readonly number[],
   bins: number,

@@ -3,6 +3,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
 import { storyAfterEvent } from '../story/narrate-run.ts'
+import { rateCountsAfterEvent } from '../story/rate-counts.ts'
 import { goalHoldsNow } from './condition-holds.ts'
 import { updateRunCounters } from './counters.ts'
 import { linearizabilityCheckAfterEvent } from './history-check.ts'
@@ -34,8 +35,8 @@ const runDetectors = (run: RunState, event: TraceEvent, view: RunView, canSkip: 
     if (canSkip && event.atUs < (detectorSkipsUntilUs[i] as number)) continue
     const detector = constants.detectors[i] as EventSkippingDetector
     detectorStates[i] = detector.observe(detectorStates[i], event, view)
-    // Nodes are down until they start, so being down counts as a fault only after time 0. A detector must see the
-    // first later event to notice such a fault, and so may not start skipping yet.
+    // A node that is still down becomes a fault once the clock leaves 0. A detector must see the first event after 0 to
+    // notice that, so it starts no skipping at time 0.
     if (event.atUs > 0) detectorSkipsUntilUs[i] = detector.needsAllEventsFromUs?.(detectorStates[i]) ?? 0
   }
 }
@@ -59,8 +60,8 @@ export const recordEndOfRun = (run: RunState): void => {
 }
 
 /**
- * Updates everything that is derived from a run after an event: workloads, counters, findings, the linearizability
- * check, the story, panels, goals and due commands. Returns the same event, for the caller to pass on.
+ * Updates everything that is derived from a run: workloads, counters, findings, the linearizability check, the story,
+ * charts, panels, goals and due commands. Returns the same event, for the caller to pass on.
  */
 export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   const { lab, spec } = run.constants
@@ -79,6 +80,7 @@ export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   run.linearizabilityCheck = linearizabilityCheckAfterEvent(run.linearizabilityCheck, event, view.history, lab)
   if (run.constants.collectsDisplayData) {
     run.story = storyAfterEvent(run, event, view.history)
+    run.rateCounts = rateCountsAfterEvent(run.rateCounts, lab.charts, event)
     run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)
   }
   recordReachedGoals(run, view)

@@ -37,9 +37,9 @@ export const addCommand = (run: RunState, command: ScheduledCommand): void => {
 }
 
 /**
- * Marks the log entry `id` as done, records the command's event, if any, and adds a line to the story. If a key press
- * scheduled the command, the entry of that key press (the parent) is marked as done too. For example, the parent of
- * entry `2.0` is entry `2`.
+ * Marks the entry `id` of `run.commandLog` as done, records the command's event, if any, and adds a line to the story.
+ * If a key press scheduled the command, the entry of that key press (the parent) is marked as done too. For example,
+ * the parent of entry `2.0` is entry `2`.
  */
 const logDone = (run: RunState, id: string, event: TraceEvent | null): void => {
   const [parentId] = id.split('.')
@@ -79,7 +79,7 @@ const isImmediate = ({ when }: ScheduledCommand): boolean =>
  */
 const toAbsoluteTime = (pressedUs: number, when: CommandTiming): CommandTiming => {
   if (when.type === 'at') return { ...when, atUs: when.atUs + pressedUs }
-  return when.type === 'when' ? { ...when, from: { atUs: when.from.atUs + pressedUs, after: 0 } } : when
+  return when.type === 'when' ? { ...when, from: { atUs: when.from.atUs + pressedUs, eventsBefore: 0 } } : when
 }
 
 /**

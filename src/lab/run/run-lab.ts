@@ -10,10 +10,10 @@ import { startRun } from './start-run.ts'
  * Runs a lab from start to end. The lab and `inputs` (the seed, the knob settings and the commands) fully determine the
  * run. The result's `trace` is empty unless `options.trace` is set.
  *
- * `startRun` (start-run.ts) creates the world and schedules the commands. `stepRun` (scheduler.ts) performs one step
- * at a time: a command, a client's request or a simulator event. After each event, `recordEvent` (record-event.ts)
- * updates what is derived from the run, and the returned view exposes the results. The screen shows the same run, event
- * for event, because `Session` calls the same `stepRun` and merely pauses between calls.
+ * `startRun` creates the world and schedules the commands. The scheduler (scheduler.ts) then performs one thing at a
+ * time: a command, a client's request or a simulator event. After each event, `updateRunAfterEvent` updates what is
+ * derived from the run, and the returned view exposes the results. The screen shows the same run, event for event,
+ * because `Session` uses the same scheduler and merely pauses between steps.
  */
 export const runLab = (
   lab: Lab,

@@ -12,6 +12,7 @@ import type { KnobSettings, Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
+import type { RateCounts } from '../story/rate-counts.ts'
 import type { Story } from '../story/story.ts'
 import type { RunCounters } from './counters.ts'
 import type { LinearizabilityCheckState } from './history-check.ts'
@@ -91,8 +92,8 @@ export interface WaitingCommand {
   readonly id: string
   readonly command: ScheduledCommand
   /**
-   * True once a `when` command has reached its `from` position. Its condition is then checked after every event, until
-   * `dueUs` is set.
+   * For a command timed like `@500&when(…)`, true once the run has reached 500 ms (`command.when.from`). The condition
+   * is then checked after every event, until `dueUs` is set.
    */
   readonly isConditionArmed: boolean
   /**
@@ -104,7 +105,7 @@ export interface WaitingCommand {
 
 /**
  * One step in executing a command: either resolving the `command` into simulator actions, such as one crash per node,
- * or applying one such `action`. `id` identifies the log entry, and `verb` is the command's verb, such as `crash`.
+ * or applying one such `action`. `id` is that of the command's entry in `RunState.commandLog`.
  */
 export type CommandStep = { readonly id: string } & (
   | { readonly command: Command }
@@ -156,8 +157,8 @@ export interface RunState {
   /** One state for each of `constants.detectors`. */
   detectorStates: unknown[]
   /**
-   * For each detector, the time before which `recordEvent` saves work by not showing it the events that only send
-   * messages and set timers. The detector names that time itself (see `EventSkippingDetector`).
+   * To save work, a detector is not shown events that only send messages and set timers until this time. Each detector
+   * sets its own time (see `EventSkippingDetector`).
    */
   readonly detectorSkipsUntilUs: number[]
   /**
@@ -181,6 +182,8 @@ export interface RunState {
   /** Empty unless `constants.collectsDisplayData` is on. */
   story: Story
   /** Empty unless `constants.collectsDisplayData` is on. */
+  rateCounts: RateCounts
+  /** Empty unless `constants.collectsDisplayData` is on. */
   panelStates: PanelStates
 }
 
@@ -188,8 +191,8 @@ export interface RunState {
  * Copies a run, so that the copy and the original can advance independently. Only the fields whose contents are mutated
  * need copying.
  *
- * `verdictCache` and `measureCache` are the exception, and are shared. A run adds to them in place, but replaces them
- * when they become outdated, so their entries are right for every run that holds them.
+ * `verdictCache` and `measureCache` are mutated but can be shared. A run only adds entries to a cache, and starts a new
+ * cache instead of clearing an outdated one.
  */
 export const copyRun = (run: RunState): RunState => ({
   ...run,

@@ -109,8 +109,8 @@ export class RunView implements ConditionContext {
     return this.run.counters
   }
   // The data for the lab's rate charts. For each series, such as lost messages, it holds a count per time interval.
-  get rateCounts(): RunState['story']['rateCounts'] {
-    return this.run.story.rateCounts
+  get rateCounts(): RunState['rateCounts'] {
+    return this.run.rateCounts
   }
   // How long the detectors give the replicas to repair themselves once no fault is active.
   get settlingUs(): number {

@@ -26,7 +26,7 @@ const duePositionOf = (
   { world }: RunState,
   { command: { when }, isConditionArmed, dueUs }: WaitingCommand,
 ): RunPosition | null => {
-  const now = { atUs: world.nowUs, after: 0 }
+  const now = { atUs: world.nowUs, eventsBefore: 0 }
   if (dueUs !== null) return dueUs <= world.nowUs ? now : { atUs: dueUs }
   switch (when.type) {
     case 'at':
@@ -49,8 +49,9 @@ const nextCommand = (run: RunState): DueItem | undefined => {
     if (position === null) continue
     const us = Math.max(position.atUs, nowUs)
     if (next !== undefined && next.us <= us) continue
-    const eventsBefore = run.latestInstant.us === us ? run.latestInstant.events : 0
-    const isUrgent = position.atUs < nowUs || (position.after !== undefined && position.after <= eventsBefore)
+    const eventsSoFar = run.latestInstant.us === us ? run.latestInstant.events : 0
+    const isUrgent =
+      position.atUs < nowUs || (position.eventsBefore !== undefined && position.eventsBefore <= eventsSoFar)
     next = { us, order: isUrgent ? TIE_ORDER.urgentCommand : TIE_ORDER.command, type: 'command', command }
   }
   return next
@@ -88,7 +89,7 @@ export const isAnythingDue = (run: RunState, us: number): boolean =>
 export const currentRunPosition = (run: RunState): RunPosition => {
   const { nowUs } = run.world
   if (!isAnythingDue(run, nowUs)) return { atUs: nowUs }
-  return { atUs: nowUs, after: run.latestInstant.us === nowUs ? run.latestInstant.events : 0 }
+  return { atUs: nowUs, eventsBefore: run.latestInstant.us === nowUs ? run.latestInstant.events : 0 }
 }
 
 /** Sends the next request of a client's workload. Returns null if it cannot be sent, as when the client is down. */
@@ -132,7 +133,7 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'no-event'
   return recordEvent(run, event)
 }
 
-/** Advances the run by one event, and returns it. Returns undefined if no more events are due by `limitUs`. */
+/** Repeats `stepRun` until a step produces an event. Returns undefined if no more events are due by `limitUs`. */
 export const advanceRun = (run: RunState, limitUs: number): TraceEvent | undefined => {
   for (;;) {
     const result = stepRun(run, limitUs)

@@ -35,7 +35,7 @@ const runConstantsOf = (
 
 /**
  * Creates a run in its initial state, with the lab's script and `inputs.commands` scheduled. No event happens until
- * `advanceRun` is called.
+ * `advanceRunByOneEvent` is called.
  */
 export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions = {}): RunState => {
   const constants = runConstantsOf(lab, inputs, options)
@@ -64,6 +64,7 @@ export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions =
     lastExecutedUs: {},
     counters: createRunCounters(),
     story: EMPTY_STORY,
+    rateCounts: new Map(),
     panelStates: new Map(),
   }
   for (const command of [...lab.script, ...constants.commands]) addCommand(run, command)

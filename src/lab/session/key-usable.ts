@@ -26,9 +26,8 @@ const namedNodes = (command: Command): readonly NodeSet[] => {
 }
 
 /**
- * Whether a keyboard key of the lab can have an effect, given that the knob settings may leave only the nodes in
- * `present`. At least one of the key's commands must name no absent node. A group is absent only if all its members
- * are. A role such as `leader` is never absent.
+ * Knobs can remove nodes, and `present` lists those that remain. A key is usable if one of its commands names only
+ * present nodes. A group is present if any of its members is, and a role such as `leader` always is.
  */
 export const isLabKeyUsable = ({ commands }: LabKey, lab: Lab, present: readonly NodeId[]): boolean => {
   const isPresent = (name: string): boolean => {

@@ -11,8 +11,8 @@ interface Snapshot {
 }
 
 /**
- * A run with snapshots to rewind to. `run` is its state at the playback position. Immutable: `seekRun` returns a new
- * one.
+ * The playback part of a `Session`: a run with snapshots to rewind to. `run` is its state at the playback position.
+ * Immutable: `seekRun` returns a new one.
  */
 export interface RewindableRun extends Snapshot {
   /** The events just before the playback position, oldest first; at most `MAX_RETAINED_EVENTS` of them. */
@@ -70,7 +70,7 @@ const isSnapshotValid = (commands: readonly IssuedCommand[], { run, lastIssued }
   if (lastIssued !== null && commands[lastIssued.index] !== lastIssued) return false
   const next = commandAfter(lastIssued, commands)
   if (next === undefined) return true
-  // Even a command that is issued at the run's end time must be executed before `recordEndOfRun`.
+  // The snapshot's run has ended without `next`, which must be executed first, even if it was issued at the end time.
   if (run.ended) return false
   return next.atIndex >= run.world.nextIndex && next.atUs >= run.world.nowUs
 }

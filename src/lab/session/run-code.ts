@@ -6,7 +6,7 @@ import { parseKnobSettings } from '../language/knob-text.ts'
 import { ScriptError } from '../language/scanner.ts'
 import { formatScheduledCommand, formatScript, parseScript } from '../language/script-text.ts'
 
-/** Thrown for a run code that cannot be used. `message` is one sentence that includes the remedy. */
+/** Thrown for a run code, the line of text that shares a run. `message` is one sentence that includes the remedy. */
 export class RunCodeError extends Error {
   constructor(message: string) {
     super(message)
@@ -74,7 +74,7 @@ const unescapeLabId = (field: string): string => {
 /** A checksum of four base-36 digits (hence the modulus 36^4), which detects a truncated or mistyped run code. */
 const checksum = (text: string): string => (fnv1a64(text).lo % 1_679_616).toString(36).padStart(4, '0')
 
-/** What a run code says about the run itself, without its lab and the playback position. */
+/** The seed, settings, commands and end time in a run code. Unlike in `RunInputs`, none of them is optional. */
 export type RunCodeInputs = Omit<ParsedRunCode, 'lab' | 'labHash' | 'atUs'>
 
 /**

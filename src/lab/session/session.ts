@@ -38,7 +38,7 @@ import {
 // 4. `handleDueCommand` (run/run-commands.ts) expands the key press into its commands.
 // 5. `resolveCommand` (run/resolve-command.ts) determines which nodes `left` and `right` currently mean.
 // 6. `applyAction` (sim/simulator.ts) cuts the links between them, which produces an event.
-// 7. `recordEvent` (run/record-event.ts) updates the findings and goals.
+// 7. `updateRunAfterEvent` (run/update-run.ts) updates the findings and goals.
 //
 // `runLab` (run/run-lab.ts) calls the same `stepRun` in a loop until the run ends.
 

@@ -64,8 +64,8 @@ export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName
   runToCompletion(shrinkCommandsStepwise(lab, inputs, finding))
 
 /**
- * The gaps after the previous command to which a longer gap may be shortened. The first that still produces the finding
- * is kept, so the gaps that are easiest to watch come first.
+ * Shorter gaps to try between two commands, with those that are easiest to watch first. The first that still produces
+ * the finding is kept.
  */
 const GAPS_MS = [100, 50, 20, 10, 200, 500, 1000]
 
@@ -74,8 +74,8 @@ const roundUp = (us: number, unitUs: number): number => Math.ceil(us / unitUs) *
 /**
  * Yields variants of the commands in which the one at `index` has a simpler time, if it has a fixed time at all:
  *
- * 1. Earlier, one of `GAPS_MS` after the previous command's fixed time, which is first rounded up to a multiple of
- *    10 ms. All later commands move with it.
+ * 1. Moved earlier, to the previous command's time (rounded up to 10 ms) plus one of `GAPS_MS`. Later commands move by
+ *    the same amount.
  * 2. Rounded up to a multiple of 10 ms.
  * 3. Rounded up to a multiple of 1 ms.
  */

@@ -3,10 +3,10 @@ import type { DurationDistributionMs, SimSpec } from '../../sim/spec.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
-/** The nodes that coordinate the write and the read of a staleness trial. A coordinator may also be a replica. */
+/** A coordinator may also be a replica. */
 export interface QuorumCoordinators {
-  readonly write: NodeId
-  readonly read: NodeId
+  readonly writeCoordinator: NodeId
+  readonly readCoordinator: NodeId
 }
 
 /**
@@ -16,17 +16,17 @@ export interface QuorumCoordinators {
 export const warsModelOfLab = (
   spec: SimSpec,
   replicas: readonly NodeId[],
-  coordinators: QuorumCoordinators,
+  { writeCoordinator, readCoordinator }: QuorumCoordinators,
   { r, w }: Pick<WarsModel, 'r' | 'w'>,
 ): WarsModel => {
   const latencyOf = (from: NodeId, to: NodeId): DurationDistributionMs =>
     from === to ? 0 : linkSpecOf(spec, from, to).latencyMs
   const latencies = replicas.map(
     (replica): WarsLatencies => ({
-      write: latencyOf(coordinators.write, replica),
-      acknowledgement: latencyOf(replica, coordinators.write),
-      read: latencyOf(coordinators.read, replica),
-      response: latencyOf(replica, coordinators.read),
+      write: latencyOf(writeCoordinator, replica),
+      acknowledgement: latencyOf(replica, writeCoordinator),
+      read: latencyOf(readCoordinator, replica),
+      response: latencyOf(replica, readCoordinator),
     }),
   )
   return { replicas: latencies, r, w, remoteMs: 0 }

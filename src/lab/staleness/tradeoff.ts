@@ -52,7 +52,8 @@ const estimateWriteThenRead = (
   const r = clientConfig(reader).r || quorumOptions.withDefaults(readCoordinator.config as object).r
   const replicas = replicasOfKey({ nodes: [writeCoordinator.id, ...writeCoordinator.peers].sort(), config }, key)
   if (Math.max(w, r) > replicas.length) return null
-  const model = warsModelOfLab(spec, replicas, { write: writeCoordinator.id, read: readCoordinator.id }, { r, w })
+  const coordinators = { writeCoordinator: writeCoordinator.id, readCoordinator: readCoordinator.id }
+  const model = warsModelOfLab(spec, replicas, coordinators, { r, w })
   const { writeMs, readMs, freshAfterMs } = runStalenessTrials(model, SEED, 0, TRIALS_PER_READER)
   // The Monte Carlo trials cover only the round trips between the coordinators and the replicas. The latencies between
   // the clients and their coordinators are added here.

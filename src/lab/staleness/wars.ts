@@ -17,7 +17,7 @@ import { createLatencyHistogram, recordDurationMs } from './histogram.ts'
 import { createSamplingTable, type SamplingTable, sampleFromTableMs } from './sampling-table.ts'
 import { READ_DELAYS_MS, type StalenessTrialResults } from './trials.ts'
 
-/** The one-way latencies between a coordinator and a replica, in ms: Write, Acknowledgement, Read and reSponse. */
+/** The four one-way latencies of the WARS model (Bailis et al.) between a coordinator and a replica, in ms. */
 export interface WarsLatencies {
   readonly write: DurationDistributionMs
   readonly acknowledgement: DurationDistributionMs

@@ -10,7 +10,6 @@ import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.t
 import { DEFAULT_SENTENCE_TEMPLATES } from './default-sentences.ts'
 import { describeCommand } from './describe-command.ts'
 import { withNetworkChange } from './network-change.ts'
-import { rateCountsAfterEvent } from './rate-counts.ts'
 import { formatSentence } from './sentence.ts'
 import {
   NO_CUT_LINKS,
@@ -94,19 +93,13 @@ const narrateDelayedFault = (
   return withCommandOrFaultLine(story, text, { atUs, index })
 }
 
-/**
- * Returns the run's `Story` after one more event. It updates the sentences, the record of cut links and node statuses,
- * and the counts for rate charts. `history` holds the clients' operations up to and including this event.
- */
-export const storyAfterEvent = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story => {
-  const story = withNetworkChange(
+/** `history` holds the clients' operations up to and including this event. */
+export const storyAfterEvent = (run: RunState, event: TraceEvent, history: StoryContext['history']): Story =>
+  withNetworkChange(
     narrateEvent(narrateDelayedFault(run, event), event, storyContextOf(run.constants, history)),
     event,
     (from, to) => isLinkCut(run.world, from, to),
   )
-  const rateCounts = rateCountsAfterEvent(story.rateCounts, run.constants.lab.charts, event)
-  return rateCounts === story.rateCounts ? story : { ...story, rateCounts }
-}
 
 /** Caches the latest lines of each run. The screen requests them for every frame, and usually they have not changed. */
 const linesCache = new WeakMap<

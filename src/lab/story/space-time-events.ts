@@ -45,9 +45,9 @@ const spaceTimeEventsOfTraceEvent = (
     ({ message }) => showBackgroundTraffic || message === undefined || !isBackgroundTraffic(message.info),
   )
   if (cause.type === 'act') return shown
-  // A protocol labels an event by calling `out.note` with `{ mark, stamp }`, where `mark` is the event's name. A label
-  // does not say which message it belongs to, so the first label goes to the first event in `shown`, the second to the
-  // second, and so on. A label that is left over becomes a local event.
+  // A protocol labels a `SpaceTimeEvent` by calling `out.note` with `{ mark, stamp }`, where `mark` is its name. A
+  // label does not say which one it belongs to, so labels are paired with `shown` in order. A label that is left over
+  // gets a `SpaceTimeEvent` of the kind `local`.
   const labelled = effects
     .flatMap(eventLabelsOf)
     .map((label, i): SpaceTimeEvent => ({ ...(shown[i] ?? { kind: 'local', node: cause.node }), ...label }))

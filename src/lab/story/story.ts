@@ -14,7 +14,6 @@ import {
   withPreviousHops,
 } from './arrows.ts'
 import { FINDING_SENTENCE_TEMPLATES, outcomeNameOf } from './default-sentences.ts'
-import type { RateCounts } from './rate-counts.ts'
 import { formatRepeatedSentence, placeholdersIn, type TemplateValues } from './sentence.ts'
 
 /** One sentence of the story of a run. */
@@ -57,8 +56,7 @@ interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
 }
 
 /**
- * The sentences of a run's story, and the data about its past for the sequence diagram beside them and for the rate
- * charts. Immutable.
+ * A run's sentences, plus what the sequence diagram needs to illustrate them. Immutable.
  *
  * The sentences stay templates, so that a later event can be merged into an earlier sentence. `storyLinesWithFindings`
  * turns them into text.
@@ -71,11 +69,9 @@ export interface Story {
   readonly relayedReplies: readonly RelayedReply[]
   /** Each change in the cut links or node statuses, oldest first, so that the sequence diagram can show past states. */
   readonly network: readonly Pick<StoryLine, 'atUs' | 'cuts' | 'statuses'>[]
-  /** The data for the lab's rate charts: how many events occurred in each time interval. */
-  readonly rateCounts: RateCounts
 }
 
-export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [], rateCounts: new Map() }
+export const EMPTY_STORY: Story = { entries: [], relayedReplies: [], network: [] }
 
 /** What the story needs to know about a run and its lab to put an event into words. */
 export interface StoryContext {
@@ -275,7 +271,9 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewEntry): boolea
         ),
     )
 
-/** Braces in `text` are removed, because they would mark placeholders. */
+/**
+ * Appends a sentence about a command or a fault. Braces in `text` are removed, because they would mark placeholders.
+ */
 export const withCommandOrFaultLine = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
   ...story,
   entries: [

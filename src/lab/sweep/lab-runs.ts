@@ -14,7 +14,7 @@ import {
   mergeHistograms,
   recordDurationMs,
 } from '../staleness/histogram.ts'
-import { VIOLATES_LINEARIZABILITY_BY_FINDING } from './violates-linearizability.ts'
+import { violatesLinearizability } from './violates-linearizability.ts'
 
 /** A run to repeat `count` times, with consecutive seeds. */
 export interface SeedSweep {
@@ -132,7 +132,7 @@ export interface ProportionOfRuns {
   readonly p: number
   /** The lower end of the 95 % confidence interval of `p`. */
   readonly lo: number
-  /** The upper end of that interval. */
+  /** The upper end of the 95 % confidence interval of `p`. */
   readonly hi: number
   /** The lowest seed among the runs counted in `runs`; null if there are none. */
   readonly seed: number | null
@@ -144,13 +144,9 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): Prop
   return { runs, p: runs / count, lo, hi, seed }
 }
 
-/** The proportion of a sweep's runs in which `finding` occurred. */
 export interface FindingProportion extends ProportionOfRuns {
   readonly finding: FindingName
-  /**
-   * Whether a linearizable database rules the finding out. The promise is linearizability, not what the lab's own
-   * protocol guarantees.
-   */
+  /** Whether the finding violates linearizability, whatever the lab's protocol promises. The JSON fixes the name. */
   readonly breaksPromise: boolean
 }
 
@@ -159,7 +155,7 @@ export const proportionsOfFindings = ({ count, findings }: SeedSweepResults): re
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),
-    breaksPromise: VIOLATES_LINEARIZABILITY_BY_FINDING[name],
+    breaksPromise: violatesLinearizability(name),
   }))
 
 /** The proportion of a sweep's runs (one per seed) that are not linearizable. */

@@ -1,7 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 
-/** For each kind of finding, whether it is impossible in a correct, strongly consistent (linearizable) database. */
-export const VIOLATES_LINEARIZABILITY_BY_FINDING: { readonly [name in FindingName]: boolean } = {
+const IS_VIOLATION: { readonly [name in FindingName]: boolean } = {
   'stale-read': true,
   'new-then-old': true,
   'acked-write-lost': true,
@@ -23,3 +22,6 @@ export const VIOLATES_LINEARIZABILITY_BY_FINDING: { readonly [name in FindingNam
   'refused-at-live-node': false,
   'false-suspicion': false,
 }
+
+/** Whether the finding is impossible in a correct, strongly consistent (linearizable) database. */
+export const violatesLinearizability = (finding: FindingName): boolean => IS_VIOLATION[finding]

@@ -26,8 +26,8 @@ interface SolutionPress {
 }
 
 /**
- * The key presses of the goal's solution, in order. Null if the solution needs anything but key presses at fixed times,
- * apart from commands that `session` already has.
+ * The key presses of the goal's solution, in order. Its other commands are skipped if `session` already has them. Null
+ * if any remaining command is not a key press at a fixed time.
  */
 const solutionPressesOf = ({ solution }: Goal, { commands }: Session): readonly SolutionPress[] | null => {
   const presses: SolutionPress[] = []

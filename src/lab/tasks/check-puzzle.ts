@@ -156,8 +156,8 @@ const naiveAttempts = (
     ),
   }
   if (puzzle.kind === 'hold') {
-    // The key `why` and the check 'pressing each switch once' were introduced together. A user's puzzle without `why`
-    // may therefore be older than the check, and must remain valid.
+    // `puzzle.explanation` (`why` in the lab file) and the check 'pressing each switch once' were introduced together.
+    // A user's puzzle without an explanation may therefore be older than the check, and must remain valid.
     const mayPredateCheck = puzzle.explanation === null
     const once = mayPredateCheck ? [] : [{ ...DO_NOTHING, settings: settingsAfterPressingEachKnob(offeredKnobs) }]
     return {
@@ -178,9 +178,11 @@ const naiveAttempts = (
 }
 
 /**
- * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`. The solution must work, in a `hold`
- * puzzle also with the next seed, and in a `break` puzzle also with inexact timing. The wrong attempts listed in the
- * lab file must fail, and so must naive attempts such as doing nothing. Returns the errors, if any.
+ * Validates a lab's puzzle for a page on which the learner can press `offeredKeys`.
+ *
+ * The solution must work, and not by luck. A `hold` solution must also pass with each scenario's seed plus 1, and a
+ * `break` solution with its key presses shifted a little. The lab file's wrong attempts must fail, and so must naive
+ * ones such as doing nothing.
  */
 export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly LabError[] => {
   const { puzzle } = lab

@@ -20,7 +20,7 @@ export interface ClaimVariantResult {
   readonly holds: boolean
   /** One run per seed or, in an exhaustive check, one per possible order of the clients' requests. */
   readonly runCount: number
-  /** The number of runs that met the condition under `expect` in the lab file. */
+  /** The number of runs in which the claim's `expect` held. */
   readonly matchingRunCount: number
   /** The fraction of the runs that met the expected condition. */
   readonly proportion: number
@@ -50,7 +50,7 @@ export interface ClaimResult {
 
 /** A tally of the runs that test a lesson's claim with one combination of knob settings, one run per seed. */
 interface SeedResults {
-  /** The number of runs that met the condition under `expect` in the lab file. */
+  /** The number of runs in which the claim's `expect` held. */
   matchingRunCount: number
   firstMatchingSeed: number | null
   /** The first run that did not meet the expected condition, and why. */

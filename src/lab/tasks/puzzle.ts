@@ -15,8 +15,8 @@ export const timedKeyPressesIn = (commands: readonly ScheduledCommand[]): readon
   )
 
 /**
- * The commands that a learner issues by making these key presses in the tutor. The tutor advances the clock by 1 µs
- * before each press, so the n-th command is n µs late.
+ * The commands that the tutor issues for these key presses. The n-th is n µs late, because the tutor advances the clock
+ * by 1 µs before each press, so that the checkers do not treat it as concurrent with the latest event.
  */
 export const toStaggeredCommands = (presses: readonly TimedLabKeyPress[]): readonly ScheduledCommand[] =>
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
@@ -69,9 +69,9 @@ const SIMULTANEOUS_US = 100
  * The author's explanation of the learner's mistake, if `moves` can be identified as one of the puzzle's listed wrong
  * attempts. Otherwise null.
  *
- * Moves are compared with the wrong attempts and the solution by their knob settings and their sequence of keys. If
- * several match, they must also agree on which key presses came after some time had passed. If several still match, the
- * result is null.
+ * An attempt matches if it has the same knob settings and sequence of keys as `moves`. If several match, only those
+ * remain that also wait before the same key presses. The solution is a candidate too, so that a mistimed solution is
+ * not taken for a listed mistake.
  */
 export const explainKnownMistake = (
   lab: Lab,

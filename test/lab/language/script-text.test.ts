@@ -164,7 +164,7 @@ const command = fc.oneof(
   fc.record({ verb: fc.constant('address'), address: fc.constant('db'), node: fc.option(fc.constant('n1')) }),
 ) as fc.Arbitrary<Command>
 
-const place = fc.record({ atUs: us, after: optional(fc.nat(9)) }).map(without) as fc.Arbitrary<RunPosition>
+const place = fc.record({ atUs: us, eventsBefore: optional(fc.nat(9)) }).map(without) as fc.Arbitrary<RunPosition>
 const when: fc.Arbitrary<CommandTiming> = fc.oneof(
   fc.constant<CommandTiming>({ type: 'soon' }),
   place.map((own): CommandTiming => ({ type: 'at', ...own })),
@@ -203,7 +203,7 @@ describe('the text of commands', () => {
         when: {
           type: 'when',
           condition: { type: 'operation', selector: { clients: ['alice'], nth: 1 }, is: 'ok' },
-          from: { atUs: 0, after: 0 },
+          from: { atUs: 0, eventsBefore: 0 },
           delayUs: 50_000,
         },
       },

@@ -58,7 +58,7 @@ describe('the simulated quorum protocol', () => {
     const store = warsModelOfLab(
       buildSimSpec(lab, {}, 1),
       servers,
-      { write: nodeId('n1'), read: nodeId('n2') },
+      { writeCoordinator: nodeId('n1'), readCoordinator: nodeId('n2') },
       { r, w },
     )
     const model = stalenessReport(runStalenessTrials(store, 1, 0, 50_000)).pConsistent.find(one => one.tMs === tMs)

@@ -43,7 +43,7 @@ const row = z.strictObject({
     .describe('Moments to mark. In a row without `for`, notes and outcomes of all nodes count.'),
 })
 
-const rule = z
+const verticalLine = z
   .strictObject({
     text: z.string().describe('Its label.'),
     atMs: ms.optional().describe('A fixed time.'),
@@ -51,12 +51,13 @@ const rule = z
   })
   .refine(({ atMs, when }) => (atMs === undefined) !== (when === undefined), 'a rule has either atMs or when')
 
+/** Bars and marks on a time axis. Unrelated to the sequence diagram that the stage's footer calls "timeline". */
 export const timelinePanelSchema = z.strictObject({
   kind: z.literal('timeline').describe('Rows of bars and marks that record the run as it plays.'),
   title: text.describe('The heading.'),
   aside: liveLabelSchema.optional().describe('A live label at the right end of the heading.'),
   rows: z.array(row).min(1).describe('The rows.'),
-  rules: z.array(rule).optional().describe('Vertical lines through all rows.'),
+  rules: z.array(verticalLine).optional().describe('Vertical lines through all rows.'),
   fromMs: ms.optional().describe('Where the axis starts (default: when the page opens).'),
   axisMs: ms.optional().describe('The minimum length of the axis (default 1000).'),
   windowMs: ms

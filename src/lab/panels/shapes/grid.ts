@@ -31,8 +31,8 @@ export interface GridRow {
 /** A box that is drawn around some columns to call attention to them, with a label below. */
 interface ColumnFrame {
   /**
-   * If there are none, only the label is shown, but the box's space is still reserved, so that nothing
-   * moves when it appears.
+   * The columns to enclose. If empty, only the label is drawn, but room is kept so that nothing moves when the box
+   * appears.
    */
   readonly columnIndexes: readonly number[]
   readonly label: Label

@@ -21,7 +21,6 @@ export interface SpanBar extends Label {
   readonly pointUs?: number | undefined
 }
 
-/** The kinds of symbol that can mark a moment on a time axis. */
 export const MARK_SYMBOLS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
 
 /** A symbol for something that happens at one moment. Its label is shown where there is room. */

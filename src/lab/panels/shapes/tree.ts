@@ -26,7 +26,7 @@ export interface BranchElement {
   readonly label: Label
   /** An abandoned element, such as an orphaned block, is drawn hollow and faint. */
   readonly isAbandoned?: boolean | undefined
-  /** An element with this callout stays visible when its neighbours are collapsed into a count. */
+  /** An element with a label above or below it is never collapsed into a count. */
   readonly labelAbove?: Label | undefined
   readonly labelBelow?: Label | undefined
 }

@@ -185,8 +185,8 @@ export const createChainDataSource: PanelDataSourceFactory<PanelDefinitionOf<'ch
       const note = effects.find(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.delivers)
       if (note?.type !== 'note') return deliveries
       const merchant = run.details(note.node).blockchain
-      // The protocol's merchants do not check the payee (`value`), and note `delivers` for any confirmed payment. The
-      // panel marks only the deliveries for which the merchant itself was paid.
+      // Every merchant emits the `delivers` note for every confirmed payment, whoever the payee (`value`) is. The panel
+      // marks only the deliveries for which the merchant itself was paid.
       const isPaidToMerchant = merchant?.blocks.some(({ payments }) =>
         payments.some(({ op, value }) => op === merchant.fulfilledPayments.at(-1) && value === note.node),
       )

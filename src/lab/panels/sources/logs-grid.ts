@@ -20,7 +20,7 @@ export interface NodeLog extends ReplicatedLogDetails {
  * The entry at a log index, as recorded when a node first committed that index. `inTerm` is the term that the node was
  * in at that moment, which may be later than the entry's own term.
  */
-interface Commit {
+interface CommittedEntry {
   readonly index: number
   readonly entry: LogEntryDetails
   readonly inTerm: number
@@ -38,7 +38,7 @@ export interface ClusterLogs {
    * The latest entries that any node has committed. They cannot be derived from `logs`, because a crash resets a node's
    * commit index.
    */
-  readonly commits: readonly Commit[]
+  readonly commits: readonly CommittedEntry[]
   readonly termColours: readonly TermColour[]
   /** The latest vote that was refused because the candidate's log was behind. The grid's caption explains it. */
   readonly refusedVote?: { readonly voter: string; readonly candidate: string } | undefined
@@ -59,7 +59,7 @@ const TERM_COLOURS: readonly Tint[] = [...CATEGORICAL_COLOURS, 'plain']
 const entryAt = (log: ReplicatedLogDetails, index: number): LogEntryDetails | undefined =>
   log.entries[index - log.firstIndex]
 const lastIndex = (log: ReplicatedLogDetails): number => log.firstIndex + log.entries.length - 1
-const lastCommitted = (commits: readonly Commit[]): number => commits.at(-1)?.index ?? 0
+const lastCommitted = (commits: readonly CommittedEntry[]): number => commits.at(-1)?.index ?? 0
 /**
  * Whether the log lacks the given entry at `index`. Entries are compared by term. An index inside the log's snapshot
  * counts as present, because its term is no longer known.
@@ -71,7 +71,10 @@ const lacksEntry = (log: ReplicatedLogDetails, index: number, { term }: LogEntry
  * Returns `commits`, the entries that any node has committed so far, extended by the later entries that `log` has
  * committed. Keeps only the last `MAX_COMMITS`. Returns the same array if nothing is new.
  */
-export const withNewCommits = (commits: readonly Commit[], log: ReplicatedLogDetails): readonly Commit[] => {
+export const withNewCommits = (
+  commits: readonly CommittedEntry[],
+  log: ReplicatedLogDetails,
+): readonly CommittedEntry[] => {
   const from = Math.max(lastCommitted(commits) + 1, log.firstIndex)
   if (log.commitIndex < from) return commits
   const entries = log.entries.slice(from - log.firstIndex, log.commitIndex - log.firstIndex + 1)

@@ -11,7 +11,7 @@ export interface QuorumOperation {
    * The client's operation, as it was when it reached the coordinator. For its current outcome, look up its id in the
    * run's history.
    */
-  readonly request: Operation
+  readonly clientOp: Operation
   readonly coordinator: NodeId
   /** How many replies make a quorum: R for a read, W for a write. */
   readonly requiredReplies: number
@@ -25,8 +25,8 @@ export interface QuorumOperation {
   /** The value that each node held for the key just after it was asked. The panel shows these values only for reads. */
   readonly storedValues: { readonly [node: string]: Json }
   /**
-   * For each asked node that is unreachable, the reason, such as `down` or `cut off`. It is updated when the
-   * coordinator handles a timer or a message of this operation, until it has replied to the client.
+   * Why nodes in `asked` are unreachable, such as `down` or `cut off`. Refreshed at each of the coordinator's events
+   * for this operation, and frozen once `hasRepliedToClient` is true.
    */
   readonly unreachableReasons: { readonly [node: string]: string }
   /** The nodes that got this write from a repair instead of from its coordinator. */
@@ -35,7 +35,7 @@ export interface QuorumOperation {
   readonly hasRepliedToClient: boolean
 }
 
-/** Only the latest operations are kept, because a panel's state goes into every snapshot. */
+/** Only the latest operations are kept, because a `RewindableRun` holds many past states of each panel. */
 const MAX_OPERATIONS = 32
 
 const heldBy = (run: RunView, node: NodeId, key: string): Json => run.details(node).quorum?.storedValue(key) ?? null
@@ -55,8 +55,8 @@ const afterCoordinatorEvent = (
   run: RunView,
   replier?: NodeId,
 ): QuorumOperation => {
-  const { request, coordinator, requiredReplies } = operation
-  const pending = run.details(coordinator).quorum?.pending.findLast(({ op }) => op === request.id)
+  const { clientOp, coordinator, requiredReplies } = operation
+  const pending = run.details(coordinator).quorum?.pending.findLast(({ op }) => op === clientOp.id)
   const asked = [...new Set([...operation.asked, ...(pending?.asked ?? [])])]
   const repliers = [
     ...operation.quorumMembers,
@@ -73,20 +73,21 @@ const afterCoordinatorEvent = (
     quorumMembers: [...new Set(repliers)].slice(0, requiredReplies),
     unreachableReasons: Object.fromEntries(faults),
     hasRepliedToClient: effects.some(
-      effect => effect.type === 'sent' && effect.message.to === request.client && effect.message.info.op === request.id,
+      effect =>
+        effect.type === 'sent' && effect.message.to === clientOp.client && effect.message.info.op === clientOp.id,
     ),
   }
 }
 
 const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): QuorumOperation | undefined => {
   const quorum = run.details(coordinator).quorum
-  const request = run.history.findLast(({ id }) => id === op)
-  if (quorum === undefined || request === undefined) return undefined
+  const clientOp = run.history.findLast(({ id }) => id === op)
+  if (quorum === undefined || clientOp === undefined) return undefined
   // The request has only just arrived. If it is not pending, the coordinator has served it without asking others.
   const { requiredReplies = 1, asked = [coordinator] } = quorum.pending.findLast(pending => pending.op === op) ?? {}
-  const storedValues = { [coordinator]: quorum.storedValue(request.key) }
+  const storedValues = { [coordinator]: quorum.storedValue(clientOp.key) }
   return {
-    request,
+    clientOp,
     coordinator,
     requiredReplies,
     asked,
@@ -100,24 +101,24 @@ const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): Quoru
 
 const operationAfterEvent = (operation: QuorumOperation, event: TraceEvent, run: RunView): QuorumOperation => {
   const { cause, effects } = event
-  const { request, coordinator, hasRepliedToClient } = operation
+  const { clientOp, coordinator, hasRepliedToClient } = operation
   if (cause.type === 'timer' && cause.node === coordinator && !hasRepliedToClient)
     return afterCoordinatorEvent(operation, event, run)
   if (cause.type !== 'deliver') return operation
   const { node, message } = cause
-  if (message.info.op !== request.id) {
+  if (message.info.op !== clientOp.id) {
     const isRepair = effects.some(
       effect =>
         effect.type === 'note' &&
         effect.text === NOTE_TEXTS.applied &&
-        (effect.data as { op?: RequestId }).op === request.id,
+        (effect.data as { op?: RequestId }).op === clientOp.id,
     )
     return isRepair ? { ...operation, repaired: [...new Set([...operation.repaired, node])] } : operation
   }
   if (hasRepliedToClient) return operation
   if (node === coordinator) return afterCoordinatorEvent(operation, event, run, message.from)
   if (message.info.purpose !== 'request') return operation
-  return { ...operation, storedValues: { [node]: heldBy(run, node, request.key), ...operation.storedValues } }
+  return { ...operation, storedValues: { [node]: heldBy(run, node, clientOp.key), ...operation.storedValues } }
 }
 
 /**
@@ -136,7 +137,8 @@ export const quorumOperationsAfterEvent = (
     const operation = startOperation(cause.message.info.op, cause.node, run)
     if (operation === undefined) return before
     const kept = operations.filter(
-      ({ request }) => request.client !== operation.request.client || isRead(request) !== isRead(operation.request),
+      ({ clientOp }) =>
+        clientOp.client !== operation.clientOp.client || isRead(clientOp) !== isRead(operation.clientOp),
     )
     return [...kept, afterCoordinatorEvent(operation, event, run)].slice(-MAX_OPERATIONS)
   }

@@ -36,20 +36,20 @@ const createContext = (
   allOperations: readonly QuorumOperation[],
   hasVersions: boolean,
 ): QuorumContext => {
-  const key = allOperations.at(-1)?.request.key ?? 'x'
+  const key = allOperations.at(-1)?.clientOp.key ?? 'x'
   const forKey = allOperations
-    .filter(({ request }) => request.key === key)
+    .filter(({ clientOp }) => clientOp.key === key)
     .map(operation => ({
       ...operation,
-      request: run.history.findLast(({ id }) => id === operation.request.id) ?? operation.request,
+      clientOp: run.history.findLast(({ id }) => id === operation.clientOp.id) ?? operation.clientOp,
     }))
   // The panel leaves out the oldest operations if they ended during the page's set-up, before the learner began to
   // watch.
   const first = forKey.findIndex(
-    ({ request }) => (request.returnedUs ?? request.gaveUpUs ?? Infinity) > pageContext.setupEndUs,
+    ({ clientOp }) => (clientOp.returnedUs ?? clientOp.gaveUpUs ?? Infinity) > pageContext.setupEndUs,
   )
   const operations = first < 0 ? [] : forKey.slice(first)
-  const writeIndex = operations.findLastIndex(({ request }) => !isRead(request))
+  const writeIndex = operations.findLastIndex(({ clientOp }) => !isRead(clientOp))
   const reads = operations.slice(writeIndex + 1).slice(-MAX_READS)
   return {
     ...pageContext,
@@ -68,7 +68,7 @@ const createContext = (
 const valueLabel = ({ run, write, colourOf }: QuorumContext, value: Json): Label => {
   const text = run.lab.valueLabels[formatStoredValue(value)] || formatStoredValue(value)
   if (value === null) return { text }
-  return { text, tint: colourOf(text) ?? (write && isSameJson(write.request.input, value) ? 'cyan' : 'magenta') }
+  return { text, tint: colourOf(text) ?? (write && isSameJson(write.clientOp.input, value) ? 'cyan' : 'magenta') }
 }
 
 /**
@@ -87,20 +87,20 @@ const versionedLabel = (context: QuorumContext, value: Json): Label => {
 
 /** Why a node is not in the operation's quorum, such as `not asked` or `too late`. */
 const reasonNotInQuorum = ({ run }: QuorumContext, operation: QuorumOperation, node: NodeId): string => {
-  const { request, coordinator, quorumMembers, asked, unreachableReasons, requiredReplies } = operation
+  const { clientOp, coordinator, quorumMembers, asked, unreachableReasons, requiredReplies } = operation
   if (!asked.includes(node)) return 'not asked'
   const fault = unreachableReasons[node]
   if (fault !== undefined) return unreachableReason(run, coordinator, node) === fault ? fault : `was ${fault}`
-  const messages = run.messagesInFlight.map(({ message }) => message).filter(({ info }) => info.op === request.id)
+  const messages = run.messagesInFlight.map(({ message }) => message).filter(({ info }) => info.op === clientOp.id)
   if (messages.some(({ from, to }) => from === node || to === node)) return 'in flight'
   return operation.hasRepliedToClient || quorumMembers.length >= requiredReplies ? 'too late' : 'no reply'
 }
 
 const cellOf = (context: QuorumContext, operation: QuorumOperation | undefined, node: NodeId): GridCell | undefined => {
-  if (operation === undefined || operation.request.outcome === 'fail') return undefined
-  const { request, quorumMembers, storedValues } = operation
+  if (operation === undefined || operation.clientOp.outcome === 'fail') return undefined
+  const { clientOp, quorumMembers, storedValues } = operation
   if (!quorumMembers.includes(node)) return { text: reasonNotInQuorum(context, operation, node), tint: 'dim' }
-  return { ...versionedLabel(context, isRead(request) ? (storedValues[node] ?? null) : request.input), filled: true }
+  return { ...versionedLabel(context, isRead(clientOp) ? (storedValues[node] ?? null) : clientOp.input), filled: true }
 }
 
 /**
@@ -111,8 +111,8 @@ const overlapOf = (
   write: QuorumOperation | undefined,
   read: QuorumOperation | undefined,
 ): readonly NodeId[] | undefined => {
-  if (write?.request.outcome !== 'ok' || read === undefined || read.request.outcome === 'fail') return undefined
-  if ((write.request.returnedUs ?? 0) > read.request.invokedUs) return undefined
+  if (write?.clientOp.outcome !== 'ok' || read === undefined || read.clientOp.outcome === 'fail') return undefined
+  if ((write.clientOp.returnedUs ?? 0) > read.clientOp.invokedUs) return undefined
   return write.quorumMembers.filter(node => read.quorumMembers.includes(node))
 }
 
@@ -133,10 +133,10 @@ const rowOf = (context: QuorumContext, node: NodeId, isReplica: boolean): GridRo
 }
 
 const headOf = (operation: QuorumOperation | undefined, kind: string, defaultRequiredReplies: number): GridCell => ({
-  text: operation === undefined ? `next ${kind}` : `${toDisplayName(operation.request.client)} ${kind}s`,
+  text: operation === undefined ? `next ${kind}` : `${toDisplayName(operation.clientOp.client)} ${kind}s`,
   detail: {
     text:
-      operation?.request.outcome === 'fail'
+      operation?.clientOp.outcome === 'fail'
         ? 'refused'
         : `needs ${operation?.requiredReplies ?? defaultRequiredReplies}`,
     tint: 'dim',
@@ -149,7 +149,7 @@ const gridOf = (context: QuorumContext, { r, w, replicasOf }: QuorumDetails): Gr
   const standIns = run.servers.filter(
     node =>
       !replicas.includes(node) &&
-      [write, ...reads].some(operation => operation?.request.outcome !== 'fail' && operation?.asked.includes(node)),
+      [write, ...reads].some(operation => operation?.clientOp.outcome !== 'fail' && operation?.asked.includes(node)),
   )
   return {
     kind: 'grid',
@@ -165,26 +165,26 @@ const gridOf = (context: QuorumContext, { r, w, replicasOf }: QuorumDetails): Gr
 }
 
 const verdictOf = ({ run, write }: QuorumContext, read: QuorumOperation): Label => {
-  const { id, output } = read.request
+  const { id, output } = read.clientOp
   const overlap = overlapOf(write, read)
   if (run.findingsOf('stale-read').some(({ ops }) => ops[0] === id))
     return { text: overlap?.length === 0 ? ' ✗ stale: no overlap' : ' ✗ stale', tint: 'bad' }
-  if (write === undefined || write.request.outcome === 'fail') return { text: '' }
+  if (write === undefined || write.clientOp.outcome === 'fail') return { text: '' }
   if (overlap === undefined) return { text: ', asked before any OK', tint: 'dim' }
-  if (!isSameJson(output, write.request.input)) return { text: '' }
+  if (!isSameJson(output, write.clientOp.input)) return { text: '' }
   return { text: overlap.length > 0 ? ' ✓ the quorums overlap' : ' ✓ by luck: no overlap', tint: 'ok' }
 }
 
 const resultOf = (context: QuorumContext, operation: QuorumOperation | undefined): readonly Label[] => {
   if (operation === undefined) return [{ text: '' }]
-  const { request } = operation
-  const client = toDisplayName(request.client)
-  if (request.outcome === 'fail') return [{ text: `${client} is refused`, tint: 'bad' }]
-  if (request.returnedUs === null)
-    return [{ text: `${client} ${isAwaitingReply(request) ? 'is still waiting' : 'gets no answer'}` }]
-  const took: Label = { text: ` (${formatQuantity((request.returnedUs - request.invokedUs) / 1000, 'ms')})` }
-  if (!isRead(request)) return [{ text: `${client} gets an OK` }, took]
-  return [{ text: `${client} gets ` }, valueLabel(context, request.output), took, verdictOf(context, operation)]
+  const { clientOp } = operation
+  const client = toDisplayName(clientOp.client)
+  if (clientOp.outcome === 'fail') return [{ text: `${client} is refused`, tint: 'bad' }]
+  if (clientOp.returnedUs === null)
+    return [{ text: `${client} ${isAwaitingReply(clientOp) ? 'is still waiting' : 'gets no answer'}` }]
+  const took: Label = { text: ` (${formatQuantity((clientOp.returnedUs - clientOp.invokedUs) / 1000, 'ms')})` }
+  if (!isRead(clientOp)) return [{ text: `${client} gets an OK` }, took]
+  return [{ text: `${client} gets ` }, valueLabel(context, clientOp.output), took, verdictOf(context, operation)]
 }
 
 /**

@@ -29,8 +29,8 @@ interface RequestsContext extends PanelPageContext {
 /** How many of the latest requests are drawn. Earlier ones are only counted. */
 const MAX_REQUESTS = 100
 /**
- * If one of this many latest operations is anomalous, such as a stale read, its bar stays visible when space is short.
- * So does the bar of the operation that contradicts it.
+ * An anomalous operation, such as a stale read, is pinned (kept visible when space is short) while it is among the last
+ * this many. So is the operation that contradicts it.
  */
 const PINNING_WINDOW_SIZE = 3
 /** The maximum combined length of the panel's title and its `oldValueRemark`, in characters. */
@@ -208,8 +208,8 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
 }
 
 /**
- * Returns a `Picture.aside` such as `old value: A`, which explains a read of a value written before the requests that
- * the panel shows (`ops`). Without it, the learner might see only a write of B, and wonder where A came from.
+ * Returns a `PanelPicture.aside` such as `old value: A`, which explains a read of a value written before the requests
+ * that the panel shows (`ops`). Without it, the learner might see only a write of B, and wonder where A came from.
  *
  * Returns undefined if there is no such read, or if the text does not fit beside `title`.
  */

@@ -57,8 +57,8 @@ const MAX_HISTORY_ENTRIES = 300
  */
 const MIN_BAR_US = 10
 /**
- * The axis stops growing at about this multiple of the time from its start to the last change, so that idle time does
- * not squeeze the bars.
+ * Once no bar or mark changes any more, the axis grows to only about this many times the length that it needs. Idle
+ * time would otherwise squeeze the bars.
  */
 const MAX_AXIS_STRETCH = 1.5
 const BLANK: Label = { text: '' }

@@ -38,7 +38,7 @@ const WAITING_STYLE = { text: '', tint: 'dim', isThin: true } as const
 const MIN_PHASE_FRACTION = 0.03
 /** The axis is longer than the longest request by this factor, which leaves a margin to the right of the last bar. */
 const AXIS_MARGIN = 1.05
-/** The axis gets a break (`//`) only if the longest request exceeds the part that is drawn to scale by this factor. */
+/** The axis gets a break (`//`) only if a request lasts more than this many times `unbrokenUs` (see `axisOf`). */
 const AXIS_BREAK_RATIO = 1.5
 
 /** Calls whose durations differ by less than this fraction count as equally long. */
@@ -93,8 +93,8 @@ const repeatedCallDurationUs = ({ calls }: TracedRequest): number | undefined =>
 }
 
 /**
- * Labels only the first row, as in `10 ms each`, if there are three or more, each is a single bar, and all finished
- * bars are labelled with the same duration.
+ * If three or more rows have one bar each, and all finished bars show the same duration, only the first row keeps a
+ * label: `10 ms each`.
  */
 const collapseDurations = (rows: readonly SpanRow[]): readonly SpanRow[] => {
   const text = rows[0]?.bars[0]?.text ?? ''
@@ -180,29 +180,30 @@ const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageCont
 }
 
 /**
- * How much of this request must be drawn to scale. Normally that is until the request and all its calls have ended.
+ * The time that the axis must show of this request before it may break (`//`). Normally that is until the request and
+ * all its calls have ended.
  *
- * A long sequence of calls is an exception. The panel draws only the first few calls, and their bars would be tiny if
- * the whole request were to scale. The result then covers only the calls that are drawn.
+ * For a long sequence of calls, it covers only the first few, which the panel draws. Their bars would otherwise be
+ * tiny.
  */
-const toScaleDurationUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
+const unbrokenDurationUs = ({ operation: { invokedUs }, calls, omittedCallCount, endUs }: TracedRequest): number => {
   const rowsUs = Math.max(invokedUs, ...calls.map(call => call.endedUs ?? endUs)) - invokedUs
   const hasOmittedSequentialCalls = omittedCallCount > 0 && calls.at(-1)?.message.sentUs !== calls[0]?.message.sentUs
   return hasOmittedSequentialCalls ? rowsUs : Math.max(rowsUs, endUs - invokedUs)
 }
 
 /**
- * The time axis, on which every request starts at 0. It is to scale up to `deadlineUs`, where the lab file may put a
- * vertical line, and for each request's `toScaleDurationUs`. If a request lasts much longer than that, and longer than
- * `minAxisUs`, the axis then has a break (`//`) and skips to the request's end.
+ * The time axis, on which every request starts at 0. It is unbroken up to `deadlineUs` or the longest
+ * `unbrokenDurationUs`, whichever is greater. A request that far outlasts this part, and outlasts `minAxisUs`, ends
+ * after a break (`//`).
  */
 const axisOf = (requests: readonly TracedRequest[], deadlineUs: number, minAxisUs: number): TimeAxis => {
-  const toScaleUs = Math.max(deadlineUs, ...requests.map(toScaleDurationUs))
+  const unbrokenUs = Math.max(deadlineUs, ...requests.map(unbrokenDurationUs))
   const totalUs = Math.max(0, ...requests.map(({ endUs, operation }) => endUs - operation.invokedUs))
   const unitUs = requests.map(repeatedCallDurationUs).find(Boolean)
-  if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * toScaleUs))
-    return { kind: 'time', fromUs: 0, toUs: toScaleUs, unitUs, endAfterBreakUs: totalUs }
-  return { ...growingAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(toScaleUs, totalUs))), unitUs }
+  if (totalUs > Math.max(minAxisUs, AXIS_BREAK_RATIO * unbrokenUs))
+    return { kind: 'time', fromUs: 0, toUs: unbrokenUs, unitUs, endAfterBreakUs: totalUs }
+  return { ...growingAxis(0, Math.max(minAxisUs, AXIS_MARGIN * Math.max(unbrokenUs, totalUs))), unitUs }
 }
 
 /**
