@@ -40,7 +40,7 @@ describe.each(course.index.tracks)('the questions of $id', track => {
 
   test('show nothing but themselves and the keys until they are answered', () => {
     for (const [at, { source, item }] of questions.entries()) {
-      const topics = [findTopic(course.index, track.id)!, findTopic(course.index, source.lesson)!, REVIEW_TOPIC]
+      const topics = [findTopic(course.index, track.id)!, findTopic(course.index, source.ownerId)!, REVIEW_TOPIC]
       const says = (item.options ?? item.steps ?? []).map(({ say }) => say)
       const own = wordsOf([item.stem, item.code, item.unit, ...says].join(' '))
       // The run beside a prediction is part of its question. Here only the frame around it is checked.
