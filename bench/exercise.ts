@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import type { Exercise } from '../src/course/exercises/exercise.ts'
-import { readExercise, readExercises, readSampleSolutions } from '../src/course/exercises/read-exercise.ts'
+import { readExercise, readExercises, readJudgeTestSolutions } from '../src/course/exercises/read-exercise.ts'
 import { Realm } from '../src/exercise/code/realm.ts'
 import { findExerciseProblems } from '../src/exercise/exercise-problems.ts'
 import { SolutionRunner } from '../src/exercise/judge/solution-runner.ts'
@@ -149,7 +149,7 @@ const rates = async (exercises: readonly Exercise[]): Promise<void> => {
   for (const exercise of exercises) {
     const { starter, solution } = exercise.files
     console.log(`${exercise.id}, ${exercise.runs} runs of seed ${seed}`)
-    const sources = [starter, solution, ...readSampleSolutions(join('lessons', 'exercises', exercise.id), exercise)]
+    const sources = [starter, solution, ...readJudgeTestSolutions(join('lessons', 'exercises', exercise.id), exercise)]
     for (const source of sources.filter(({ file }) => new RegExp(process.env.ONLY ?? '').test(file))) {
       const runner = new SolutionRunner(new Realm(new Int32Array(2)), exercise, source)
       const before = process.cpuUsage()

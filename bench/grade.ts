@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { availableParallelism, tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { ExerciseGrade } from '../src/cli/commands/class/grades.ts'
-import { readExercise, readSampleSolutions } from '../src/course/exercises/read-exercise.ts'
+import { readExercise, readJudgeTestSolutions } from '../src/course/exercises/read-exercise.ts'
 
 const FILES = 90
 const MAX_RATIO = 2 / 3
@@ -25,7 +25,7 @@ const writeClass = (folder: string, files: number): void => {
     const student = Math.floor(index / EXERCISES.length)
     const source = join('lessons', 'exercises', EXERCISES[index % EXERCISES.length])
     const exercise = readExercise(source)
-    const wrong = readSampleSolutions(source, exercise).filter(({ breaks }) => breaks !== null)
+    const wrong = readJudgeTestSolutions(source, exercise).filter(({ breaks }) => breaks !== null)
     const { text } = student % 2 === 0 ? exercise.files.solution : wrong[(student >> 1) % wrong.length]
     mkdirSync(join(folder, `student-${student}`), { recursive: true })
     writeFileSync(join(folder, `student-${student}`, `${exercise.id}.ts`), `${text}// Student ${student}\n`)

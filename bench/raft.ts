@@ -1,4 +1,4 @@
-import { judge } from '../src/exercise/judge/judge.ts'
+import { judgeSolution } from '../src/exercise/judge/judge.ts'
 import { summaryRowsOf } from '../src/exercise/replay/summary-rows.ts'
 import { firstFailure, runnerOf, STAGES } from '../test/exercise/raft/trial.ts'
 import { BUGS, CAUGHT_BUGS, ours, rightRafts, TIMERS } from '../test/exercise/raft/variants.ts'
@@ -48,7 +48,7 @@ const uncaught = (seeds: readonly number[]): Promise<void> =>
 const stories = async ([seed = 1]: readonly number[]): Promise<void> => {
   const lengths = []
   for (const { stage, edits } of CAUGHT_BUGS)
-    for await (const { replays } of judge(runnerOf(stage, ours('fast', edits)), { seed, runs: RUNS })) {
+    for await (const { replays } of judgeSolution(runnerOf(stage, ours('fast', edits)), { seed, runs: RUNS })) {
       if (replays?.[0] === undefined) continue
       lengths.push(summaryRowsOf(replays[0]).length)
       break

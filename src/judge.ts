@@ -1,5 +1,5 @@
 // The entry point of the judge, the child process that runs a learner's solution to an exercise. It has a bundle of its
 // own, so that the main bundle need not contain the compiler.
-import { serveJob } from './exercise/process/serve-job.ts'
+import { serveJudgeJob } from './exercise/process/serve-job.ts'
 
-void serveJob()
+void serveJudgeJob()

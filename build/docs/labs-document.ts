@@ -2,9 +2,9 @@ import * as z from 'zod'
 import { allDetectors } from '../../src/check/findings/detectors.ts'
 import { formatRunStory } from '../../src/cli/commands/run/format-run.ts'
 import { frontMatterSchema } from '../../src/course/lesson/front-matter.ts'
-import { PAGE_SETTINGS } from '../../src/course/lesson/page.ts'
+import { PAGE_SETTING_DOCS } from '../../src/course/lesson/page.ts'
 import { createLabValidator, toRunnableLab } from '../../src/course/loading/lab-validator.ts'
-import { loadLab } from '../../src/course/loading/load-lab.ts'
+import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { quizQuestionSchema } from '../../src/course/quiz/quiz-question.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
 import type { Json } from '../../src/kernel/json.ts'
@@ -16,7 +16,7 @@ import {
   NODE_CONDITION_SYNTAX,
   OPERATION_STATUS_SYNTAX,
 } from '../../src/lab/language/condition-table.ts'
-import { linkProperties } from '../../src/lab/language/link-properties.ts'
+import { linkPropertyDeclarations } from '../../src/lab/language/link-properties.ts'
 import { MEASURES } from '../../src/lab/language/measure-selector.ts'
 import { MESSAGE_PURPOSES } from '../../src/lab/language/message-selector.ts'
 import type { SyntaxExamples } from '../../src/lab/language/scanner.ts'
@@ -24,8 +24,8 @@ import { runLab } from '../../src/lab/run/run-lab.ts'
 import { DEFAULT_SENTENCE_TEMPLATES, FINDING_SENTENCE_TEMPLATES } from '../../src/lab/story/default-sentences.ts'
 import type { OptionDeclaration } from '../../src/protocols/options.ts'
 import { protocolsByName, type RegisteredProtocol } from '../../src/protocols/registry.ts'
-import { genericStrategies } from '../../src/sim/strategies.ts'
-import { reservedKeys } from '../../src/tui/keymap.ts'
+import { genericByzantineStrategies } from '../../src/sim/strategies.ts'
+import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
 
 const code = (text: string): string => `\`${text}\``
 const either = (words: readonly string[]): string =>
@@ -74,7 +74,7 @@ const memberList = (objects: readonly Schema[], indent = ''): string => {
   const areLinks = objects.some(one => one.properties?.latencyMs !== undefined)
   const members = objects.flatMap(one => Object.entries(one.properties ?? {}))
   const items = members.map(([name, schema]) => {
-    if (typeof schema !== 'object' || (areLinks && Object.hasOwn(linkProperties, name))) return ''
+    if (typeof schema !== 'object' || (areLinks && Object.hasOwn(linkPropertyDeclarations, name))) return ''
     const isNeeded = objects.every(one => one.required?.includes(name))
     const values = valuesOf(schema)
     const choice = values.length === 0 ? '' : ` Write ${either(values)}.`
@@ -132,7 +132,9 @@ const protocolSection = ({ protocol, summary, kind, options }: RegisteredProtoco
 /** What happens when the first goal of the document's lab is solved. */
 const storyOfLab = (document: string): string => {
   const text = /^```yaml.*?\n(.*?)^```/ms.exec(document)?.[1] ?? ''
-  const lab = toRunnableLab(loadLab({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabValidator()))
+  const lab = toRunnableLab(
+    loadLabDefinition({ file: 'docs/labs.md', text }, { id: 'example', title: '' }, createLabValidator()),
+  )
   const { story } = runLab(lab, lab.goals[0]?.solution ?? {}, { collectsDisplayData: true })
   return `\`\`\`\n${formatRunStory({ story }, true)}\`\`\``
 }
@@ -145,19 +147,19 @@ const PARTS: { readonly [name: string]: (document: string) => string } = {
   'panel kinds': () => objectsOf(panelSchema).map(panelSection).join('\n\n'),
   questions: questionList,
   'taken keys': () =>
-    reservedKeys
+    keysThatLabsCannotBind
       .filter(key => /^[a-z]$/i.test(key))
       .map(code)
       .join(', '),
   'page settings': () =>
     table(
       ['line', 'means'],
-      Object.values(PAGE_SETTINGS).map(({ example, means }) => [code(example), means]),
+      Object.values(PAGE_SETTING_DOCS).map(({ example, means }) => [code(example), means]),
     ),
   commands: () => exampleList(Object.values(COMMAND_SYNTAX).map(({ examples }) => examples)),
   purposes: () => either(MESSAGE_PURPOSES),
-  'link properties': () => optionTable(linkProperties),
-  lies: () => genericStrategies.map(({ name, description }) => `- ${code(name)}: ${description}`).join('\n'),
+  'link properties': () => optionTable(linkPropertyDeclarations),
+  lies: () => genericByzantineStrategies.map(({ name, description }) => `- ${code(name)}: ${description}`).join('\n'),
   conditions: () =>
     exampleList([
       ...Object.values(OPERATION_STATUS_SYNTAX),

@@ -12,10 +12,10 @@ import {
 } from './causality/patterns.ts'
 import { resolveReadsFrom } from './causality/reads-from.ts'
 import { transitiveClosureOf } from './causality/transitive-closure.ts'
-import { formatValue, sanitizeAndElide, toDisplayName } from './format.ts'
+import { formatNodeId, formatValue, sanitizeAndElide } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import { type ObjectModel, objectModels } from './model.ts'
-import type { ConsistencyModel, Verdict, ViolationEvidence } from './verdict.ts'
+import type { ConsistencyModel, ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 
 /** Causal consistency (CC), and two incomparable stronger variants: causal convergence (CCv) and causal memory (CM). */
 export type CausalVariant = 'CC' | 'CCv' | 'CM'
@@ -83,7 +83,7 @@ export const deriveCausality = (
 }
 
 const describeAccess = ({ type, key, value, op }: Access): string =>
-  `${toDisplayName(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatValue(JSON.parse(value))}`
+  `${formatNodeId(op.client)} ${type === 'write' ? 'wrote' : 'read'} ${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatValue(JSON.parse(value))}`
 
 const explainPattern = ({ name, accesses }: BadPattern): string => {
   const [first, second, third] = accesses
@@ -143,7 +143,7 @@ export function* checkCausalInterruptibly(
   history: History,
   model: ObjectModel,
   options: CausalConsistencyOptions = {},
-): InterruptibleWork<Verdict> {
+): InterruptibleWork<ConsistencyVerdict> {
   const consistency: ConsistencyModel = 'causal'
   const causality = deriveCausality(history, model, options.initial)
   if ('why' in causality) {
@@ -161,12 +161,15 @@ export function* checkCausalInterruptibly(
       why: `there are ${steps} reads and writes, but at most ${MAX_ACCESSES_FOR_CM} can be checked for causal memory; use a shorter history`,
     }
   }
-  const partialVerdict = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
+  const partialVerdict = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
   const pattern = yield* runNestedWork(findBadPattern(variant, causality), partialVerdict)
   if (pattern === undefined) return { answer: 'holds', consistency, steps }
   return { answer: 'violated', consistency, steps, evidence: evidenceInHistory(history, pattern) }
 }
 
 /** Runs `checkCausalInterruptibly` to its end. */
-export const checkCausal = (history: History, model: ObjectModel, options?: CausalConsistencyOptions): Verdict =>
-  runToCompletion(checkCausalInterruptibly(history, model, options))
+export const checkCausal = (
+  history: History,
+  model: ObjectModel,
+  options?: CausalConsistencyOptions,
+): ConsistencyVerdict => runToCompletion(checkCausalInterruptibly(history, model, options))

@@ -3,8 +3,8 @@ import type { Operation } from '../kernel/operation.ts'
 import { type CausalVariant, checkCausalInterruptibly } from './causal.ts'
 import { formatValue } from './format.ts'
 import { HistoryFileError } from './history/history-file-error.ts'
+import { parseHistory } from './history/parse-history.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './history/parsed-history.ts'
-import { readHistory } from './history/read-history.ts'
 import { countIgnored } from './ignored-counts.ts'
 import { type InterruptibleWork, runToCompletion } from './interruptible-work.ts'
 import { checkLinearizableInterruptibly } from './linearizable.ts'
@@ -13,7 +13,7 @@ import { type CheckReport, HISTORY_TIME_FORMATS } from './report.ts'
 import { checkSequentialInterruptibly } from './sequential.ts'
 import { checkSessionGuaranteeInterruptibly, sessionGuarantees } from './sessions.ts'
 import { inferObjectModel } from './subhistory.ts'
-import type { ConsistencyModel, RequestedConsistency, Verdict } from './verdict.ts'
+import type { ConsistencyModel, ConsistencyVerdict, RequestedConsistency } from './verdict.ts'
 
 /** A history file to check, with the options of `netsplit check`. */
 export interface CheckRequest extends HistoryParsingOptions {
@@ -110,7 +110,7 @@ const MIN_OPS_FOR_ONE_PASS_CHECK = 100
 
 interface Subcheck {
   readonly consistency: ConsistencyModel
-  readonly work: InterruptibleWork<Verdict>
+  readonly work: InterruptibleWork<ConsistencyVerdict>
 }
 
 /** The checks to run, in order. There is one for each causal variant or session guarantee, and otherwise just one. */
@@ -149,13 +149,13 @@ const createReport = (
   parsed: ParsedHistory,
   model: ObjectModel,
   request: CheckRequest,
-  allVerdicts: readonly Verdict[],
+  allVerdicts: readonly ConsistencyVerdict[],
 ): CheckReport => {
   const question = request.consistency ?? 'linearizable'
   const [, CCv, CM] = allVerdicts
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? allVerdicts.slice(0, 1) : allVerdicts
-  const has = (answer: Verdict['answer']) => verdicts.some(verdict => verdict.answer === answer)
+  const has = (answer: ConsistencyVerdict['answer']) => verdicts.some(verdict => verdict.answer === answer)
   const leftOut = countIgnored(parsed.history, question, parsed.ignored)
   return {
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
@@ -175,11 +175,11 @@ const createReport = (
 
 /** Parses a history file in one go, then checks it. @throws HistoryFileError if the file is not a valid history. */
 export function* checkHistoryFileInterruptibly(request: CheckRequest): InterruptibleWork<CheckReport> {
-  const parsed = readHistory(request.text, request.file, request)
+  const parsed = parseHistory(request.text, request.file, request)
   const model = chooseObjectModel(parsed, request.model, request.file)
   validateInitialValue(model, request)
   const subchecks = subchecksOf(parsed, model, request)
-  const verdicts: Verdict[] = []
+  const verdicts: ConsistencyVerdict[] = []
   for (const [at, { work }] of subchecks.entries()) {
     let next = work.next()
     for (; !next.done; next = work.next()) {

@@ -45,7 +45,7 @@ export const formatValue = (value: Json | undefined): string => {
 }
 
 /** Makes a name from a node's id alone: `Alice`, `Process 3`, `n4`. `displayNameOf` also knows a lab's own names. */
-export const toDisplayName = (client: string): string => {
+export const formatNodeId = (client: string): string => {
   if (/^\d+$/.test(client)) return `Process ${client}`
   const safe = sanitizeAndElide(client)
   // A name like alice is capitalised, but an id like n4 keeps the spelling that it has on the map.

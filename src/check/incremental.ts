@@ -8,7 +8,7 @@ import type { PartialLinearization } from './linearization/partial-linearization
 import { rankOperations } from './linearization/ranked-operation.ts'
 import { WingGongSearch } from './linearization/wing-gong-search.ts'
 import type { ObjectModel, ObjectState } from './model.ts'
-import type { Verdict } from './verdict.ts'
+import type { ConsistencyVerdict } from './verdict.ts'
 
 /**
  * A `PartialLinearization` that names operations by id instead of by bit mask. Every search numbers the operations
@@ -37,7 +37,7 @@ interface ObjectCheck {
    * get a response.
    */
   readonly operations: readonly Operation[]
-  readonly answer: Verdict['answer']
+  readonly answer: ConsistencyVerdict['answer']
   /**
    * When a response first made the history non-linearizable. An operation invoked at that same time could still make
    * the response legal, so the violation is final only once time has moved on.
@@ -266,7 +266,7 @@ export const updateIncrementalCheck = (
  * Whether the run is linearizable so far: the worst result of any key, where `violated` is worse than `unknown`. Unlike
  * `verdictOfIncrementalCheck`, it does not search for a counterexample.
  */
-export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Verdict['answer'] => {
+export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): ConsistencyVerdict['answer'] => {
   const answers = new Set([...checksByKey.values()].map(check => check.answer))
   return answers.has('violated') ? 'violated' : answers.has('unknown') ? 'unknown' : 'holds'
 }
@@ -275,7 +275,7 @@ export const linearizabilitySoFar = ({ checksByKey }: IncrementalCheckState): Ve
  * Caches the verdict for each violation. Finding the counterexample takes a search, and the screen asks for the verdict
  * on every frame.
  */
-const verdictCache = new WeakMap<ObjectCheck, Verdict>()
+const verdictCache = new WeakMap<ObjectCheck, ConsistencyVerdict>()
 
 /**
  * The answer of `linearizabilitySoFar` as a full verdict. The check keeps too little to explain a violation, so this
@@ -286,7 +286,7 @@ export const verdictOfIncrementalCheck = (
   state: IncrementalCheckState,
   history: History,
   model: ObjectModel,
-): Verdict => {
+): ConsistencyVerdict => {
   const steps = state.totalSearchSteps
   const consistency = 'linearizable'
   const answer = linearizabilitySoFar(state)
@@ -303,7 +303,7 @@ export const verdictOfIncrementalCheck = (
     model,
   )
   const why = 'an answer cannot be explained, but the search for evidence took too long'
-  const verdict: Verdict =
+  const verdict: ConsistencyVerdict =
     full.answer === 'violated' ? { ...full, steps } : { answer: 'unknown', consistency, steps, why }
   if (check !== undefined) verdictCache.set(check, verdict)
   return verdict

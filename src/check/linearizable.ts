@@ -8,7 +8,7 @@ import { nonLinearizableOpsOfSet } from './linearization/set-order.ts'
 import { SubhistoryChecker } from './linearization/subhistory-checker.ts'
 import { type ObjectModel, objectModels } from './model.ts'
 import { type Subhistory, splitByObject } from './subhistory.ts'
-import type { UndecidedObjectProgress, Verdict, ViolationEvidence } from './verdict.ts'
+import type { ConsistencyVerdict, UndecidedObjectProgress, ViolationEvidence } from './verdict.ts'
 
 export interface LinearizabilityOptions {
   /** The initial value of every object (default: the model's). */
@@ -21,7 +21,7 @@ export interface LinearizabilityOptions {
   readonly maxBytes?: number
   readonly timeFormat?: TimeFormat
   /** Default true. False saves time. */
-  readonly evidence?: boolean
+  readonly findsCounterexample?: boolean
   /**
    * Sets and transactional registers with at least this many operations get a one-pass check before any search (see
    * `checkInOnePass`), because the search takes quadratic time on them. Smaller objects are left to the search,
@@ -85,17 +85,17 @@ function* violationVerdict(
   subhistory: Subhistory,
   checker: SubhistoryChecker,
   steps: number,
-  { evidence, timeFormat }: LinearizabilityOptions,
-): InterruptibleWork<Verdict> {
+  { findsCounterexample, timeFormat }: LinearizabilityOptions,
+): InterruptibleWork<ConsistencyVerdict> {
   const { key } = subhistory
-  const verdict = (found: ViolationEvidence): Verdict => ({
+  const verdict = (found: ViolationEvidence): ConsistencyVerdict => ({
     answer: 'violated',
     consistency: 'linearizable',
     steps,
     evidence: found,
   })
   const withoutCounterexample = (explanation: string) => verdict({ ops: [], key, clash: [], explanation })
-  if (evidence === false) return withoutCounterexample('')
+  if (findsCounterexample === false) return withoutCounterexample('')
   const where = key === '' ? '' : ` of key ${sanitizeAndElide(key)}`
   const certain = `No order of the operations${where} explains every answer`
   const partialVerdict = (why: string) =>
@@ -112,7 +112,7 @@ export function* checkLinearizableInterruptibly(
   history: History,
   model: ObjectModel,
   options: LinearizabilityOptions = {},
-): InterruptibleWork<Verdict> {
+): InterruptibleWork<ConsistencyVerdict> {
   const consistency = 'linearizable'
   const budget = options.budget ?? defaultLinearizabilityBudget(history)
   const maxBytes = options.maxBytes ?? MAX_SEARCH_BYTES
@@ -125,7 +125,7 @@ export function* checkLinearizableInterruptibly(
   const undecidable = new Set<Subhistory>()
   let steps = 0
   let bytes = 0
-  const unknown = (why: string): Verdict => ({
+  const unknown = (why: string): ConsistencyVerdict => ({
     answer: 'unknown',
     consistency,
     steps,
@@ -177,5 +177,8 @@ export function* checkLinearizableInterruptibly(
 }
 
 /** Runs `checkLinearizableInterruptibly` to its end. */
-export const checkLinearizable = (history: History, model: ObjectModel, options?: LinearizabilityOptions): Verdict =>
-  runToCompletion(checkLinearizableInterruptibly(history, model, options))
+export const checkLinearizable = (
+  history: History,
+  model: ObjectModel,
+  options?: LinearizabilityOptions,
+): ConsistencyVerdict => runToCompletion(checkLinearizableInterruptibly(history, model, options))

@@ -7,10 +7,10 @@ import { formatIgnoredCounts, type IgnoredCounts } from './ignored-counts.ts'
 import type { ObjectModelName } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type {
+  ConsistencyVerdict,
   LinearizabilityProgress,
   RequestedConsistency,
   UndecidedObjectProgress,
-  Verdict,
   ViolationEvidence,
 } from './verdict.ts'
 
@@ -33,9 +33,9 @@ export interface CheckReport {
   /** The number of distinct keys of those operations. */
   readonly keys: number
   /** One verdict, or one for each session guarantee with `--consistency sessions`. */
-  readonly verdicts: readonly Verdict[]
+  readonly verdicts: readonly ConsistencyVerdict[]
   /** With `--consistency causal`: the results for the stronger variants, causal convergence and causal memory. */
-  readonly variants?: { readonly CCv: Verdict['answer']; readonly CM: Verdict['answer'] }
+  readonly variants?: { readonly CCv: ConsistencyVerdict['answer']; readonly CM: ConsistencyVerdict['answer'] }
   /** How many of `operations` the file records as ok. */
   readonly succeeded: number
   readonly leftOut: IgnoredCounts
@@ -106,7 +106,7 @@ const initialValueHint = ({ ops, clash }: ViolationEvidence): readonly string[] 
   return [`  If ${value} is the initial value, check again with --initial ${quoted ? `'"${value}"'` : value}`]
 }
 
-const verdictLines = (verdict: Verdict, { times }: CheckReport): readonly string[] => {
+const verdictLines = (verdict: ConsistencyVerdict, { times }: CheckReport): readonly string[] => {
   const { answer, consistency } = verdict
   switch (answer) {
     case 'holds':

@@ -2,7 +2,7 @@ import type { Json } from '../kernel/json.ts'
 import type { History, Operation } from '../kernel/operation.ts'
 import { explainAbortedRead } from './aborted-read.ts'
 import { checkCausalInterruptibly } from './causal.ts'
-import { describeOperation, sanitizeAndElide, toDisplayName } from './format.ts'
+import { describeOperation, formatNodeId, sanitizeAndElide } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import {
   checkLinearizableInterruptibly,
@@ -15,7 +15,7 @@ import type { ObjectModel, ObjectState, ObjectTransition } from './model.ts'
 import { type ProgramOrder, programOrderOf } from './program-order.ts'
 import { shrinkByDroppingResponses, type ViolationTest } from './shrink.ts'
 import { multiRegisterModel } from './transaction.ts'
-import type { Verdict, ViolationEvidence } from './verdict.ts'
+import type { ConsistencyVerdict, ViolationEvidence } from './verdict.ts'
 
 export interface SequentialConsistencyOptions {
   /** The initial value of every object (default: the model's). */
@@ -250,7 +250,7 @@ const explainConflict = (conflict: History): string => {
     clients.set(op.client, [...(clients.get(op.client) ?? []), `${describeOperation(op)}${where}`])
   }
   const clauses = [...clients].map(
-    ([client, operations]) => `${toDisplayName(client)} ${operations.slice(0, 8).join(', then ')}`,
+    ([client, operations]) => `${formatNodeId(client)} ${operations.slice(0, 8).join(', then ')}`,
   )
   return `${clauses.slice(0, 6).join('; ')}. ${NO_ORDER_SENTENCE}`
 }
@@ -333,14 +333,14 @@ export function* checkSequentialInterruptibly(
   history: History,
   model: ObjectModel,
   { budget = DEFAULT_BUDGET, yieldEvery, ...options }: SequentialConsistencyOptions = {},
-): InterruptibleWork<Verdict> {
+): InterruptibleWork<ConsistencyVerdict> {
   const consistency = 'sequential'
   let steps = 0
-  const unknown = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
+  const unknown = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
   const quickOptions: LinearizabilityOptions = {
     ...options,
     budget: Math.min(budget, defaultLinearizabilityBudget(history)),
-    evidence: false,
+    findsCounterexample: false,
   }
   const linearizable = yield* runNestedWork(
     checkLinearizableInterruptibly(withTiesInProgramOrder(history), model, quickOptions),
@@ -378,7 +378,12 @@ export function* checkSequentialInterruptibly(
         ? outOfMemoryReason(MAX_SEARCH_BYTES)
         : `no order was found in ${steps} steps, and not all were tried`,
     )
-  const violated = (evidence: ViolationEvidence): Verdict => ({ answer: 'violated', consistency, steps, evidence })
+  const violated = (evidence: ViolationEvidence): ConsistencyVerdict => ({
+    answer: 'violated',
+    consistency,
+    steps,
+    evidence,
+  })
   const partialVerdict = (why: string) =>
     violated({
       ops: [],
@@ -399,4 +404,4 @@ export const checkSequential = (
   history: History,
   model: ObjectModel,
   options?: SequentialConsistencyOptions,
-): Verdict => runToCompletion(checkSequentialInterruptibly(history, model, options))
+): ConsistencyVerdict => runToCompletion(checkSequentialInterruptibly(history, model, options))

@@ -4,10 +4,10 @@ import type { History } from '../kernel/operation.ts'
 import { badPatternEvidence, deriveCausality } from './causal.ts'
 import type { Access } from './causality/accesses.ts'
 import type { Causality } from './causality/patterns.ts'
-import { formatValue, sanitizeAndElide, toDisplayName } from './format.ts'
+import { formatNodeId, formatValue, sanitizeAndElide } from './format.ts'
 import { type InterruptibleWork, runNestedWork, runToCompletion } from './interruptible-work.ts'
 import type { ObjectModel } from './model.ts'
-import type { ConsistencyModel, Verdict } from './verdict.ts'
+import type { ConsistencyModel, ConsistencyVerdict } from './verdict.ts'
 
 /** The four guarantees of Terry et al., "Session Guarantees for Weakly Consistent Replicated Data" (1994). */
 export type SessionGuarantee = Exclude<ConsistencyModel, 'linearizable' | 'sequential' | 'causal'>
@@ -34,8 +34,8 @@ const formatAccess = ({ key, value: text }: Access): string =>
   `${key === '' ? '' : `${sanitizeAndElide(key)}=`}${formatValue(JSON.parse(text))}`
 
 const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requiredBy }: Violation): string => {
-  const reader = toDisplayName(read.op.client)
-  const writer = toDisplayName(missedWrite.op.client)
+  const reader = formatNodeId(read.op.client)
+  const writer = formatNodeId(missedWrite.op.client)
   switch (guarantee) {
     case 'read-your-writes':
       return `${reader} wrote ${formatAccess(missedWrite)} and afterwards read the older ${formatAccess(read)}.`
@@ -44,7 +44,7 @@ const explainViolation = (guarantee: SessionGuarantee, { read, missedWrite, requ
     case 'monotonic-writes':
       return `${writer} wrote ${formatAccess(missedWrite)} and then ${formatAccess(requiredBy)}. ${reader} saw the second and then read ${formatAccess(read)}, older than the first.`
     case 'writes-follow-reads':
-      return `${toDisplayName(requiredBy.op.client)} had seen ${formatAccess(missedWrite)} when it wrote ${formatAccess(requiredBy)}. ${reader} saw that write and then read ${formatAccess(read)}, older than what it built on.`
+      return `${formatNodeId(requiredBy.op.client)} had seen ${formatAccess(missedWrite)} when it wrote ${formatAccess(requiredBy)}. ${reader} saw that write and then read ${formatAccess(read)}, older than what it built on.`
   }
 }
 
@@ -124,7 +124,7 @@ export function* checkSessionGuaranteeInterruptibly(
   model: ObjectModel,
   guarantee: SessionGuarantee,
   initialValue?: Json,
-): InterruptibleWork<Verdict> {
+): InterruptibleWork<ConsistencyVerdict> {
   const consistency = guarantee
   const causality = deriveCausality(history, model, initialValue)
   if ('why' in causality) return { answer: 'unknown', consistency, steps: 0, why: causality.why }
@@ -145,7 +145,7 @@ export function* checkSessionGuaranteeInterruptibly(
       why: 'program order and reads-from form a cycle, so no value counts as older',
     }
   }
-  const partialVerdict = (why: string): Verdict => ({ answer: 'unknown', consistency, steps, why })
+  const partialVerdict = (why: string): ConsistencyVerdict => ({ answer: 'unknown', consistency, steps, why })
   const violation = yield* runNestedWork(findViolation(guarantee, causality), partialVerdict)
   if (violation === undefined) return { answer: 'holds', consistency, steps }
   const { read, missedWrite, requiredBy } = violation
@@ -162,4 +162,4 @@ export const checkSessionGuarantee = (
   model: ObjectModel,
   guarantee: SessionGuarantee,
   initialValue?: Json,
-): Verdict => runToCompletion(checkSessionGuaranteeInterruptibly(history, model, guarantee, initialValue))
+): ConsistencyVerdict => runToCompletion(checkSessionGuaranteeInterruptibly(history, model, guarantee, initialValue))

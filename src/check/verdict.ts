@@ -60,7 +60,7 @@ export interface LinearizabilityProgress {
  *
  * `netsplit check` prints verdicts as JSON, so the field names in this file cannot change.
  */
-export type Verdict =
+export type ConsistencyVerdict =
   | { readonly answer: 'holds'; readonly consistency: ConsistencyModel; readonly steps: number }
   | {
       readonly answer: 'violated'

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { puzzleLabId } from '../course/lesson/lesson.ts'
-import { type Course, isLabFile } from '../course/loading/load.ts'
+import { type Course, looksLikeLabFilePath } from '../course/loading/load.ts'
 import { RETIRED_LESSON, RETIRED_LESSON_SUCCESSOR } from '../course/migrations/retired-lesson.ts'
 import { splitOffSelectionSuffix } from '../course/workshop/split-selection.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
@@ -12,7 +12,7 @@ import { quoted, quotedPath, UsageError } from './usage-error.ts'
  * `C:\labs`. The run code's parser does the real validation.
  */
 export const looksLikeRunCode = (word: string): boolean =>
-  word.includes(':') && !isLabFile(word) && !/^[a-z]:[\\/]/i.test(word)
+  word.includes(':') && !looksLikeLabFilePath(word) && !/^[a-z]:[\\/]/i.test(word)
 
 /**
  * `noun` is the kind of thing expected, such as "lab". The message suggests a similar name or, if there is none, the
@@ -78,7 +78,7 @@ export const loadNamesOfAllLabs = async (course: Course): Promise<readonly strin
  * here). The lab of the removed lesson `RETIRED_LESSON` is accepted too, because users' scripts may still name it.
  */
 export const requireLab = async (argument: string, course: Course): Promise<void> => {
-  if (looksLikeRunCode(argument) || isLabFile(argument)) return
+  if (looksLikeRunCode(argument) || looksLikeLabFilePath(argument)) return
   if (argument !== RETIRED_LESSON)
     requireKnownName('lab', argument, await loadNamesOfAllLabs(course), 'netsplit lab --list')
 }

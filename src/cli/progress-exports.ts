@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import type { StoredEvent } from '../course/learner/progress-event.ts'
+import type { JournalRecord } from '../course/learner/progress-event.ts'
 import { parseProgressFile, retainedEvents } from '../progress/journal.ts'
 import { RESET_BACKUP_PREFIX } from '../progress/read-progress.ts'
 import type { Io } from './io.ts'
@@ -10,7 +10,7 @@ import { UsageError } from './usage-error.ts'
 export interface ProgressExport {
   readonly file: string
   /** Never empty, because empty exports are skipped. */
-  readonly events: readonly StoredEvent[]
+  readonly events: readonly JournalRecord[]
   readonly damagedLineCount: number
 }
 

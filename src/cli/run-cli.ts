@@ -17,7 +17,7 @@ const USER_ERROR_NAMES = new Set([
   'LabError',
   'ScriptError',
   'HistoryFileError',
-  'RunCodeError',
+  'InvalidRunCodeError',
 ])
 
 /**

@@ -1,4 +1,4 @@
-import { readExercise, readSampleSolutions } from '../course/exercises/read-exercise.ts'
+import { readExercise, readJudgeTestSolutions } from '../course/exercises/read-exercise.ts'
 import { ContentError, catchContentError } from '../course/loading/content-error.ts'
 import { formatCodeError } from './code/code-error.ts'
 import { DEFAULT_JUDGE_SEED } from './judge/verdict.ts'
@@ -17,7 +17,7 @@ export const findExerciseProblems = async (
 ): Promise<readonly string[]> => {
   const read = catchContentError(() => {
     const exercise = readExercise(folder)
-    return { exercise, samples: readSampleSolutions(folder, exercise) }
+    return { exercise, samples: readJudgeTestSolutions(folder, exercise) }
   })
   if (read instanceof ContentError) return [read.message]
   const { codeError, problems = [] } = await runJudgeJob({ kind: 'check-judge', ...read, seed, minFailingRuns })

@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from './ids.ts'
 import type { Json } from './json.ts'
 
 /** The value that one node stores for one key. */
-export interface KeyCopy {
+export interface ReplicaValue {
   readonly value: Json
   /** A short version label in the protocol's own terms, such as `v5`, or `t3 i7` (term 3, index 7). */
   readonly version: string
@@ -104,7 +104,7 @@ export interface NodeView {
    */
   readonly clockCorrectionUs?: number
   /** The node's copies of the stored data, by key. */
-  readonly values: { readonly [key: string]: KeyCopy }
+  readonly values: { readonly [key: string]: ReplicaValue }
   /** The labelled values to show on the node's card, the most important first. */
   readonly facts: readonly Fact[]
 }

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { type FileHandle, mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import type { StoredEvent } from '../course/learner/progress-event.ts'
+import type { JournalRecord } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { requireRegularFile, systemErrorCode, UnreadableFileError } from '../files/read-file.ts'
 import {
@@ -30,7 +30,7 @@ export class JournalFile {
   readonly #path: string
   readonly #fileSystem: JournalFileSystem
   /** Every record read or written so far, keyed by `recordKeyOf`. */
-  readonly #records = new Map<string, StoredEvent>()
+  readonly #records = new Map<string, JournalRecord>()
   /** The keys of the `#records` that are in the file on disk. The others have yet to be written. */
   readonly #keysInFile = new Set<string>()
   // The file's device, inode and creation time at the last read. A change means that the file was replaced.
@@ -57,7 +57,7 @@ export class JournalFile {
    * Every record read or written so far. This includes the `reset` records, and the events that those resets have
    * discarded.
    */
-  get records(): readonly StoredEvent[] {
+  get records(): readonly JournalRecord[] {
     return [...this.#records.values()]
   }
 
@@ -67,7 +67,7 @@ export class JournalFile {
    * It also writes any records that are in memory but not in the file, unless a reset has discarded them. Such records
    * may come from a legacy `progress.json`, or from a journal that has since been removed or replaced.
    */
-  async append(events: readonly StoredEvent[]): Promise<void> {
+  async append(events: readonly JournalRecord[]): Promise<void> {
     const file = await this.#open()
     try {
       await this.#readNewLines(file)
@@ -99,7 +99,7 @@ export class JournalFile {
     await this.append([])
   }
 
-  #addRecords(records: readonly StoredEvent[]): void {
+  #addRecords(records: readonly JournalRecord[]): void {
     for (const record of records) this.#records.set(recordKeyOf(record), record)
   }
 
@@ -147,7 +147,7 @@ export class JournalFile {
    * newline, so that an earlier torn line (from a full disk or a killed process) cannot corrupt the new records. A
    * partial write counts as a failure.
    */
-  async #write(file: FileHandle, records: readonly StoredEvent[]): Promise<void> {
+  async #write(file: FileHandle, records: readonly JournalRecord[]): Promise<void> {
     const damageMarker = this.#needsDamageMarker ? [{ id: randomId(), kind: 'damage-known' }] : []
     const bytes = Buffer.from(`\n${formatJournal([...damageMarker, ...records])}`)
     // A journal past the limit could never be read again.
@@ -180,7 +180,7 @@ export class JournalFile {
 /** A random id of 12 URL-safe characters, for a journal record or for the process that writes it. */
 export const randomId = (): string => randomBytes(9).toString('base64url')
 
-const recordKeyOf = (record: StoredEvent): string => `${journalWriterIdOf(record)} ${record.id}`
+const recordKeyOf = (record: JournalRecord): string => `${journalWriterIdOf(record)} ${record.id}`
 
 /**
  * Creates a folder and its parents. It avoids mkdir's `recursive` option, because in Node 20 that option loops for ever

@@ -1,4 +1,4 @@
-import type { StoredEvent } from '../course/learner/progress-event.ts'
+import type { JournalRecord } from '../course/learner/progress-event.ts'
 
 /** A journal larger than this is not read. Completing the whole course produces well under one megabyte. */
 export const MAX_JOURNAL_BYTES = 64 * 2 ** 20
@@ -14,14 +14,14 @@ export const MAX_JOURNAL_BYTES = 64 * 2 ** 20
  */
 export interface Journal {
   /** The progress events, including those that a reset has discarded, and the `reset` records themselves. */
-  readonly records: readonly StoredEvent[]
+  readonly records: readonly JournalRecord[]
   /** How many damaged lines follow the last `damage-known` record. */
   readonly unreportedDamagedLineCount: number
 }
 
 /** Parses JSON lines, and skips those that are damaged. `parseProgressFile` also accepts the legacy format. */
 export const parseJournal = (text: string): Journal => {
-  const records: StoredEvent[] = []
+  const records: JournalRecord[] = []
   let unreportedCount = 0
   // Concatenating a file that lacks its last newline puts two events on one line.
   for (const row of text.replace(/\}\ufeff?(?=\{"\w)/g, '}\n').split('\n')) {
@@ -53,20 +53,20 @@ export const parseProgressFile = (text: string): Journal => {
   return parseJournal(text)
 }
 
-export const formatJournal = (records: readonly StoredEvent[]): string =>
+export const formatJournal = (records: readonly JournalRecord[]): string =>
   records.map(record => `${JSON.stringify(record)}\n`).join('')
 
 /** The random id of the netsplit process that wrote an event. Empty for an old event without one. */
-export const journalWriterIdOf = ({ epoch }: StoredEvent): string => (typeof epoch === 'string' ? epoch : '')
+export const journalWriterIdOf = ({ epoch }: JournalRecord): string => (typeof epoch === 'string' ? epoch : '')
 
-export const withWriterId = (event: StoredEvent, writerId: string): StoredEvent => ({ ...event, epoch: writerId })
+export const withWriterId = (event: JournalRecord, writerId: string): JournalRecord => ({ ...event, epoch: writerId })
 
 /** The writer ids whose events no longer count, because a `reset` record lists them (in `epochs`). */
-export const discardedWriterIds = (records: readonly StoredEvent[]): ReadonlySet<string> =>
+export const discardedWriterIds = (records: readonly JournalRecord[]): ReadonlySet<string> =>
   new Set(records.flatMap(({ kind, epochs }) => (kind === 'reset' && Array.isArray(epochs) ? epochs.map(String) : [])))
 
 /** Drops the events that a reset has discarded, but keeps the `reset` records themselves. */
-export const withoutDiscardedEvents = (records: readonly StoredEvent[]): readonly StoredEvent[] => {
+export const withoutDiscardedEvents = (records: readonly JournalRecord[]): readonly JournalRecord[] => {
   const discarded = discardedWriterIds(records)
   return records.filter(record => record.kind === 'reset' || !discarded.has(journalWriterIdOf(record)))
 }
@@ -76,14 +76,14 @@ export const withoutDiscardedEvents = (records: readonly StoredEvent[]): readonl
  * has no `reset` records, and no id twice.
  */
 export const retainedEvents = (
-  records: readonly StoredEvent[],
-  unsaved: readonly StoredEvent[] = [],
-): readonly StoredEvent[] => {
+  records: readonly JournalRecord[],
+  unsaved: readonly JournalRecord[] = [],
+): readonly JournalRecord[] => {
   const events = [...withoutDiscardedEvents(records).filter(({ kind }) => kind !== 'reset'), ...unsaved]
   return [...new Map(events.map(event => [event.id, event])).values()]
 }
 
-const parseLine = (text: string): StoredEvent | null => {
+const parseLine = (text: string): JournalRecord | null => {
   try {
     // Strip a trailing comma, which has two possible sources. A damaged legacy progress.json is parsed line by line,
     // and has commas between its events. A manual edit may leave a comma before the closing brace.
@@ -101,12 +101,12 @@ const STORED_TIME = /T.{8}\.\d{3}Z$/
  * Normalises the timestamp to UTC with milliseconds, because times are compared as strings. Other tools may write an
  * offset or another precision.
  */
-const withUtcTime = (record: StoredEvent): StoredEvent => {
+const withUtcTime = (record: JournalRecord): JournalRecord => {
   const { at } = record
   if (typeof at !== 'string' || STORED_TIME.test(at) || !ZONED_TIME.test(at)) return record
   const time = new Date(at)
   return Number.isNaN(time.getTime()) ? record : { ...record, at: time.toISOString() }
 }
 
-const isJournalRecord = (value: unknown): value is StoredEvent =>
+const isJournalRecord = (value: unknown): value is JournalRecord =>
   typeof value === 'object' && value !== null && 'id' in value && typeof value.id === 'string' && 'kind' in value

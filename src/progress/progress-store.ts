@@ -2,7 +2,7 @@ import { rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import { MAX_FUTURE_DATING_MS } from '../course/learner/plausible-times.ts'
 import { foldProgress, type Progress } from '../course/learner/progress.ts'
-import { type NewProgressEvent, PROGRESS_EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
+import { type JournalRecord, type NewProgressEvent, PROGRESS_EVENT_VERSION } from '../course/learner/progress-event.ts'
 import { formatJournal, retainedEvents } from './journal.ts'
 import { JournalFile, type JournalFileSystem, randomId } from './journal-file.ts'
 import {
@@ -45,7 +45,7 @@ export class ProgressStore {
   readonly #journal: JournalFile
   readonly #saveTimeoutMs: number
   #hasLegacyFile: boolean
-  #unsaved: readonly StoredEvent[] = []
+  #unsaved: readonly JournalRecord[] = []
   #lastMs = 0
   /** The tail of the save queue: each save waits for the previous one. */
   #saving: Promise<unknown> = Promise.resolve()
@@ -68,7 +68,7 @@ export class ProgressStore {
   }
 
   /** The events that no reset has discarded, including those that are not saved yet. */
-  get events(): readonly StoredEvent[] {
+  get events(): readonly JournalRecord[] {
     return retainedEvents(this.#journal.records, this.#unsaved)
   }
 
@@ -88,7 +88,7 @@ export class ProgressStore {
   }
 
   /** Saves events that already have an id, a time and a format version, such as imported events. */
-  appendStamped(events: readonly StoredEvent[]): Promise<SaveStatus> {
+  appendStamped(events: readonly JournalRecord[]): Promise<SaveStatus> {
     this.#unsaved = [...this.#unsaved, ...events]
     return this.#save(async () => {
       const written = this.#unsaved

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { StoredEvent } from '../course/learner/progress-event.ts'
+import type { JournalRecord } from '../course/learner/progress-event.ts'
 import { decodeText } from '../files/decode-text.ts'
 import { readUserFile, UnreadableFileError } from '../files/read-file.ts'
 import { type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile, retainedEvents } from './journal.ts'
@@ -7,7 +7,7 @@ import { type Journal, MAX_JOURNAL_BYTES, parseJournal, parseProgressFile, retai
 /** The journal as read from disk. `foldProgress` turns its `events` into a `Progress`. */
 export interface LoadedJournal extends Journal {
   /** The events that still count as progress, because no reset has discarded them. Excludes the `reset` records. */
-  readonly events: readonly StoredEvent[]
+  readonly events: readonly JournalRecord[]
   /** A warning for the learner if a progress file is damaged or unreadable; null otherwise. */
   readonly notice: string | null
   /** Whether a legacy `progress.json` was found and could be read. Its events are included in `events`. */

@@ -18,7 +18,7 @@ export const DEFAULT_USER_SETTINGS: UserSettings = { speed: 1, theme: { colour: 
  * Reads the settings from the config folder, and uses the default for whatever is missing or invalid. If anything is
  * ignored, `report` is called with one sentence that says so.
  */
-export const readSettings = async (directory: string, report?: (notice: string) => void): Promise<UserSettings> => {
+export const readUserSettings = async (directory: string, report?: (notice: string) => void): Promise<UserSettings> => {
   const path = pathOf(directory)
   try {
     // Look at the file first, because the `conf` package would create the folder of a missing file, and wait for ever
@@ -41,7 +41,7 @@ export const readSettings = async (directory: string, report?: (notice: string) 
  * Call this only after progress was saved, which shows that the folder is writable. Without write permission, the
  * `conf` package blocks the process for a whole second while it retries.
  */
-export const saveSettings = async (directory: string, settings: UserSettings): Promise<string | null> => {
+export const saveUserSettings = async (directory: string, settings: UserSettings): Promise<string | null> => {
   const path = pathOf(directory)
   try {
     const text = readText(path)

@@ -6,8 +6,8 @@ import { edgeCache, edgeOptions } from './api/edge.ts'
 import { blockchain } from './blockchain/blockchain.ts'
 import { blockchainOptions } from './blockchain/blockchain-state.ts'
 import { byzantineGenerals, byzantineGeneralsOptions } from './byzantine/generals.ts'
-import { causal, causalOptions } from './causal/causal.ts'
-import { client, clientOptions } from './clients/client.ts'
+import { causalReplica, causalReplicaOptions } from './causal/causal.ts'
+import { storeClient, storeClientOptions } from './clients/client.ts'
 import { timeServer, timeServerOptions } from './clocks/clock-sync.ts'
 import { lastWriterWinsStore, lastWriterWinsStoreOptions } from './clocks/last-writer-wins-store.ts'
 import { logicalClocks, logicalClocksOptions } from './clocks/logical-clocks.ts'
@@ -26,7 +26,7 @@ import { logShippingOptions } from './log-shipping/log-shipping-state.ts'
 import { discoveryClient } from './naming/discovery-client.ts'
 import { discoveryClientOptions } from './naming/discovery-client-options.ts'
 import { serviceInstance, serviceInstanceOptions } from './naming/instance.ts'
-import { nameRegistry, nameRegistryOptions } from './naming/name-registry.ts'
+import { nameRegistryOptions, nameRegistryServer } from './naming/name-registry.ts'
 import { adminDomain } from './operations/admin-domain.ts'
 import { adminDomainOptions } from './operations/admin-domain-config.ts'
 import { onCallTeam, onCallTeamOptions } from './operations/on-call.ts'
@@ -74,7 +74,7 @@ export const validateProtocolNames = (protocols: ReadonlyMap<string, RegisteredP
 }
 
 const PROTOCOLS = {
-  client: entry(client, 'client', 'Asks a store and waits, retries, gives up.', clientOptions),
+  client: entry(storeClient, 'client', 'Asks a store and waits, retries, gives up.', storeClientOptions),
   server: entry(singleServer, 'server', 'One server with one copy.', singleServerOptions),
   service: entry(middleTierService, 'server', 'A layer between clients and a store.', serviceOptions),
   balancer: entry(loadBalancer, 'server', 'Passes calls to several servers behind it.', balancerOptions),
@@ -135,7 +135,12 @@ const PROTOCOLS = {
   'web-client': entry(webClient, 'client', 'Asks a web server over connections that it keeps.', webClientOptions),
   'web-server': entry(webServer, 'server', 'Answers requests of one version, in one encoding.', webServerOptions),
   quorum: entry(quorumStore, 'server', 'Replicas without a leader; N, R and W.', quorumOptions),
-  causal: entry(causal, 'server', 'Copies that answer alone and show no effect before its cause.', causalOptions),
+  causal: entry(
+    causalReplica,
+    'server',
+    'Copies that answer alone and show no effect before its cause.',
+    causalReplicaOptions,
+  ),
   'logical-clocks': entry(
     logicalClocks,
     'client',
@@ -186,7 +191,7 @@ const PROTOCOLS = {
     discoveryClientOptions,
   ),
   instance: entry(serviceInstance, 'server', 'One instance of a service at an address.', serviceInstanceOptions),
-  'name-registry': entry(nameRegistry, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
+  'name-registry': entry(nameRegistryServer, 'server', 'Knows which addresses serve a name.', nameRegistryOptions),
   chain: entry(blockchain, 'server', 'Miners of a chain whose payments are never quite final.', blockchainOptions),
   pbft: entry(pbft, 'server', 'A replicated log that works although some replicas lie.', pbftOptions),
   'pbft-client': entry(

@@ -7,7 +7,7 @@ import { addToInbox } from './deliver.ts'
 import { applyLinkAction } from './link-actions.ts'
 import { applyMessageAction } from './message-actions.ts'
 import { crashNode, handleNodeEvent, mustWaitInInbox, pauseNode, resumeNode } from './node.ts'
-import { openOperation } from './operations.ts'
+import { recordInvocation } from './operations.ts'
 import type { ActionRefusal, SimAction } from './spec.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
 import { resumeTimers, suspendTimers } from './timers.ts'
@@ -159,7 +159,7 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
 }
 
 /** Bits count from 0. Any limit up to 52 would keep the result a safe integer; the lab language allows 51. */
-const MAX_FLIPPABLE_BIT = 51
+export const MAX_FLIPPABLE_BIT = 51
 
 /** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */
 const flipBit = (step: StepContext, action: ActionOfKind<'flip'>): TraceCause | ActionRefusal => {
@@ -223,7 +223,7 @@ const invokeRequest = (step: StepContext, action: ActionOfKind<'request'>): Trac
   if (!step.compiledSpec.nodes.has(id)) return refuse(`There is no node ${id} in this run.`)
   const node = nodeStateOf(step, id)
   if (node.status === 'down') return refuse(`${id} is down and cannot ask for anything.`)
-  const request = openOperation(step, id, action.request)
+  const request = recordInvocation(step, id, action.request)
   if (mustWaitInInbox(step.world, node)) addToInbox(step, id, node, { type: 'request', request })
   else handleNodeEvent(step, id, { type: 'request', request }, 0)
   return { type: 'invoke', node: id, request: copyJson(request) }

@@ -3,7 +3,7 @@ import type { AnyProtocol } from '../kernel/protocol.ts'
 import { fnv1a64, type Word64 } from './fnv.ts'
 import { randomSubstreamOf } from './random.ts'
 import type { LinkSpec, NodeSpec, SimSpec } from './spec.ts'
-import { genericStrategies } from './strategies.ts'
+import { genericByzantineStrategies } from './strategies.ts'
 import type { ByzantineStrategy } from './strategy.ts'
 
 /** A node's specification, with the values that the simulator derives from it once rather than at every event. */
@@ -69,7 +69,9 @@ const createCompiledSpec = (spec: SimSpec): CompiledSpec => {
         },
       ]),
     ),
-    strategies: new Map([...genericStrategies, ...(spec.strategies ?? [])].map(strategy => [strategy.name, strategy])),
+    strategies: new Map(
+      [...genericByzantineStrategies, ...(spec.strategies ?? [])].map(strategy => [strategy.name, strategy]),
+    ),
     link(from, to) {
       let row = links.get(from)
       if (row === undefined) {

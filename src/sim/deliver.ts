@@ -4,7 +4,7 @@ import { copyJson, type Json } from '../kernel/json.ts'
 import type { TraceCause } from '../kernel/trace.ts'
 import { sampleBernoulli } from './network.ts'
 import { handleNodeEvent, mustWaitInInbox, resumeNode, scheduleWake, startNode } from './node.ts'
-import { closeOperation } from './operations.ts'
+import { recordCompletion } from './operations.ts'
 import { RANDOM_STREAMS, randomSubstreamOf } from './random.ts'
 import { compiledNodeOf, nodeStateOf, type StepContext } from './step.ts'
 import type { Envelope, InboxItem, NodeState, ScheduledEvent } from './world.ts'
@@ -27,7 +27,7 @@ export const dispatchEvent = (step: StepContext, due: ScheduledEvent): TraceCaus
     case 'wake':
       return handleNextInInbox(step, due.node)
     case 'deadline':
-      closeOperation(step, due.node, due.op, { outcome: 'unknown', reason: 'no answer in time' })
+      recordCompletion(step, due.node, due.op, { outcome: 'unknown', reason: 'no answer in time' })
       return due
     default:
       return assertNever(due)
@@ -44,33 +44,33 @@ const fireTimer = (step: StepContext, id: NodeId, timer: string): TraceCause => 
 
 /** Takes in a message that has reached its receiver. The message is handled at once, queued in the inbox, or lost. */
 const receiveMessage = (step: StepContext, id: NodeId, envelope: Envelope): TraceCause => {
-  const { message } = envelope
+  const { record } = envelope
   const node = nodeStateOf(step, id)
   const lossReason = lossAtReceiver(step, node, envelope)
   if (lossReason !== undefined) {
-    step.effects.push({ type: 'lost', message, reason: lossReason })
-    return { type: 'arrive', node: id, message }
+    step.effects.push({ type: 'lost', message: record, reason: lossReason })
+    return { type: 'arrive', node: id, message: record }
   }
   if (mustWaitInInbox(step.world, node)) {
     addToInbox(step, id, node, { type: 'message', envelope })
-    return { type: 'arrive', node: id, message }
+    return { type: 'arrive', node: id, message: record }
   }
   return deliver(step, id, envelope)
 }
 
-const lossAtReceiver = (step: StepContext, node: NodeState, { message }: Envelope) => {
+const lossAtReceiver = (step: StepContext, node: NodeState, { record }: Envelope) => {
   if (node.status === 'down') return 'receiver-down'
   const probability = node.receiveOmission
-  if (probability > 0 && message.from !== message.to) {
-    if (sampleBernoulli(step, RANDOM_STREAMS.receiveOmission, randomSubstreamOf(message.id), 0, probability))
+  if (probability > 0 && record.from !== record.to) {
+    if (sampleBernoulli(step, RANDOM_STREAMS.receiveOmission, randomSubstreamOf(record.id), 0, probability))
       return 'receive-omission'
   }
   if (!mustWaitInInbox(step.world, node)) return undefined
   const waiting = node.inbox.filter(item => item.type === 'message').length
-  return waiting >= compiledNodeOf(step, message.to).spec.inboxLimit ? 'queue-full' : undefined
+  return waiting >= compiledNodeOf(step, record.to).spec.inboxLimit ? 'queue-full' : undefined
 }
 
-const deliver = (step: StepContext, id: NodeId, { message: record, content }: Envelope): TraceCause => {
+const deliver = (step: StepContext, id: NodeId, { record, content }: Envelope): TraceCause => {
   // The protocol may mutate and keep `content`, because nothing else refers to it.
   handleNodeEvent(step, id, { type: 'message', from: record.from, message: content }, record.info.costUs)
   return { type: 'deliver', node: id, message: record }

@@ -37,40 +37,40 @@ export const applyMessageAction = (step: StepContext, action: MessageAction): Tr
     case 'release':
       if (!isHeld) return { refusalReason: `The message ${action.message} is not held.` }
       found.remove()
-      scheduleEvent(step, world.nowUs + remainingUs, { type: 'deliver', node: envelope.message.to, envelope })
+      scheduleEvent(step, world.nowUs + remainingUs, { type: 'deliver', node: envelope.record.to, envelope })
       break
     case 'deliver':
       found.remove()
-      scheduleEvent(step, world.nowUs, { type: 'deliver', node: envelope.message.to, envelope })
+      scheduleEvent(step, world.nowUs, { type: 'deliver', node: envelope.record.to, envelope })
       break
     case 'drop':
       found.remove()
-      step.effects.push({ type: 'lost', message: envelope.message, reason: 'dropped' })
+      step.effects.push({ type: 'lost', message: envelope.record, reason: 'dropped' })
       break
     case 'duplicate': {
       const copies = envelope.copies + 1
       found.replace({ ...envelope, copies })
-      sendDuplicate(step, envelope.message, copyJson(envelope.content), copies, world.nowUs)
+      sendDuplicate(step, envelope.record, copyJson(envelope.content), copies, world.nowUs)
       break
     }
     case 'garble': {
       const content = garble(copyJson(envelope.content))
       if (content === undefined) return { refusalReason: `The message ${action.message} has no content to garble.` }
-      const info = compiledNodeOf(step, envelope.message.from).protocol.describe(content)
-      found.replace({ ...envelope, content, message: { ...envelope.message, info } })
+      const info = compiledNodeOf(step, envelope.record.from).protocol.describe(content)
+      found.replace({ ...envelope, content, record: { ...envelope.record, info } })
       break
     }
     default:
       assertNever(action.do)
   }
-  const label = `${action.do} ${envelope.message.info.label} (${action.message})`
+  const label = `${action.do} ${envelope.record.info.label} (${action.message})`
   return { type: 'act', kind: `message-${action.do}`, label, nodes: [], links: [], messages: [action.message] }
 }
 
 const locateMessage = (step: StepContext, id: MessageId): MessageHandle | undefined => {
   const { world } = step
   const { queue } = world
-  const at = queue.findIndex(({ event }) => event.type === 'deliver' && event.envelope.message.id === id)
+  const at = queue.findIndex(({ event }) => event.type === 'deliver' && event.envelope.record.id === id)
   const entry = queue[at]
   if (entry !== undefined && entry.event.type === 'deliver') {
     const { event } = entry
@@ -84,7 +84,7 @@ const locateMessage = (step: StepContext, id: MessageId): MessageHandle | undefi
       },
     }
   }
-  const heldIndex = world.held.findIndex(({ envelope }) => envelope.message.id === id)
+  const heldIndex = world.held.findIndex(({ envelope }) => envelope.record.id === id)
   const held = world.held[heldIndex]
   if (held === undefined) return undefined
   const { envelope, remainingUs } = held

@@ -62,21 +62,21 @@ export const transmit = (step: StepContext, from: NodeId, address: NodeId, conte
 const enterLink = (
   step: StepContext,
   link: LinkState,
-  message: MessageRecord,
+  record: MessageRecord,
   content: Json,
   departsUs: number,
 ): LossReason | undefined => {
-  const { from, to } = message
+  const { from, to } = record
   if (from === to) {
-    step.effects.push({ type: 'sent', message })
-    scheduleEvent(step, departsUs, { type: 'deliver', node: to, envelope: { message, content, copies: 0 } })
+    step.effects.push({ type: 'sent', message: record })
+    scheduleEvent(step, departsUs, { type: 'deliver', node: to, envelope: { record, content, copies: 0 } })
     return undefined
   }
   const properties = propertiesOf(step, link, from, to)
   const { randomSubstream: substream } = step.compiledSpec.link(from, to)
-  const reason = lossAtSender(step, link, properties, message.info, from, substream)
+  const reason = lossAtSender(step, link, properties, record.info, from, substream)
   if (reason !== undefined) return reason
-  const transmittedUs = queueForLine(step.world, link, properties, message.info.bytes, departsUs)
+  const transmittedUs = queueForLine(step.world, link, properties, record.info.bytes, departsUs)
   if (transmittedUs === undefined) return 'queue-full'
   if (sampleBernoulli(step, RANDOM_STREAMS.loss, substream, link.sent, properties.loss)) return 'lost'
   const isDuplicated = sampleBernoulli(step, RANDOM_STREAMS.duplicate, substream, link.sent, properties.duplicate)
@@ -84,12 +84,12 @@ const enterLink = (
     step,
     link,
     properties,
-    { message, content, copies: isDuplicated ? 1 : 0 },
+    { record, content, copies: isDuplicated ? 1 : 0 },
     substream,
     link.sent,
     transmittedUs,
   )
-  if (isDuplicated) sendDuplicate(step, message, copyJson(content), 1, transmittedUs)
+  if (isDuplicated) sendDuplicate(step, record, copyJson(content), 1, transmittedUs)
   return undefined
 }
 
@@ -174,8 +174,8 @@ const scheduleArrival = (
     arrivesUs = Math.max(arrivesUs, link.lastArrivalUs)
     link.lastArrivalUs = arrivesUs
   }
-  step.effects.push({ type: 'sent', message: envelope.message })
-  scheduleEvent(step, arrivesUs, { type: 'deliver', node: envelope.message.to, envelope })
+  step.effects.push({ type: 'sent', message: envelope.record })
+  scheduleEvent(step, arrivesUs, { type: 'deliver', node: envelope.record.to, envelope })
 }
 
 /**
@@ -190,15 +190,15 @@ export const sendDuplicate = (
   copy: number,
   transmittedUs: number,
 ): void => {
-  const message = { ...original, id: `${original.id}+${copy}` as MessageId }
-  const link = getOrCreateLinkState(step.world, message.from, message.to)
-  const properties = propertiesOf(step, link, message.from, message.to)
+  const record = { ...original, id: `${original.id}+${copy}` as MessageId }
+  const link = getOrCreateLinkState(step.world, record.from, record.to)
+  const properties = propertiesOf(step, link, record.from, record.to)
   scheduleArrival(
     step,
     link,
     properties,
-    { message, content, copies: 0 },
-    randomSubstreamOf(message.id),
+    { record, content, copies: 0 },
+    randomSubstreamOf(record.id),
     0,
     transmittedUs,
   )

@@ -134,7 +134,7 @@ export const crashNode = (step: StepContext, id: NodeId): void => {
   heapRemoveAll(step.world.queue, due => due.type !== 'deliver' && due.type !== 'deadline' && due.node === id)
   for (const item of node.inbox) {
     if (item.type !== 'message') continue
-    step.effects.push({ type: 'lost', message: item.envelope.message, reason: 'receiver-down' })
+    step.effects.push({ type: 'lost', message: item.envelope.record, reason: 'receiver-down' })
   }
   node.inbox = []
   setStatus(step, id, 'down')

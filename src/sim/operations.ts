@@ -8,7 +8,11 @@ import { nodeStateOf, type StepContext, scheduleEvent } from './step.ts'
  * Adds an operation to the history, and schedules the deadline at which its client gives up. Returns the request with
  * its new id.
  */
-export const openOperation = (step: StepContext, client: NodeId, request: Omit<ClientRequest, 'id'>): ClientRequest => {
+export const recordInvocation = (
+  step: StepContext,
+  client: NodeId,
+  request: Omit<ClientRequest, 'id'>,
+): ClientRequest => {
   const { world, spec } = step
   const id = requestId(client, ++nodeStateOf(step, client).invocationCount)
   const { kind, key } = request
@@ -33,7 +37,12 @@ export const openOperation = (step: StepContext, client: NodeId, request: Omit<C
  * Records the result of a client's operation, and cancels its deadline. It does nothing if the operation is another
  * client's, or if the client already has its reply or has given up.
  */
-export const closeOperation = (step: StepContext, client: NodeId, id: RequestId, result: OperationCompletion): void => {
+export const recordCompletion = (
+  step: StepContext,
+  client: NodeId,
+  id: RequestId,
+  result: OperationCompletion,
+): void => {
   const { world } = step
   const at = world.history.findLastIndex(operation => operation.id === id)
   const open = world.history[at]

@@ -4,7 +4,7 @@ import type { OperationCompletion } from '../kernel/operation.ts'
 import type { Outbox, TimerRange } from '../kernel/protocol.ts'
 import type { Sealed, Signed } from '../kernel/signature.ts'
 import { transmit } from './network.ts'
-import { closeOperation } from './operations.ts'
+import { recordCompletion } from './operations.ts'
 import { openSealed, sealPayload, signPayload, verifySignature } from './seal.ts'
 import { nodeStateOf, type StepContext } from './step.ts'
 import type { OutgoingMessage } from './strategy.ts'
@@ -49,7 +49,7 @@ export class NodeOutbox implements Outbox<Json, string> {
   }
 
   complete(request: RequestId, result: OperationCompletion): void {
-    closeOperation(this.#step, this.#self, request, result)
+    recordCompletion(this.#step, this.#self, request, result)
   }
 
   setTimer(timer: string, range: TimerRange): void {

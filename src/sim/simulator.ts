@@ -106,9 +106,9 @@ export const messagesInFlight = (world: World): readonly InFlightMessage[] => {
     ...entries
       .sort((a, b) => a.us - b.us || a.seq - b.seq)
       .flatMap(({ us, event }) =>
-        event.type === 'deliver' ? [{ message: event.envelope.message, arrivesUs: us }] : [],
+        event.type === 'deliver' ? [{ message: event.envelope.record, arrivesUs: us }] : [],
       ),
-    ...world.held.map(({ envelope }) => ({ message: envelope.message, arrivesUs: null })),
+    ...world.held.map(({ envelope }) => ({ message: envelope.record, arrivesUs: null })),
   ]
 }
 
@@ -118,15 +118,15 @@ export const canGarble = (world: World, id: MessageId): boolean => {
     ...world.queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),
     ...world.held.map(({ envelope }) => envelope),
   ]
-  const envelope = envelopes.find(candidate => candidate.message.id === id)
+  const envelope = envelopes.find(candidate => candidate.record.id === id)
   return envelope !== undefined && garble(envelope.content) !== undefined
 }
 
 /** Counts the matching messages that are in flight or held. */
 export const countUndeliveredMessages = (world: World, matches: (message: MessageRecord) => boolean): number => {
   let count = 0
-  for (const { event } of world.queue) if (event.type === 'deliver' && matches(event.envelope.message)) count++
-  for (const { envelope } of world.held) if (matches(envelope.message)) count++
+  for (const { event } of world.queue) if (event.type === 'deliver' && matches(event.envelope.record)) count++
+  for (const { envelope } of world.held) if (matches(envelope.record)) count++
   return count
 }
 

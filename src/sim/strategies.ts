@@ -157,7 +157,7 @@ const runAsSecondTwin = (context: ByzantineContext, run: () => void): void => {
 }
 
 /** The strategies that fit any protocol, and that every run therefore has. */
-export const genericStrategies: readonly ByzantineStrategy[] = [
+export const genericByzantineStrategies: readonly ByzantineStrategy[] = [
   silent,
   equivocate,
   corruptValues,

@@ -7,7 +7,7 @@ import type { LinkSpec } from './spec.ts'
 
 /** A message in flight. */
 export interface Envelope {
-  readonly message: MessageRecord
+  readonly record: MessageRecord
   readonly content: Json
   /** How many duplicates of this message have been made so far, not counting the message itself. */
   readonly copies: number

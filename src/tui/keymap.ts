@@ -14,7 +14,7 @@ export type KeyAction =
   | 'next'
   | 'previous'
   // Tab: switches to the next `StageMode`, or to the exercise screen's next mode.
-  | 'next-view'
+  | 'next-mode'
   | 'search'
   | 'toggle-playback'
   | 'faster'
@@ -39,8 +39,7 @@ export type KeyAction =
   | 'show-task'
   | 'next-failing-run'
   | 'inspect-step'
-  // Goes on to the next exercise of a project, or to the next activity of a workshop's plan.
-  | 'next-part'
+  | 'next-exercise-or-activity'
   | 'show-solution'
   // Lets the learner choose a finding, such as a stale read, and varies the current run's seed and faults in search of
   // that finding.
@@ -80,7 +79,7 @@ export const keymap: readonly KeyBinding[] = [
   bind('lab', 'down', 'down', 'the previous or next sentence'),
   bind('everywhere', 'enter', 'next', 'next page, or open'),
   bind('everywhere', 'backspace', 'previous', 'the previous page'),
-  bind('everywhere', 'tab', 'next-view', 'the next view, such as the timeline'),
+  bind('everywhere', 'tab', 'next-mode', 'the next view, such as the timeline'),
   bind('everywhere', '/', 'search', 'search lessons and the glossary'),
   bind('lab', 'space', 'toggle-playback', 'run or stop'),
   bind('lab', 'right', 'right', 'one step forward or back'),
@@ -111,7 +110,7 @@ export const keymap: readonly KeyBinding[] = [
   bind('exercise', '!', 'restart', 'back to the starter; keeps a copy'),
   bind('exercise', '.', 'toggle-verbose', 'unfold or fold the story'),
   bind('exercise', 'o', 'inspect-step', 'the whole message and variables'),
-  bind('exercise', '>', 'next-part', 'the next stage or workshop step'),
+  bind('exercise', '>', 'next-exercise-or-activity', 'the next stage or workshop step'),
   bind('lesson', 'V', 'vote-banner', 'in a workshop: show a big sign'),
   bind('lesson', '#', 'status-banner', 'in a workshop: show a big sign'),
   bind('sandbox', 'v', 'leave-out-latest-fault', 'this run without the latest fault'),
@@ -125,7 +124,7 @@ export const keymap: readonly KeyBinding[] = [
 export const keyActionOf = (key: string, scopes: readonly KeyScope[]): KeyAction | undefined =>
   keymap.find(binding => scopes.includes(binding.scope) && binding.keys.includes(key))?.action
 
-export const reservedKeys: readonly string[] = keymap
+export const keysThatLabsCannotBind: readonly string[] = keymap
   .filter(({ scope }) => scope === 'everywhere' || scope === 'lab')
   .flatMap(({ keys }) => keys)
 
@@ -138,4 +137,4 @@ const KEY_LABELS: { readonly [key: string]: string } = {
 }
 
 /** For example, `escape` becomes esc and `up` becomes ↑. */
-export const formatKey = (key: string): string => KEY_LABELS[key] ?? key
+export const formatKeyboardKey = (key: string): string => KEY_LABELS[key] ?? key

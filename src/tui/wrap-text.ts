@@ -105,7 +105,7 @@ export const wrapAfterPrefix = (prefix: Line, text: Line, columns: number): Line
 }
 
 /** Wraps text with a dim `marker`, such as a bullet or a time, before its first row. Later rows are indented. */
-export const wrapAfterMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
+export const wrapWithHangingMarker = (marker: string, text: Line, columns: number, indent = marker.length): Line[] =>
   wrapText(text, columns - indent, columns).map((row, at) => [
     { text: at === 0 ? marker : ' '.repeat(indent), style: 'dim' },
     ...row,

@@ -11,7 +11,7 @@ import { formatRunForExport } from '../tui/share/share-run.ts'
  * the file's name, or says why it failed. The format `summary` is plain text, and also goes to the clipboard.
  */
 export const exportRunToFile = async (
-  { lab, code, format, showList }: Extract<AppEffect, { readonly type: 'share' }>,
+  { lab, code, format, showList }: Extract<AppEffect, { readonly type: 'export-run' }>,
   copy: (text: string) => Promise<boolean>,
   folder = '.',
 ): Promise<string> => {

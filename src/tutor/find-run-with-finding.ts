@@ -8,7 +8,7 @@ import type { ScheduledCommand } from '../lab/language/command.ts'
 import { runLab } from '../lab/run/run-lab.ts'
 import type { RunInputs } from '../lab/run/run-state.ts'
 import { startRun } from '../lab/run/start-run.ts'
-import { shrinkCommandsStepwise } from '../lab/session/shrink-commands.ts'
+import { shrinkCommandsWithProgress } from '../lab/session/shrink-commands.ts'
 import type { FindingSearchJob, FindingSearchProgress } from '../tui/sandbox/finding-search.ts'
 import { sweepLabInParallel, type WorkerPoolOptions } from './parallel-sweep.ts'
 
@@ -86,7 +86,7 @@ const shrinkCommands = async (
   finding: FindingName,
   signal: AbortSignal,
 ): Promise<readonly ScheduledCommand[]> => {
-  const work = shrinkCommandsStepwise(lab, run, finding)
+  const work = shrinkCommandsWithProgress(lab, run, finding)
   let next = work.next()
   while (!next.done && !signal.aborted) {
     await setImmediate()

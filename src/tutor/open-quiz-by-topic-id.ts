@@ -1,6 +1,6 @@
 import type { CourseIndex } from '../course/catalogue/course.ts'
 import { ContentError } from '../course/loading/content-error.ts'
-import { findTopic, topicIds } from '../course/quiz/quiz-topic.ts'
+import { allQuizTopicIds, findTopic } from '../course/quiz/quiz-topic.ts'
 import { formatSuggestion } from '../kernel/suggestion.ts'
 import type { AppUpdateResult } from '../tui/app/app-message.ts'
 import type { AppModel } from '../tui/app/model.ts'
@@ -20,7 +20,7 @@ export const openQuizByTopicId = (
   if (!topic)
     throw new ContentError(
       { file: id ?? '' },
-      `there is no such topic; ${formatSuggestion(id ?? '', topicIds(course))}`,
+      `there is no such topic; ${formatSuggestion(id ?? '', allQuizTopicIds(course))}`,
     )
   return all ? openFullQuiz(model, topic) : openQuiz(model, topic)
 }

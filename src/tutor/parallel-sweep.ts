@@ -98,7 +98,7 @@ export const sweepStalenessInParallel = (
   pool = defaultWorkerPoolOptions(),
 ): AsyncGenerator<StalenessTrialResults> =>
   runBatches(
-    { job: { kind: 'trials', model, seed }, count, batchSize: 100_000, merge: mergeStalenessTrialResults },
+    { job: { kind: 'staleness-trials', model, seed }, count, batchSize: 100_000, merge: mergeStalenessTrialResults },
     signal,
     pool,
   )
@@ -113,7 +113,7 @@ export const sweepLabInParallel = (
   pool = defaultWorkerPoolOptions(),
 ): AsyncGenerator<SeedSweepResults> =>
   runBatches(
-    { job: { kind: 'runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeSeedSweepResults },
+    { job: { kind: 'lab-runs', lab: lab.definition, inputs }, count, batchSize: 5, merge: mergeSeedSweepResults },
     signal,
     pool,
   )

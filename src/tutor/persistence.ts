@@ -1,8 +1,8 @@
 import { foldProgress } from '../course/learner/progress.ts'
-import { PROGRESS_EVENT_VERSION, type StoredEvent } from '../course/learner/progress-event.ts'
+import { type JournalRecord, PROGRESS_EVENT_VERSION } from '../course/learner/progress-event.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
 import type { SaveStatus } from '../progress/save-status.ts'
-import { saveSettings } from '../progress/settings.ts'
+import { saveUserSettings } from '../progress/settings.ts'
 import type { AppPorts } from '../tui/app/run-app.tsx'
 
 type Persistence = Pick<AppPorts, 'record' | 'saveSettings'>
@@ -27,7 +27,7 @@ export const diskPersistence = (openStore: () => Promise<ProgressStore>, directo
       // The `conf` package, which stores the settings, writes synchronously and would freeze the screen if the disk
       // hung. Syncing the progress has a timeout, so it goes first to show that the disk responds.
       const diskStatus = await (await openStore()).sync()
-      const problem = diskStatus.saved ? await saveSettings(directory, settings) : takeNotice(diskStatus)
+      const problem = diskStatus.saved ? await saveUserSettings(directory, settings) : takeNotice(diskStatus)
       // The app shows the message of a failed effect as a notice.
       if (problem !== null) throw new Error(problem)
     },
@@ -39,7 +39,7 @@ export const diskPersistence = (openStore: () => Promise<ProgressStore>, directo
  * user's settings.
  */
 export const inMemoryPersistence = (): Persistence => {
-  const events: StoredEvent[] = []
+  const events: JournalRecord[] = []
   return {
     record: async newEvents => {
       const at = new Date().toISOString()

@@ -11,14 +11,14 @@ import type { Lab } from '../lab/definition/lab.ts'
 import { configDirectory } from '../progress/config-directory.ts'
 import type { ProgressStore } from '../progress/progress-store.ts'
 import { readProgress } from '../progress/read-progress.ts'
-import { readSettings } from '../progress/settings.ts'
+import { readUserSettings } from '../progress/settings.ts'
 import type { AppMessage, AppUpdateResult } from '../tui/app/app-message.ts'
 import { loadPageToResume } from '../tui/app/load-page-to-resume.ts'
 import { type AppModel, createAppModel, withWorkshopRole } from '../tui/app/model.ts'
 import { openIncident } from '../tui/app/open.ts'
 import { openRoute } from '../tui/app/route-transitions.ts'
 import { type AppPorts, type RunningApp, runApp } from '../tui/app/run-app.tsx'
-import { update } from '../tui/app/update.ts'
+import { updateApp } from '../tui/app/update.ts'
 import { effectsToScheduleReview } from '../tui/review/review.ts'
 import { sanitizeLine } from '../tui/sanitize.ts'
 import type { SandboxLabSummary } from '../tui/screen/context.ts'
@@ -68,7 +68,7 @@ export const startApp = async (
 ): Promise<RunningApp> => {
   const directory = configDirectory(process.env)
   const notices: string[] = []
-  const settings = await readSettings(directory, notice => notices.push(notice))
+  const settings = await readUserSettings(directory, notice => notices.push(notice))
   const isFresh = start.fresh === true
   const stored = readProgress(directory)
   if (isFresh) notices.push('With --fresh, nothing you do is saved.')
@@ -159,18 +159,18 @@ const openStartScreen = (home: AppModel, start: AppStartOptions): AppUpdateResul
     case 'incident':
       return [openIncident(home, start.id), []]
     case 'lab':
-      return update(home, start.opened)
+      return updateApp(home, start.opened)
     case 'review':
-      return update(home, { type: 'chosen', value: 'review' })
+      return updateApp(home, { type: 'chosen', value: 'review' })
     case 'quiz':
       return openQuizByTopicId(home, home.course, start.topic, start.all)
     case 'exercise': {
-      const [list] = update(home, { type: 'chosen', value: 'exercises' })
-      return start.id === undefined ? [list, []] : update(list, { type: 'chosen', value: start.id })
+      const [list] = updateApp(home, { type: 'chosen', value: 'exercises' })
+      return start.id === undefined ? [list, []] : updateApp(list, { type: 'chosen', value: start.id })
     }
     case 'gallery': {
-      const [list] = update(home, { type: 'chosen', value: 'gallery' })
-      return start.name === null ? [list, []] : update(list, { type: 'chosen', value: start.name })
+      const [list] = updateApp(home, { type: 'chosen', value: 'gallery' })
+      return start.name === null ? [list, []] : updateApp(list, { type: 'chosen', value: start.name })
     }
     case 'home':
       return loadPageToResume(home)

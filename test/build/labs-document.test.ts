@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { checkLesson } from '../../src/course/loading/check-lesson.ts'
 import { createLabValidator, toRunnableLab } from '../../src/course/loading/lab-validator.ts'
-import { loadLab } from '../../src/course/loading/load-lab.ts'
+import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import type { TextFile } from '../../src/course/loading/read-content-file.ts'
 import { COMMAND_SYNTAX } from '../../src/lab/language/command-table.ts'
 import {
@@ -14,7 +14,7 @@ import { parseCondition } from '../../src/lab/language/condition-text.ts'
 import { MEASURES, parseMeasureSelector } from '../../src/lab/language/measure-selector.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
 import { runLab } from '../../src/lab/run/run-lab.ts'
-import { reservedKeys } from '../../src/tui/keymap.ts'
+import { keysThatLabsCannotBind } from '../../src/tui/keymap.ts'
 import { findPageProblems } from '../../src/tui/lesson/page-problems.tsx'
 
 const text = readFileSync('docs/labs.md', 'utf8')
@@ -36,7 +36,7 @@ test('the lab of the document can be played, and becomes a lesson in which every
     lesson: fileNamed('lesson.md'),
     quiz: fileNamed('quiz.yaml'),
   }
-  const rules = { reservedKeys, findPageProblems }
+  const rules = { reservedKeys: keysThatLabsCannotBind, findPageProblems }
   const { lesson, errors } = checkLesson(files, createLabValidator(), rules)
   expect(errors).toEqual([])
   expect(lesson?.pages.map(({ task }) => task.kind)).toEqual(['read', 'goal', 'predict', 'answer', 'questions', 'read'])
@@ -53,7 +53,7 @@ workloads: { busy: { clients: [alice, bob], thinkMs: 50, mix: { write: 1 }, keys
 prices: { traffic: { usd: 1, per: GB, links: [n1|n2] } }
 `
 const lab = toRunnableLab(
-  loadLab({ file: 'examples.yaml', text: examples }, { id: 'examples', title: '' }, createLabValidator()),
+  loadLabDefinition({ file: 'examples.yaml', text: examples }, { id: 'examples', title: '' }, createLabValidator()),
 )
 
 /** What a chapter writes as code before its first list. */

@@ -5,16 +5,16 @@ import { type InterruptibleWork, runToCompletion } from '../../src/check/interru
 import { checkLinearizable, checkLinearizableInterruptibly } from '../../src/check/linearizable.ts'
 import { type ObjectModelName, objectModels, withoutResponse } from '../../src/check/model.ts'
 import { checkSequential, checkSequentialInterruptibly } from '../../src/check/sequential.ts'
-import type { Verdict } from '../../src/check/verdict.ts'
+import type { ConsistencyVerdict } from '../../src/check/verdict.ts'
 import type { History } from '../../src/kernel/operation.ts'
 import { op, randomHistory, uniqueHistory } from './histories.ts'
 
 /** A verdict without the number of steps, which may depend on where the work was cut. */
-const told = ({ steps: _, ...verdict }: Verdict) => verdict
+const told = ({ steps: _, ...verdict }: ConsistencyVerdict) => verdict
 
 /** Everything that the work would have said if it had been stopped, and its result. */
-const course = (work: InterruptibleWork<Verdict>): readonly Verdict[] => {
-  const said: Verdict[] = []
+const course = (work: InterruptibleWork<ConsistencyVerdict>): readonly ConsistencyVerdict[] => {
+  const said: ConsistencyVerdict[] = []
   for (;;) {
     const next = work.next()
     if (next.done) return [...said, next.value]
@@ -57,7 +57,7 @@ describe('whoever is stopped early', () => {
     fc.assert(
       fc.property(several, history => {
         const verdicts = course(checkLinearizableInterruptibly(history, objectModels.register, { yieldEvery: 1 }))
-        const final = verdicts.at(-1) as Verdict
+        const final = verdicts.at(-1) as ConsistencyVerdict
         for (const verdict of verdicts) {
           if (verdict.answer !== 'unknown') {
             expect(verdict.answer).toBe(final.answer)

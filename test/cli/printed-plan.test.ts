@@ -6,7 +6,7 @@ import { exerciseTipsFor } from '../../src/course/exercises/exercise.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { withWorkshopRole } from '../../src/tui/app/model.ts'
-import { update } from '../../src/tui/app/update.ts'
+import { updateApp } from '../../src/tui/app/update.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
 import { Trial } from '../tui/app/trial.ts'
@@ -58,7 +58,7 @@ const exported = happenings => {
 /** Also opens exercises, without a file or a judge. */
 class PlanTrial extends Trial {
   send(message) {
-    const wanted = update(this.model, message)[1].find(({ type }) => type === 'open-exercise')
+    const wanted = updateApp(this.model, message)[1].find(({ type }) => type === 'open-exercise')
     super.send(message)
     if (wanted === undefined) return this
     const exercise = this.course.exercises().find(({ id }) => id === wanted.id)

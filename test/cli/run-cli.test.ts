@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { readHistory } from '../../src/check/history/read-history.ts'
+import { parseHistory } from '../../src/check/history/parse-history.ts'
 import { formatCourseOverview } from '../../src/cli/commands/home.ts'
 import { formatLabList } from '../../src/cli/commands/lab.ts'
 import { formatTrackList } from '../../src/cli/commands/list.ts'
@@ -188,7 +188,7 @@ describe('run', () => {
 
   test('--format history is a file that check reads', async () => {
     const { out, err } = await netsplit(['run', ...RUN, '--format', 'history'])
-    const read = readHistory(out, 'run.json')
+    const read = parseHistory(out, 'run.json')
     expect(JSON.parse(JSON.stringify(read.history))).toEqual((await runOf(...RUN)).history)
     expect(err).toMatch(SKIPPED)
   })

@@ -7,7 +7,7 @@ import { allLessons } from '../../src/course/catalogue/course.ts'
 import { incidentOf } from '../../src/course/incidents/incident.ts'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { toRunnableLab } from '../../src/course/loading/lab-validator.ts'
-import { formatIncidentResult } from '../../src/tui/incident/incident-state.ts'
+import { formatIncidentShareText } from '../../src/tui/incident/incident-state.ts'
 import { optionOrderOf } from '../../src/tui/quiz/quiz-state.ts'
 import { temporary } from '../e2e/tutor.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -143,7 +143,7 @@ describe('class report', () => {
       kind: 'incident-solved',
       lesson: 'incidents',
       incident: '2',
-      result: formatIncidentResult({ simulation: { incident }, seenEvidence: [], tipsShown, guessedCauses }),
+      result: formatIncidentShareText({ simulation: { incident }, seenEvidence: [], tipsShown, guessedCauses }),
     })
     const opened = { kind: 'position', lesson: lesson.id, page: mainPath(lesson.pages).at(-1).id }
     const files = [

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
-import { readSettings } from '../../src/progress/settings.ts'
+import { readUserSettings } from '../../src/progress/settings.ts'
 import { builtCourse } from './built-course.ts'
 import { readSample, released, samplesOf } from './samples.ts'
 import { userOf } from './user.ts'
@@ -12,7 +12,7 @@ const folder = released('eeb9ce3')
 describe('of the files of eeb9ce3', () => {
   it('the settings still apply', async () => {
     const saved = JSON.parse(readFileSync(join(folder, 'settings.json'), 'utf8'))
-    expect(await readSettings(userOf('eeb9ce3', ['settings.json']).config)).toMatchObject(saved)
+    expect(await readUserSettings(userOf('eeb9ce3', ['settings.json']).config)).toMatchObject(saved)
   })
 
   const lessons = readdirSync(join(folder, 'lessons')).flatMap(track =>

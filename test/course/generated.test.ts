@@ -7,7 +7,7 @@ import {
   simulateConflictingWrites,
   survivingValuesOf,
 } from '../../src/course/generated/conflicting-writes-question.ts'
-import { findLinearization } from '../../src/course/generated/find-linearization.ts'
+import { findLinearizationByBruteForce } from '../../src/course/generated/find-linearization.ts'
 import { QUESTION_GENERATORS } from '../../src/course/generated/generators.ts'
 import { linearizabilityQuestionGenerator } from '../../src/course/generated/linearizable-question.ts'
 import {
@@ -63,7 +63,7 @@ describe('the answers', () => {
       if (figure.kind !== 'history') throw new Error('the figure is a history')
       const { answer } = checkLinearizable(figure.history, objectModels.register)
       expect(answer).toBe(options[0]?.right === true ? 'holds' : 'violated')
-      expect(findLinearization(figure.history) !== null).toBe(answer === 'holds')
+      expect(findLinearizationByBruteForce(figure.history) !== null).toBe(answer === 'holds')
     }
   })
 
@@ -136,7 +136,7 @@ describe('a linear order', () => {
         op('e', 'read', digit(3) === 0 ? null : digit(3), 120, 130),
       ]
       const holds = checkLinearizable(history, objectModels.register).answer === 'holds'
-      expect({ code, found: findLinearization(history) !== null }).toEqual({ code, found: holds })
+      expect({ code, found: findLinearizationByBruteForce(history) !== null }).toEqual({ code, found: holds })
     }
   })
 })

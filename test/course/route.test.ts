@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { partsToCheckWithUiRules } from '../../src/cli/commands/lesson/check-lessons.ts'
+import { coursePartsWithAllChecks } from '../../src/cli/commands/lesson/check-lessons.ts'
 import { excerptOf } from '../../src/course/lesson/excerpt.ts'
-import { toExcerptPage } from '../../src/course/lesson/excerpt-page.ts'
+import { toExcerptPageRef } from '../../src/course/lesson/excerpt-page.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
 import { planWorkshop, workshopMinutesForWholeCourse } from '../../src/course/workshop/plan.ts'
 import { bundledCourse } from '../support/bundled-course.ts'
@@ -27,7 +27,7 @@ const troubles = (change: object, name = 'short'): string => {
   }
   mkdirSync(join(folder, 'routes'))
   writeFileSync(join(folder, 'routes', `${name}.yaml`), JSON.stringify(route, null, 2))
-  const part = partsToCheckWithUiRules(folder).find(one => one.name === `routes/${name}`)
+  const part = coursePartsWithAllChecks(folder).find(one => one.name === `routes/${name}`)
   return part!
     .check()
     .errors.map(({ message }) => message)
@@ -66,7 +66,7 @@ it('an excerpt brings the answer to a prediction, and puts an introduction above
   expect(shown.map(({ id }) => id)).toEqual(['who-gets-the-room', 'bob-does'])
   expect(shown[0]?.blocks[0]).toMatchObject({ text: [{ text: 'A hotel.' }] })
   expect(excerpt.isExcerpt).toBe(true)
-  const whole = lesson.pages.flatMap(({ id, optional }) => (optional ? [] : toExcerptPage(id)))
+  const whole = lesson.pages.flatMap(({ id, optional }) => (optional ? [] : toExcerptPageRef(id)))
   expect(excerptOf(lesson, whole).isExcerpt).toBe(false)
 })
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createLabValidator, toRunnableLab } from '../../src/course/loading/lab-validator.ts'
-import { loadLab } from '../../src/course/loading/load-lab.ts'
+import { loadLabDefinition } from '../../src/course/loading/load-lab.ts'
 import { nodeId } from '../../src/kernel/ids.ts'
 import type { Lab } from '../../src/lab/definition/lab.ts'
 import { parseScript } from '../../src/lab/language/script-text.ts'
@@ -18,7 +18,7 @@ const names = readdirSync(folder).map(file => basename(file, '.yaml'))
 const open = (name: string): Lab => {
   const file = join(folder, `${name}.yaml`)
   return toRunnableLab(
-    loadLab({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabValidator()),
+    loadLabDefinition({ file, text: readFileSync(file, 'utf8') }, { id: name, title: name }, createLabValidator()),
   )
 }
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { StoredEvent } from '../../src/course/learner/progress-event.ts'
+import type { JournalRecord } from '../../src/course/learner/progress-event.ts'
 
 const lesson = fc.constantFrom('cap/cp-or-ap', 'start/how-to-use-the-lab', '__proto__')
 const name = fc.constantFrom('p', 'q', 'constructor')
@@ -29,9 +29,9 @@ const happening = fc.oneof(
 )
 
 /** A set of events; ids repeat among sets with different contents, as damaged or doctored files may have it. */
-export const storedEvents: fc.Arbitrary<StoredEvent[]> = fc.uniqueArray(
+export const storedEvents: fc.Arbitrary<JournalRecord[]> = fc.uniqueArray(
   fc
     .tuple(happening, id, at, fc.constantFrom(1, 1, 1, 2))
-    .map(([what, eventId, time, v]): StoredEvent => ({ id: eventId, at: time, v, ...what })),
+    .map(([what, eventId, time, v]): JournalRecord => ({ id: eventId, at: time, v, ...what })),
   { selector: event => event.id, maxLength: 20 },
 )

@@ -1,6 +1,6 @@
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { createLabValidator } from '../../src/course/loading/lab-validator.ts'
-import { validateSharedContent } from '../../src/course/loading/load-course-folder.ts'
+import { validateLessonReferences } from '../../src/course/loading/load-course-folder.ts'
 import { loadLesson } from '../../src/course/loading/load-lesson.ts'
 
 /** The texts of a lesson's files. */
@@ -94,7 +94,7 @@ export const parseTiny = (files: Partial<TinyLesson> = {}, id = 'trial/tiny'): L
     quiz: { file: 'quiz.yaml', text: quiz },
   }
   const parsed = loadLesson(texts, createLabValidator())
-  validateSharedContent(parsed, texts, tinyReferences)
+  validateLessonReferences(parsed, texts, tinyReferences)
   return parsed
 }
 

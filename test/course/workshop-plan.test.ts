@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { allLessons } from '../../src/course/catalogue/course.ts'
-import { corePagesOf } from '../../src/course/lesson/core-pages.ts'
+import { corePageRefsOf } from '../../src/course/lesson/core-pages.ts'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
 import { candidateActivitiesOf, totalMinutes } from '../../src/course/workshop/activities.ts'
 import { resolveChosenCourse } from '../../src/course/workshop/chosen-course.ts'
@@ -59,7 +59,7 @@ describe.each(index.tracks)('plans for $id', ({ id, lessons }) => {
       if (minutesToCoverAllLessons === undefined) {
         for (const lesson of main)
           expect(idsOf(taken.find(one => one.lesson.id === lesson.id))).toEqual(
-            expect.arrayContaining(corePagesOf(lesson).map(({ pageId }) => pageId)),
+            expect.arrayContaining(corePageRefsOf(lesson).map(({ pageId }) => pageId)),
           )
         continue
       }
@@ -121,7 +121,7 @@ it('every lesson has a core of six to nine minutes, in which the group does or p
 
 it('a lesson without a list has a core up to its first task, and its takeaway', () => {
   const lesson = { ...bundledCourse.lesson('fallacies/reliable'), core: undefined }
-  expect(corePagesOf(lesson).map(({ pageId }) => pageId)).toEqual([
+  expect(corePageRefsOf(lesson).map(({ pageId }) => pageId)).toEqual([
     'one-click-three-machines',
     'the-bank-freezes',
     '27-calls-27-charges',

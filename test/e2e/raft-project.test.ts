@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { mainPath } from '../../src/course/lesson/main-path.ts'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
-import { update } from '../../src/tui/app/update.ts'
+import { updateApp } from '../../src/tui/app/update.ts'
 import { BUGS, ours } from '../exercise/raft/variants.ts'
 import { keyMessage, Trial } from '../tui/app/trial.ts'
 import { launch, temporary } from './tutor.ts'
@@ -45,7 +45,7 @@ it('the Raft lesson and home offer the first stage', () => {
   const last = mainPath(course.lesson('onward/raft').pages).at(-1).id
   const lesson = new Trial(course, { columns: 80, rows: 24 }).openPage('onward/raft', last)
   expect(lesson.rows.join('\n')).toContain('b Build your own Raft')
-  const [, effects] = update(lesson.model, keyMessage('b'))
+  const [, effects] = updateApp(lesson.model, keyMessage('b'))
   expect(effects).toEqual([{ type: 'open-exercise', id: 'raft-election' }])
   expect(new Trial(course, { columns: 120, rows: 40 }).rows.join('\n')).toContain('Build your own Raft')
 })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Lesson } from '../../src/course/lesson/lesson.ts'
-import { mainPath, pagePosition, questionsOn } from '../../src/course/lesson/main-path.ts'
+import { mainPath, pagePosition, questionsOnPage } from '../../src/course/lesson/main-path.ts'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import type { QuizQuestion } from '../../src/course/quiz/quiz-question.ts'
 import { run } from './program.ts'
@@ -63,7 +63,7 @@ const turn = async (terminal: RunningTerminal, lesson: Lesson, index: number): P
   if (task?.kind === 'predict') await press(terminal, '1', /to the end|You said/)
   if (task?.kind === 'goal') await solve(terminal, lesson, task.goals[0] ?? '')
   if (task?.kind === 'puzzle') await press(terminal, '\r', 'skip the puzzle')
-  if (task?.kind === 'questions') await answerAll(terminal, questionsOn(lesson.pages[index], lesson.quiz))
+  if (task?.kind === 'questions') await answerAll(terminal, questionsOnPage(lesson.pages[index], lesson.quiz))
   if (task?.kind !== 'predict' || !terminal.screen().includes(after)) terminal.send('\r')
   await terminal.runUntil(after)
   if (!offersMore) return

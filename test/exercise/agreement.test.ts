@@ -5,13 +5,13 @@ import { CODE_ERROR_PSEUDO_RULE } from '../../src/course/exercises/exercise.ts'
 import {
   exerciseDefinitionFolders,
   readExercise,
-  readSampleSolutions,
+  readJudgeTestSolutions,
 } from '../../src/course/exercises/read-exercise.ts'
 import { Realm } from '../../src/exercise/code/realm.ts'
-import { judge } from '../../src/exercise/judge/judge.ts'
+import { judgeSolution } from '../../src/exercise/judge/judge.ts'
 import { SolutionRunner } from '../../src/exercise/judge/solution-runner.ts'
 import { PENDING_VERDICT } from '../../src/exercise/judge/verdict.ts'
-import { startExercise, withJudgedVersion } from '../../src/tui/exercise/exercise-state.ts'
+import { initialExerciseState, withJudgedVersion } from '../../src/tui/exercise/exercise-state.ts'
 import { netsplit } from '../cli/session.ts'
 import { launch, temporary } from '../e2e/tutor.ts'
 
@@ -21,8 +21,8 @@ const runnerOf = (exercise, text, realm = new Realm(new Int32Array(2))) =>
 /** Judges as the screen does, and checks that the run on its stage bears out the verdict. */
 const judged = async (runner, options) => {
   let verdict = PENDING_VERDICT
-  let state = startExercise({ exercise: runner.exercise, file: 'mine.ts', seed: 1, runs: options.runs })
-  for await (const change of judge(runner, { seed: 1, ...options })) {
+  let state = initialExerciseState({ exercise: runner.exercise, file: 'mine.ts', seed: 1, runs: options.runs })
+  for await (const change of judgeSolution(runner, { seed: 1, ...options })) {
     verdict = { ...verdict, ...change }
     state = withJudgedVersion(state, { version: 1, text: '', isStarter: false, verdict })
   }
@@ -50,7 +50,7 @@ it.each(exerciseDefinitionFolders('lessons'))(
   async folder => {
     const exercise = readExercise(folder)
     const realm = new Realm(new Int32Array(2))
-    for (const { text } of readSampleSolutions(folder, exercise).filter(({ breaks }) => breaks !== null)) {
+    for (const { text } of readJudgeTestSolutions(folder, exercise).filter(({ breaks }) => breaks !== null)) {
       const runner = runnerOf(exercise, text, realm)
       expect(await judged(runner, { runs: 1, lastFailedScenario: await firstFailure(runner) })).toMatchObject({
         status: 'failed',

@@ -4,7 +4,7 @@ import { allLessons } from '../../src/course/catalogue/course.ts'
 import {
   exerciseDefinitionFolders,
   readExercise,
-  readSampleSolutions,
+  readJudgeTestSolutions,
 } from '../../src/course/exercises/read-exercise.ts'
 import { openCompiledCourse } from '../../src/course/loading/load.ts'
 import { findExerciseProblems } from '../../src/exercise/exercise-problems.ts'
@@ -17,7 +17,7 @@ it.each(folders.filter(folder => readExercise(folder).project === undefined))(
   '%s passes two right solutions, and fails its starter and four wrong ones, each in five runs',
   async folder => {
     const exercise = readExercise(folder)
-    const specimens = readSampleSolutions(folder, exercise)
+    const specimens = readJudgeTestSolutions(folder, exercise)
     const wrong = specimens.filter(({ breaks }) => breaks !== null).map(({ file }) => basename(file))
     expect(wrong).toContain('do-nothing.ts')
     expect(wrong.length).toBeGreaterThanOrEqual(4)

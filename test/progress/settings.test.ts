@@ -1,7 +1,12 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { DEFAULT_USER_SETTINGS, readSettings, saveSettings, type UserSettings } from '../../src/progress/settings.ts'
+import {
+  DEFAULT_USER_SETTINGS,
+  readUserSettings,
+  saveUserSettings,
+  type UserSettings,
+} from '../../src/progress/settings.ts'
 import { savedForms } from '../files/saved-forms.ts'
 import { makePipe } from '../support/named-pipe.ts'
 import { skipWithout } from '../support/platform.ts'
@@ -14,10 +19,10 @@ const chosen: UserSettings = {
 
 test('what is kept comes back', async () => {
   const directory = freshHome()
-  expect(await readSettings(directory)).toEqual(DEFAULT_USER_SETTINGS)
+  expect(await readUserSettings(directory)).toEqual(DEFAULT_USER_SETTINGS)
   expect(readdirSync(directory)).toEqual([])
-  await saveSettings(directory, chosen)
-  expect(await readSettings(directory)).toEqual(chosen)
+  await saveUserSettings(directory, chosen)
+  expect(await readUserSettings(directory)).toEqual(chosen)
 })
 
 test.each<[string, string, UserSettings]>([
@@ -31,9 +36,9 @@ test.each<[string, string, UserSettings]>([
 ])('a file that is %s costs a setting, never the start', async (_, text, expected) => {
   const directory = freshHome()
   writeFileSync(join(directory, 'settings.json'), text)
-  expect(await readSettings(directory)).toEqual(expected)
-  await saveSettings(directory, chosen)
-  expect(await readSettings(directory)).toEqual(chosen)
+  expect(await readUserSettings(directory)).toEqual(expected)
+  await saveUserSettings(directory, chosen)
+  expect(await readUserSettings(directory)).toEqual(chosen)
 })
 
 const homeWith = async (contents: string | Buffer) => {
@@ -41,7 +46,7 @@ const homeWith = async (contents: string | Buffer) => {
   const path = join(directory, 'settings.json')
   writeFileSync(path, contents)
   const notices: string[] = []
-  const settings = await readSettings(directory, notice => notices.push(notice))
+  const settings = await readUserSettings(directory, notice => notices.push(notice))
   return { directory, path, settings, notices }
 }
 
@@ -50,7 +55,7 @@ test.each(savedForms)('a file with trailing commas in %s is read, and keeps its 
     save('{\n"speed": 4,\n"note": "é // ,}",\n"theme": {"unicode": false, "font": [1,],},\n}\n'),
   )
   expect({ settings, notices }).toEqual({ settings: chosen, notices: [] })
-  expect(await saveSettings(directory, { ...chosen, speed: 2 })).toBeNull()
+  expect(await saveUserSettings(directory, { ...chosen, speed: 2 })).toBeNull()
   expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({
     speed: 2,
     note: 'é // ,}',
@@ -62,7 +67,7 @@ test('a file with comments is read, and never loses them', async () => {
   const text = '// my "own\n{"speed": 4, /* for\nSSH */ "theme": {"unicode": false}, // last\n}'
   const { directory, path, settings, notices } = await homeWith(text)
   expect({ settings, notices }).toEqual({ settings: chosen, notices: [] })
-  expect(await saveSettings(directory, DEFAULT_USER_SETTINGS)).toContain('would lose its comments')
+  expect(await saveUserSettings(directory, DEFAULT_USER_SETTINGS)).toContain('would lose its comments')
   expect(readFileSync(path, 'utf8')).toBe(text)
 })
 
@@ -78,13 +83,13 @@ test.each([
     settings: DEFAULT_USER_SETTINGS,
     notices: [expect.stringContaining(`${path} ${reason}`)],
   })
-  expect(await saveSettings(directory, chosen)).toContain(reason)
+  expect(await saveUserSettings(directory, chosen)).toContain(reason)
   expect(readFileSync(path, 'utf8')).toBe(text)
 })
 
 test('a write that fails is reported', async () => {
   const { path: notAFolder } = await homeWith('')
-  expect(await saveSettings(notAFolder, chosen)).toMatch(/^This setting is not saved: .* cannot be written \(E/)
+  expect(await saveUserSettings(notAFolder, chosen)).toMatch(/^This setting is not saved: .* cannot be written \(E/)
 })
 
 test('an invalid value is reported, and the others are used', async () => {
@@ -97,14 +102,14 @@ test('an invalid value is reported, and the others are used', async () => {
 
 test('a change of speed leaves a mistyped theme as it is', async () => {
   const { directory, path, settings } = await homeWith('{"theme": "dark"}')
-  await saveSettings(directory, { ...settings, speed: 2 })
+  await saveUserSettings(directory, { ...settings, speed: 2 })
   expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual({ speed: 2, theme: 'dark' })
 })
 
 test('members of a later version stay', async () => {
   const directory = freshHome()
   writeFileSync(join(directory, 'settings.json'), '{"sound":true}')
-  await saveSettings(directory, chosen)
+  await saveUserSettings(directory, chosen)
   expect(JSON.parse(readFileSync(join(directory, 'settings.json'), 'utf8'))).toEqual({ sound: true, ...chosen })
 })
 
@@ -112,8 +117,8 @@ test('a named pipe in the place of the file is left alone', async () => {
   skipWithout('named pipes in the file system')
   const directory = freshHome()
   makePipe(join(directory, 'settings.json'))
-  expect(await readSettings(directory)).toEqual(DEFAULT_USER_SETTINGS)
-  await saveSettings(directory, chosen)
+  expect(await readUserSettings(directory)).toEqual(DEFAULT_USER_SETTINGS)
+  await saveUserSettings(directory, chosen)
   expect(readdirSync(directory)).toEqual(['settings.json'])
 })
 
@@ -124,7 +129,7 @@ test.each(['{"speed": 4}', '// mine\n{}', '{} /* never closed', ''])('reading %j
 
 test('reading creates no folder', async () => {
   const home = freshHome()
-  expect(await readSettings(join(home, 'netsplit'))).toEqual(DEFAULT_USER_SETTINGS)
+  expect(await readUserSettings(join(home, 'netsplit'))).toEqual(DEFAULT_USER_SETTINGS)
   expect(readdirSync(home)).toEqual([])
 })
 
@@ -134,8 +139,8 @@ test.each(['"dark"', '[]', 'null', '7'])('the theme %s is one mistake, and a cho
     settings: DEFAULT_USER_SETTINGS,
     notices: [`In ${path}, "theme" must be an object; the default is used instead.`],
   })
-  await saveSettings(directory, chosen)
-  expect(await readSettings(directory)).toEqual(chosen)
+  await saveUserSettings(directory, chosen)
+  expect(await readUserSettings(directory)).toEqual(chosen)
 })
 
 test('nesting that would overflow the stack is reported', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { causal } from '../../src/protocols/causal/causal.ts'
+import { causalReplica } from '../../src/protocols/causal/causal.ts'
 import { crdt } from '../../src/protocols/crdt/crdt.ts'
 import { primaryBackup } from '../../src/protocols/primary-backup/primary-backup.ts'
 import { quorumStore } from '../../src/protocols/quorum/quorum.ts'
@@ -85,7 +85,7 @@ const setups: { [name: string]: Omit<Setup, 'seed'> } = {
     servers: 5,
     config: { antiEntropyMs: 150, conflict: 'siblings', sloppy: true, readRepair: 'before-return' },
   },
-  causal: { protocol: causal, config: { resendMs: 80 } },
+  causal: { protocol: causalReplica, config: { resendMs: 80 } },
   crdt: { protocol: crdt, config: { antiEntropyMs: 150 } },
   'primary-backup': {
     protocol: primaryBackup,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { causal } from '../../src/protocols/causal/causal.ts'
+import { causalReplica } from '../../src/protocols/causal/causal.ts'
 import { quorumStore } from '../../src/protocols/quorum/quorum.ts'
 import { loadBalancer } from '../../src/protocols/services/balancer.ts'
 import { singleServer } from '../../src/protocols/services/server.ts'
@@ -90,7 +90,7 @@ test('two siblings and the write that joins them', async () => {
 
 test('a reply that waits for its post', async () => {
   const run = new Laboratory({
-    protocol: causal,
+    protocol: causalReplica,
     clients: ['alice', 'bob'],
     at: { alice: 'n1', bob: 'n2' },
     clientConfig: { timeoutMs: 1000 },

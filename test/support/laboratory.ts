@@ -5,14 +5,14 @@ import type { History, Operation, OperationKind } from '../../src/kernel/operati
 import type { AnyProtocol } from '../../src/kernel/protocol.ts'
 import type { MessageRecord, TraceEvent } from '../../src/kernel/trace.ts'
 import type { NodeView } from '../../src/kernel/view.ts'
-import { client } from '../../src/protocols/clients/client.ts'
+import { storeClient } from '../../src/protocols/clients/client.ts'
 import { applyAction, copyWorld, createWorld, nextEventUs, runNextEvent } from '../../src/sim/simulator.ts'
 import type { LinkSpec, NodeSpec, SimAction, SimSpec } from '../../src/sim/spec.ts'
 import type { World } from '../../src/sim/world.ts'
 import { perfectLink } from './perfect-link.ts'
 import { worldHash } from './trace-hash.ts'
 
-/** What a scenario is set up from. Servers are n1..nN unless named; clients run `client` with `clientConfig`. */
+/** What a scenario is set up from. Servers are n1..nN unless named; clients run `storeClient` with `clientConfig`. */
 export interface Setup {
   readonly protocol: AnyProtocol
   readonly servers?: number | readonly string[]
@@ -21,7 +21,7 @@ export interface Setup {
   readonly special?: { readonly [node: string]: { protocol?: AnyProtocol; config?: object } }
   readonly clients?: readonly string[]
   readonly clientConfig?: object
-  /** What clients run; `client` unless said. */
+  /** What clients run; `storeClient` unless said. */
   readonly clientProtocol?: AnyProtocol
   /** Where a client sits. */
   readonly at?: { readonly [client: string]: string }
@@ -77,7 +77,11 @@ const specOf = (setup: Setup): SimSpec => {
         node(
           setup,
           id,
-          { protocol: setup.clientProtocol ?? client, peers: clients.filter(other => other !== id), kind: 'client' },
+          {
+            protocol: setup.clientProtocol ?? storeClient,
+            peers: clients.filter(other => other !== id),
+            kind: 'client',
+          },
           { servers, at: setup.at?.[id] ?? '', ...setup.clientConfig },
         ),
       ),

@@ -49,7 +49,7 @@ const faultActs = (
     case 'drop':
     case 'duplicate': {
       const flying = run.world.queue.flatMap(({ event }) =>
-        event.type === 'deliver' ? [event.envelope.message.id] : [],
+        event.type === 'deliver' ? [event.envelope.record.id] : [],
       )
       return flying.length === 0 ? [] : [{ act: 'message', message: choices.of(flying), do: kind }]
     }

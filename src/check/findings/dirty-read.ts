@@ -1,6 +1,6 @@
 import { canonicalJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
-import { describeOperation, formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
+import { describeOperation, formatNodeId, formatValue, sanitizeAndElide, secondsFormat } from '../format.ts'
 import { createWriteOutcomeDetector } from './write-outcomes.ts'
 import { valueWrittenBy } from './written-values.ts'
 
@@ -43,7 +43,7 @@ export const dirtyReadDetector = createWriteOutcomeDetector({
     const from =
       write === undefined
         ? ''
-        : ` ${toDisplayName(write.client)} ${describeOperation(write)}, but no live replica still holds that or a value derived from it.`
-    return `${toDisplayName(client)} read ${sanitizeAndElide(key)}=${formatValue(read?.output)} ${secondsFormat.at(reportedOpEndedUs)}.${from}`
+        : ` ${formatNodeId(write.client)} ${describeOperation(write)}, but no live replica still holds that or a value derived from it.`
+    return `${formatNodeId(client)} read ${sanitizeAndElide(key)}=${formatValue(read?.output)} ${secondsFormat.at(reportedOpEndedUs)}.${from}`
   },
 })

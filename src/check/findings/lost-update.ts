@@ -3,7 +3,7 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
+import { formatNodeId, formatValue, sanitizeAndElide, secondsFormat } from '../format.ts'
 import { casInput, isCasMismatch } from '../model.ts'
 import { transactionAccessesOf } from '../transaction.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
@@ -77,7 +77,7 @@ const detect = (
     ops: [conflicting.op.id, op.id],
     final: true,
     evidence:
-      `${toDisplayName(conflicting.op.client)} and ${toDisplayName(op.client)} both built on ${sanitizeAndElide(key)}=${formatValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
+      `${formatNodeId(conflicting.op.client)} and ${formatNodeId(op.client)} both built on ${sanitizeAndElide(key)}=${formatValue(JSON.parse(valueRead))}, and both had their update confirmed ` +
       `(${secondsFormat.at(conflicting.op.returnedUs ?? 0)} and ${secondsFormat.at(op.returnedUs ?? 0)}): one of the two is lost.`,
   }
 }

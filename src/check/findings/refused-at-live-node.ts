@@ -3,7 +3,7 @@ import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Finding } from '../finding.ts'
-import { sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
+import { formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
 import { isCasMismatch } from '../model.ts'
 import type { EventSkippingDetector } from './event-skipping.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
@@ -122,7 +122,7 @@ const detect = (
     op.outcome === 'fail'
       ? `was refused ${secondsFormat.at(op.returnedUs ?? context.nowUs)}${op.reason === undefined ? '' : ` (${sanitizeAndElide(op.reason)})`}`
       : gaveUpUs !== null || !context.ended
-        ? `got no answer before ${toDisplayName(op.client)} gave up ${secondsFormat.at(gaveUpUs ?? context.nowUs)}`
+        ? `got no answer before ${formatNodeId(op.client)} gave up ${secondsFormat.at(gaveUpUs ?? context.nowUs)}`
         : `had no answer at the end of the run, ${secondsFormat.at(context.nowUs)}`
   return {
     name: 'refused-at-live-node',
@@ -133,7 +133,7 @@ const detect = (
     key: op.key,
     ops: [op.id],
     final: true,
-    evidence: `${toDisplayName(op.client)}'s ${describeRequest(op)}, asked ${secondsFormat.at(op.invokedUs)}, ${how}. ${toDisplayName(node)} was up the whole time${isRead(op) ? ' but could not serve it' : ''}.`,
+    evidence: `${formatNodeId(op.client)}'s ${describeRequest(op)}, asked ${secondsFormat.at(op.invokedUs)}, ${how}. ${formatNodeId(node)} was up the whole time${isRead(op) ? ' but could not serve it' : ''}.`,
   }
 }
 

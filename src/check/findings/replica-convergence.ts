@@ -2,7 +2,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import { canonicalJson, type Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
-import type { KeyCopy } from '../../kernel/view.ts'
+import type { ReplicaValue } from '../../kernel/view.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import { appliedWritesOf } from './run-notes.ts'
 
@@ -15,7 +15,7 @@ export interface ComparableCopy {
   readonly ops: readonly RequestId[]
 }
 
-const comparableValueOf = (copy: KeyCopy): string => {
+const comparableValueOf = (copy: ReplicaValue): string => {
   const values: Json[] = copy.siblings?.map(sibling => sibling.value) ?? [copy.value]
   return values.map(canonicalJson).sort().join(' | ')
 }

@@ -3,7 +3,7 @@ import type { Operation } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { describeOperation, secondsFormat, toDisplayName } from '../format.ts'
+import { describeOperation, formatNodeId, secondsFormat } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type LeadershipClaims, leadershipAfterEvent, NO_LEADERS, type TwoLeaderPeriod } from './leadership.ts'
 import { appliedWritesOf, completedOperationsOf } from './run-notes.ts'
@@ -161,8 +161,8 @@ const createFinding = (
   ops: [first.op.id, second.op.id],
   final: true,
   evidence:
-    `${toDisplayName(first.node)} and ${second.node} were both in charge from ${secondsFormat.at(period.sinceUs).slice(3)} on, and both acted: ` +
-    `${toDisplayName(first.op.client)} ${describeOperation(first.op)} through ${first.node}, ${toDisplayName(second.op.client)} ${describeOperation(second.op)} through ${second.node}.`,
+    `${formatNodeId(first.node)} and ${second.node} were both in charge from ${secondsFormat.at(period.sinceUs).slice(3)} on, and both acted: ` +
+    `${formatNodeId(first.op.client)} ${describeOperation(first.op)} through ${first.node}, ${formatNodeId(second.op.client)} ${describeOperation(second.op)} through ${second.node}.`,
 })
 
 /**

@@ -2,7 +2,7 @@ import { canonicalJson } from '../../kernel/json.ts'
 import { isRead, type Operation } from '../../kernel/operation.ts'
 import type { DetectorContext } from '../detector-context.ts'
 import type { Detector, Finding } from '../finding.ts'
-import { formatValue, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
+import { formatNodeId, formatValue, sanitizeAndElide, secondsFormat } from '../format.ts'
 import { couldIncrementsExplainRead } from './could-increments-explain-read.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { completedOperationsOf, invokedRequestOf } from './run-notes.ts'
@@ -65,8 +65,8 @@ const detect = (
     ops: [read.id, overwriter.id, ...(seenWrite === undefined ? [] : [seenWrite.id])],
     final: true,
     evidence:
-      `${toDisplayName(read.client)} read ${sanitizeAndElide(read.key)}=${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
-      `${toDisplayName(overwriter.client)}'s write of ${formatValue(JSON.parse(valueWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${secondsFormat.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
+      `${formatNodeId(read.client)} read ${sanitizeAndElide(read.key)}=${formatValue(read.output)} ${secondsFormat.at(read.returnedUs ?? context.nowUs)}, asked ${secondsFormat.at(read.invokedUs)}. ` +
+      `${formatNodeId(overwriter.client)}'s write of ${formatValue(JSON.parse(valueWrittenBy(overwriter, read.key) ?? 'null'))} had finished ${secondsFormat.at(overwriter.returnedUs ?? 0)}, and ${gone}.`,
   }
 }
 

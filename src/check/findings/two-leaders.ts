@@ -1,5 +1,5 @@
 import type { Detector } from '../finding.ts'
-import { secondsFormat, toDisplayName } from '../format.ts'
+import { formatNodeId, secondsFormat } from '../format.ts'
 import { appendFinding, type FindingList, findingsToArray, NO_FINDINGS } from './finding-list.ts'
 import { type LeadershipClaims, leadershipAfterEvent, NO_LEADERS } from './leadership.ts'
 
@@ -32,7 +32,7 @@ export const twoLeadersDetector: Detector<TwoLeaders> = {
         nodes: [a, b],
         ops: [],
         final: true,
-        evidence: `${toDisplayName(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scopeText} ${secondsFormat.at(event.atUs)}.`,
+        evidence: `${formatNodeId(a)} (term ${terms[0]}) and ${b} (term ${terms[1]}) both believed they were in charge${scopeText} ${secondsFormat.at(event.atUs)}.`,
       })
     }
     return { leadership, findings }

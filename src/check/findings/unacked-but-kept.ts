@@ -1,4 +1,4 @@
-import { describeOperation, sanitizeAndElide, secondsFormat, toDisplayName } from '../format.ts'
+import { describeOperation, formatNodeId, sanitizeAndElide, secondsFormat } from '../format.ts'
 import { createWriteOutcomeDetector, trackedWritesOf } from './write-outcomes.ts'
 
 /**
@@ -17,6 +17,6 @@ export const unackedButKeptDetector = createWriteOutcomeDetector({
       op?.outcome === 'fail' ? `was refused ${secondsFormat.at(reportedOpEndedUs)}` : 'never learned the outcome'
     const requestText =
       op === undefined ? 'asked to write' : describeOperation({ ...op, outcome: 'unknown', reason: '' })
-    return `${toDisplayName(client)} ${requestText} (${sanitizeAndElide(key)}) and ${outcomeText}. The live replicas hold it anyway.`
+    return `${formatNodeId(client)} ${requestText} (${sanitizeAndElide(key)}) and ${outcomeText}. The live replicas hold it anyway.`
   },
 })

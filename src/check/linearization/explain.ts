@@ -4,11 +4,11 @@ import { formatCount } from '../../kernel/plural.ts'
 import { explainAbortedRead } from '../aborted-read.ts'
 import {
   describeOperation,
+  formatNodeId,
   formatValue,
   sanitizeAndElide,
   secondsFormat,
   type TimeFormat,
-  toDisplayName,
 } from '../format.ts'
 import { casInput, isCasMismatch, type ObjectState } from '../model.ts'
 import type { Subhistory } from '../subhistory.ts'
@@ -101,12 +101,12 @@ const explainStale = (read: Operation, overwriter: Operation, history: History, 
   const writer =
     matchingWrite === undefined || writers.length > 1
       ? `all writes of ${value}`
-      : `${toDisplayName(matchingWrite.client)}'s write of ${value}`
+      : `${formatNodeId(matchingWrite.client)}'s write of ${value}`
   const since =
     matchingWrite === undefined
       ? `the initial value ${value} was gone by then.`
       : `${writer} had finished before that one began, ${writers.length > 1 ? 'the last ' : ''}${timeFormat.at(matchingWrite.returnedUs ?? 0)}: it was already overwritten.`
-  return `${toDisplayName(overwriter.client)}'s write of ${formatValue(intendedValueOf(overwriter))} had finished ${timeFormat.at(overwriter.returnedUs ?? 0)}, before the read began, and ${since}`
+  return `${formatNodeId(overwriter.client)}'s write of ${formatValue(intendedValueOf(overwriter))} had finished ${timeFormat.at(overwriter.returnedUs ?? 0)}, before the read began, and ${since}`
 }
 
 /**
@@ -122,7 +122,7 @@ export const explainConflict = (
 ): string => {
   const where = subhistory.key === '' ? '' : ` (key ${sanitizeAndElide(subhistory.key)})`
   const when = culprit.returnedUs === null ? '' : ` ${timeFormat.at(culprit.returnedUs)}`
-  const opening = `${toDisplayName(culprit.client)} ${describeOperation(culprit)}${where}${when}, asked ${timeFormat.at(culprit.invokedUs)}.`
+  const opening = `${formatNodeId(culprit.client)} ${describeOperation(culprit)}${where}${when}, asked ${timeFormat.at(culprit.invokedUs)}.`
   const overwriter = overwriterOf(culprit, prefix, subhistory)
   if (overwriter !== undefined) return `${opening} ${explainStale(culprit, overwriter, prefix, timeFormat)}`
   const abortedRead = explainAbortedRead(culprit, prefix)
@@ -134,7 +134,7 @@ export const explainConflict = (
   const maxListed = 6
   const list = others
     .slice(-maxListed)
-    .map(op => `${toDisplayName(op.client)} ${describeOperation(op)} (${formatInterval(op, timeFormat)})`)
+    .map(op => `${formatNodeId(op.client)} ${describeOperation(op)} (${formatInterval(op, timeFormat)})`)
   const more = others.length > maxListed ? ` (and ${formatCount(others.length - maxListed, 'earlier operation')})` : ''
   return `${opening} That conflicts with: ${list.join('; ')}${more}. No single order of these operations, each placed between its call and its answer, explains every answer.${abortedRead === undefined ? '' : ` ${abortedRead}`}`
 }

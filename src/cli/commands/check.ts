@@ -1,4 +1,4 @@
-import { MAX_HISTORY_BYTES } from '../../check/history/read-history.ts'
+import { MAX_HISTORY_BYTES } from '../../check/history/parse-history.ts'
 import type { Json } from '../../kernel/json.ts'
 import { sanitizeLine } from '../../tui/sanitize.ts'
 import { defineCommand } from '../command.ts'

@@ -1,6 +1,6 @@
 import { INCIDENT_CAUSES } from '../../course/incidents/causes.ts'
 import { incidentOf, isIncidentNumber } from '../../course/incidents/incident.ts'
-import { renderInstructorSheet } from '../../course/incidents/sheet.ts'
+import { renderIncidentInstructorSheet } from '../../course/incidents/sheet.ts'
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'
 import { flagOption, requiredPositional } from '../options.ts'
@@ -23,7 +23,7 @@ export const incidentCommand = defineCommand({
   handler: async ({ number: id, sheet }, context) => {
     if (!isIncidentNumber(id))
       throw new UsageError(`there is no incident ${quoted(id)}; give a number from 1 to ${INCIDENT_CAUSES.length}`)
-    if (sheet) return context.stdout.write(renderInstructorSheet(incidentOf(id)))
+    if (sheet) return context.stdout.write(renderIncidentInstructorSheet(incidentOf(id)))
     requireTerminal('incident', context)
     await context.showTutor({ kind: 'incident', id })
   },

@@ -1,5 +1,5 @@
 import { allLessons, NO_PRECEDING_LESSON } from '../../course/catalogue/course.ts'
-import { findPage, formatPageChoices, type Lesson } from '../../course/lesson/lesson.ts'
+import { findPage, formatPageList, type Lesson } from '../../course/lesson/lesson.ts'
 import { type CourseWatcher, courseFolderWatcher } from '../../course/loading/course-watcher.ts'
 import type { Course } from '../../course/loading/load.ts'
 import { findRoute } from '../../course/route/route.ts'
@@ -130,6 +130,6 @@ const startAtPage = (lesson: Lesson, pageIdOrNumber: string): AppStartOptions =>
   const page = findPage(lesson, pageIdOrNumber)
   if (page !== undefined && !page.skipped)
     return { kind: 'lesson', lesson: lesson.id, page: lesson.pages.indexOf(page) + 1 }
-  const choices = formatPageChoices(lesson.pages.filter(({ skipped }) => !skipped))
+  const choices = formatPageList(lesson.pages.filter(({ skipped }) => !skipped))
   throw new UsageError(`${lesson.id} has no page ${pageIdOrNumber}; --page takes one of ${choices}`)
 }

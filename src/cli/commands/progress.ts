@@ -1,5 +1,5 @@
 import { foldProgress } from '../../course/learner/progress.ts'
-import type { StoredEvent } from '../../course/learner/progress-event.ts'
+import type { JournalRecord } from '../../course/learner/progress-event.ts'
 import { systemErrorCode, UnreadableFileError } from '../../files/read-file.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { configDirectory } from '../../progress/config-directory.ts'
@@ -50,7 +50,7 @@ export const progressCommand = defineCommand({
   },
 })
 
-const readEvents = (context: CommandContext): readonly StoredEvent[] => {
+const readEvents = (context: CommandContext): readonly JournalRecord[] => {
   const { events, notice } = readProgress(configDirectory(context.env))
   if (notice !== null) context.warn(notice)
   return events

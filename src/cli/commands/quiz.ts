@@ -17,9 +17,9 @@ export const quizCommand = defineCommand({
   handler: async (args, context) => {
     const course = await context.course()
     const topic = args.topic === undefined ? null : redirectRetiredLessonId(args.topic, course)
-    const { topicIds } = await import('../../course/quiz/quiz-topic.ts')
+    const { allQuizTopicIds } = await import('../../course/quiz/quiz-topic.ts')
     throwIfBrokenRoute(topic, course)
-    if (topic !== null) requireKnownName('topic', topic, topicIds(course.index), 'netsplit list')
+    if (topic !== null) requireKnownName('topic', topic, allQuizTopicIds(course.index), 'netsplit list')
     requireTerminal('quiz', context)
     await context.showTutor({ kind: 'quiz', topic, ...(args.all && { all: true }) })
   },

@@ -35,7 +35,7 @@ export const runCommand = defineCommand({
     for (const { command, why } of report.skippedCommands) context.warn(`${command} was skipped: ${why}`)
     if (format === 'story') return stdout.write(formatRunStory(report, unicode))
     if (format === 'history') {
-      const { formatNetsplitHistory } = await import('../../check/history/read-netsplit.ts')
+      const { formatNetsplitHistory } = await import('../../check/history/netsplit-history.ts')
       const { inferObjectModel } = await import('../../check/subhistory.ts')
       return stdout.write(formatNetsplitHistory(report.history, inferObjectModel(report.history)?.name ?? 'register'))
     }

@@ -1,5 +1,5 @@
 import { incidentOf, isIncidentDate, localDateOf } from '../../course/incidents/incident.ts'
-import { renderInstructorSheet } from '../../course/incidents/sheet.ts'
+import { renderIncidentInstructorSheet } from '../../course/incidents/sheet.ts'
 import { defineCommand } from '../command.ts'
 import { requireTerminal } from '../context.ts'
 import { optionalPositional } from '../options.ts'
@@ -21,7 +21,7 @@ export const todayCommand = defineCommand({
       throw new UsageError(
         `there is no incident for ${quoted(date)}; give a real date from 2000 to 2999, such as 2027-01-31`,
       )
-    if (sheet) return context.stdout.write(renderInstructorSheet(incidentOf(date)))
+    if (sheet) return context.stdout.write(renderIncidentInstructorSheet(incidentOf(date)))
     requireTerminal('today', context)
     await context.showTutor({ kind: 'incident', id: date })
   },

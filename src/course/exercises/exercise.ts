@@ -54,7 +54,7 @@ export const exerciseTipsFor = ({ tips, ruleTips }: Exercise, brokenRuleId: stri
 export const exerciseFileStem = ({ file, id }: Pick<Exercise, 'file' | 'id'>): string => file ?? id
 
 /** A solution that tests the judge. `breaks` is the rule that it must break, or null if it must pass. */
-export interface SampleSolution extends TextFile {
+export interface JudgeTestSolution extends TextFile {
   readonly breaks: string | null
 }
 

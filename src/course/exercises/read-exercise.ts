@@ -11,7 +11,7 @@ import type { TextFile } from '../loading/read-content-file.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from '../loading/yaml-file.ts'
 import { parseExerciseThatContinues } from './continuing-exercise.ts'
-import { CODE_ERROR_PSEUDO_RULE, type Exercise, LEARNER_CODE_KEYWORD, type SampleSolution } from './exercise.ts'
+import { CODE_ERROR_PSEUDO_RULE, type Exercise, type JudgeTestSolution, LEARNER_CODE_KEYWORD } from './exercise.ts'
 import { exerciseSchema } from './exercise-schema.ts'
 
 type ExerciseDefinition = z.infer<typeof exerciseSchema>
@@ -126,7 +126,7 @@ export const readExercises = (courseFolder: string): readonly Exercise[] =>
  * Reads the solutions in an exercise's `right/` and `wrong/` folders. Each file in `wrong/` must begin with
  * `// breaks: ` and the id of the rule that it breaks. Throws ContentError.
  */
-export const readSampleSolutions = (folder: string, { rules }: Exercise): readonly SampleSolution[] => {
+export const readJudgeTestSolutions = (folder: string, { rules }: Exercise): readonly JudgeTestSolution[] => {
   const filesOf = (kind: string) =>
     fileNamesIn(join(folder, kind), ['.ts', '.js']).map(name => readContentFile(join(folder, kind), name))
   const known = [...Object.keys(rules), CODE_ERROR_PSEUDO_RULE]

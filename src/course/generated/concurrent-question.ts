@@ -1,6 +1,6 @@
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import {
-  CONVERSATION_PARTICIPANTS,
+  CONVERSATION_NODE_IDS,
   createConversationLab,
   explainOrderOfWrites,
   LAMPORT_CITATION,
@@ -31,7 +31,7 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
       misconceptions: ['earlier-means-known'],
       figure: {
         kind: 'lanes',
-        lanes: CONVERSATION_PARTICIPANTS.map(id => ({ id, name: toDisplayName(id) })),
+        lanes: CONVERSATION_NODE_IDS.map(id => ({ id, name: formatNodeId(id) })),
         events: events.map(event =>
           event.kind === 'sent'
             ? { ...event, stamp: '', message: { ...event.message, info: { ...event.message.info, word: '' } } }

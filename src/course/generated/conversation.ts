@@ -1,4 +1,4 @@
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { type SpaceTimeEvent, spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
 import { toRunnableLab } from '../loading/lab-validator.ts'
@@ -9,7 +9,7 @@ import type { SeededRandom } from './seeded-random.ts'
 // causal order are about such runs.
 
 /** The phones of a conversation, each named after its owner. */
-export const CONVERSATION_PARTICIPANTS = ['alice', 'bob', 'carol'] as const
+export const CONVERSATION_NODE_IDS = ['alice', 'bob', 'carol'] as const
 
 export const LAMPORT_CITATION =
   'Lamport. Time, clocks, and the ordering of events in a distributed system. CACM 21(7), 1978'
@@ -20,7 +20,7 @@ export const createConversationLab = (random: SeededRandom, loss: number): Lab =
     id: 'generated/conversation',
     title: 'Three phones',
     nodes: Object.fromEntries(
-      CONVERSATION_PARTICIPANTS.map(id => [id, { role: 'client', clock: { offsetMs: 1000 * random.between(10, 30) } }]),
+      CONVERSATION_NODE_IDS.map(id => [id, { role: 'client', clock: { offsetMs: 1000 * random.between(10, 30) } }]),
     ),
     roles: { client: { protocol: 'logical-clocks' } },
     network: { latencyMs: { uniform: { min: 500, max: 4500 } }, loss },
@@ -32,12 +32,12 @@ export const createConversationLab = (random: SeededRandom, loss: number): Lab =
  * space-time diagram. Each event's `stamp` is the time on its phone's skewed clock.
  */
 export const simulateRandomConversation = (lab: Lab, random: SeededRandom): readonly SpaceTimeEvent[] => {
-  let lastInvolved = random.choose(CONVERSATION_PARTICIPANTS)
+  let lastInvolved = random.choose(CONVERSATION_NODE_IDS)
   // Each pattern gives the order of the steps. A letter is a local write with that name, and a dash is a message.
   const commands = [...random.choose(['AB---CD', 'A-B--CD', 'A-B-C-D', 'AB--C-D'])].map((step, index) => {
     // Often the person who made the last write, or received the last message, acts next. This creates causal chains.
-    const actor = random.next() < 0.5 ? lastInvolved : random.choose(CONVERSATION_PARTICIPANTS)
-    lastInvolved = step === '-' ? random.choose(CONVERSATION_PARTICIPANTS.filter(person => person !== actor)) : actor
+    const actor = random.next() < 0.5 ? lastInvolved : random.choose(CONVERSATION_NODE_IDS)
+    lastInvolved = step === '-' ? random.choose(CONVERSATION_NODE_IDS.filter(person => person !== actor)) : actor
     const argument = step === '-' ? `to ${lastInvolved}` : `note ${step}`
     return `write(${actor} ${argument})@${2000 * (index + 1)}`
   })
@@ -64,13 +64,13 @@ export const pairsOfWritesIn = (events: readonly SpaceTimeEvent[]): readonly Pai
      * The nodes and messages in the causal future of `first`, keyed by id. Each value is the chain of nodes that leads
      * there from the writer.
      */
-    const causalPathTo = new Map<string, readonly string[]>([[first.node, [toDisplayName(first.node)]]])
+    const causalPathTo = new Map<string, readonly string[]>([[first.node, [formatNodeId(first.node)]]])
     for (const event of events.slice(index + 1)) {
       const path = causalPathTo.get(event.node)
       const incomingPath = event.kind === 'received' && causalPathTo.get(event.message.id)
       if (event.kind === 'local') pairs.push({ first, second: event, causalPath: path ?? [] })
       if (event.kind === 'sent' && path) causalPathTo.set(event.message.id, path)
-      if (incomingPath && !path) causalPathTo.set(event.node, [...incomingPath, toDisplayName(event.node)])
+      if (incomingPath && !path) causalPathTo.set(event.node, [...incomingPath, formatNodeId(event.node)])
     }
     return pairs
   })

@@ -1,10 +1,10 @@
-import { describeOperation, toDisplayName } from '../../check/format.ts'
+import { describeOperation, formatNodeId } from '../../check/format.ts'
 import { checkLinearizable } from '../../check/linearizable.ts'
 import { objectModels } from '../../check/model.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { LabDefinition } from '../../lab/definition/lab-schema.ts'
 import { toRunnableLab } from '../loading/lab-validator.ts'
-import { findLinearization } from './find-linearization.ts'
+import { findLinearizationByBruteForce } from './find-linearization.ts'
 import type { GeneratedQuestion, QuestionGenerator } from './generated-question.ts'
 import { runQuestionScript } from './run-question-script.ts'
 import { SeededRandom } from './seeded-random.ts'
@@ -116,8 +116,8 @@ const findHistory = (seed: number): CheckedHistory => {
 }
 
 const describeLinearization = (history: History): string => {
-  const order = findLinearization(history) ?? []
-  return order.map(op => `${toDisplayName(op.client)} ${describeOperation(op)}`).join(', then ')
+  const order = findLinearizationByBruteForce(history) ?? []
+  return order.map(op => `${formatNodeId(op.client)} ${describeOperation(op)}`).join(', then ')
 }
 
 /** Whether two concurrent reads returned different values, which looks like a violation but need not be one. */

@@ -1,4 +1,4 @@
-import { secondsFormat, toDisplayName } from '../../check/format.ts'
+import { formatNodeId, secondsFormat } from '../../check/format.ts'
 import { joinWithAnd } from '../../kernel/join-words.ts'
 import type { Operation } from '../../kernel/operation.ts'
 import type { RoleDefinition } from '../../lab/definition/lab-schema.ts'
@@ -187,7 +187,7 @@ const generateQuestion = (seed: number): GeneratedQuestion => {
   return {
     id: `who-accepts-${seed}`,
     kind: 'single',
-    stem: `${nodes.length} nodes ${scheme.description}. Two seconds after the cut ${toDisplayName('alice')} writes at ${coordinator}. What does she get, and why?`,
+    stem: `${nodes.length} nodes ${scheme.description}. Two seconds after the cut ${formatNodeId('alice')} writes at ${coordinator}. What does she get, and why?`,
     misconceptions: scheme.distractors.map(({ misconception }) => misconception),
     figure: {
       kind: 'lines',

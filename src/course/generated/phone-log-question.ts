@@ -1,7 +1,7 @@
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import type { SpaceTimeEvent } from '../../lab/story/space-time-events.ts'
 import {
-  CONVERSATION_PARTICIPANTS,
+  CONVERSATION_NODE_IDS,
   createConversationLab,
   explainOrderOfWrites,
   LAMPORT_CITATION,
@@ -22,20 +22,18 @@ const DISHES = ['soup', 'pizza', 'sushi', 'tacos']
  * numbers, in the order of the printed lines. Assigning them chronologically would reveal which event happened first.
  */
 const logOf = (events: readonly SpaceTimeEvent[]) => {
-  const logged = CONVERSATION_PARTICIPANTS.flatMap(id =>
-    events.filter(({ node, kind }) => node === id && kind !== 'lost'),
-  )
+  const logged = CONVERSATION_NODE_IDS.flatMap(id => events.filter(({ node, kind }) => node === id && kind !== 'lost'))
   const [writes, sent] = [logged.filter(({ kind }) => kind === 'local'), logged.filter(({ kind }) => kind === 'sent')]
   const nameOf = (event: SpaceTimeEvent): string =>
     DISHES[writes.indexOf(event)] ?? `message ${sent.findIndex(({ message }) => message?.id === event.message?.id) + 1}`
   const textOf = (event: SpaceTimeEvent): string => {
     if (event.kind === 'local') return `picks ${nameOf(event)}`
     return event.kind === 'sent'
-      ? `sends ${nameOf(event)} to ${toDisplayName(event.message.to)}`
+      ? `sends ${nameOf(event)} to ${formatNodeId(event.message.to)}`
       : `gets ${nameOf(event)}`
   }
   const lines = logged.map((event, index) => {
-    const who = logged[index - 1]?.node === event.node ? '' : toDisplayName(event.node)
+    const who = logged[index - 1]?.node === event.node ? '' : formatNodeId(event.node)
     return `${who.padEnd(7)}${event.stamp}  ${textOf(event)}`
   })
   return { lines, nameOf }
@@ -60,7 +58,7 @@ const arrivalOption = (end: SpaceTimeEvent, nameOf: NameOf): Option => {
         right: true,
         why: 'A lost message leaves the same log as one that is still on its way. In this run it was lost.',
       }
-    : { say, why: `${toDisplayName(end.node)} has logged it, so it arrived.` }
+    : { say, why: `${formatNodeId(end.node)} has logged it, so it arrived.` }
 }
 
 const delayOption = (end: SpaceTimeEvent, nameOf: NameOf): Option => ({

@@ -3,11 +3,18 @@ import { parseScript } from '../../lab/language/script-text.ts'
 import { addCommand } from '../../lab/run/run-commands.ts'
 import { copyRun, type RunState } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
-import { advanceClockAndEndIfDue, advanceRun } from '../../lab/run/scheduler.ts'
+import { advanceClockAndEndIfDue, advanceRunByOneEvent } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
 import { toRunnableLab } from '../loading/lab-validator.ts'
 import type { Incident } from './incident.ts'
-import { type OperatorAction, REMEDIES, type RemedyName, shopLab, substituteDb, substituteDbInAction } from './shop.ts'
+import {
+  fillDbPlaceholders,
+  fillDbPlaceholdersInAction,
+  type OperatorAction,
+  REMEDIES,
+  type RemedyName,
+  shopLab,
+} from './shop.ts'
 import {
   type CompletedCustomerRequest,
   completedRequestsOf,
@@ -88,7 +95,7 @@ const recurringCommands = (
     cause.intermittentEndScript === undefined || ms < faultStartMs
       ? ''
       : `${scheduleAt(cause.faultScript, ms)} ${scheduleAt(cause.intermittentEndScript, ms + INTERMITTENT_FAULT_DURATION_MS)}`,
-  ).map(script => substituteDb(script, affectedDb, dbs)),
+  ).map(script => fillDbPlaceholders(script, affectedDb, dbs)),
 ]
 
 /** Adds the commands to the run, and simulates the next `INCIDENT_ROUND_MS`. */
@@ -98,7 +105,11 @@ const simulateRound = (simulation: IncidentSimulation, commands: readonly string
   const script = [...commands, ...recurringCommands(simulation.incident, simulation.nowMs)].join(' ')
   for (const command of parseScript(script, run.constants.lab.names)) addCommand(run, command)
   const collector = new TelemetryCollector()
-  for (let event = advanceRun(run, nowMs * 1000); event !== undefined; event = advanceRun(run, nowMs * 1000))
+  for (
+    let event = advanceRunByOneEvent(run, nowMs * 1000);
+    event !== undefined;
+    event = advanceRunByOneEvent(run, nowMs * 1000)
+  )
     collector.record(event, run.world)
   advanceClockAndEndIfDue(run, nowMs * 1000)
   const telemetry = [...simulation.telemetry, ...collector.entries]
@@ -125,7 +136,7 @@ export const startIncidentSimulation = (incident: Incident): IncidentSimulation 
       ...falseLeads.map(lead => scheduleAt(lead.script, lead.atMs)),
       // A lasting fault is injected once, here. An intermittent fault is injected repeatedly, by `recurringCommands`.
       cause.intermittentEndScript === undefined
-        ? scheduleAt(substituteDb(cause.faultScript, affectedDb, dbs), faultStartMs)
+        ? scheduleAt(fillDbPlaceholders(cause.faultScript, affectedDb, dbs), faultStartMs)
         : '',
     ],
   )
@@ -165,7 +176,7 @@ export const actionForRemedy = ({ activeRemedies }: IncidentSimulation, name: Re
  * only if `remedyTargetsOneDb`.
  */
 export const applyOrUndoRemedy = (simulation: IncidentSimulation, name: RemedyName, db: string): IncidentSimulation => {
-  const action = substituteDbInAction(actionForRemedy(simulation, name), db, simulation.incident.dbs)
+  const action = fillDbPlaceholdersInAction(actionForRemedy(simulation, name), db, simulation.incident.dbs)
   const clockBehindMs = -(simulation.run.world.nodes[db as NodeId]?.clock.offsetUs ?? 0) / 1000
   const canBeUndoneLater = action.undo !== undefined
   const activeRemedies = canBeUndoneLater

@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../kernel/time.ts'
 import { SeededRandom } from '../generated/seeded-random.ts'
 import { INCIDENT_CAUSES, type IncidentCause } from './causes.ts'
-import { FALSE_LEADS, type OperatorAction, REMEDIES, substituteDb, substituteDbInAction } from './shop.ts'
+import { FALSE_LEADS, fillDbPlaceholders, fillDbPlaceholdersInAction, type OperatorAction, REMEDIES } from './shop.ts'
 
 /**
  * A fault in a simulated online shop, which the learner has to diagnose and fix. All its details are derived from `id`,
@@ -62,7 +62,7 @@ const generateIncident = ({ id, seed, cause, variant }: IncidentParameters): Inc
     // A false lead always targets a healthy db. If it targeted the faulty db, no evidence could show that the lead is
     // harmless.
     const otherDb = random.choose(dbs.filter(other => other !== affectedDb))
-    return { atMs: faultStartMs - random.between(1, 20) * 100, ...substituteDbInAction(lead, otherDb, dbs) }
+    return { atMs: faultStartMs - random.between(1, 20) * 100, ...fillDbPlaceholdersInAction(lead, otherDb, dbs) }
   })
   return {
     id,
@@ -113,4 +113,6 @@ export const incidentCommandLine = ({ id }: Incident): string =>
  * sheet prints them as "Hints".
  */
 export const incidentTips = ({ cause, affectedDb }: Incident): readonly string[] =>
-  [...cause.tips, `${cause.label}. ${REMEDIES[cause.remedy].description}.`].map(tip => substituteDb(tip, affectedDb))
+  [...cause.tips, `${cause.label}. ${REMEDIES[cause.remedy].description}.`].map(tip =>
+    fillDbPlaceholders(tip, affectedDb),
+  )

@@ -2,7 +2,7 @@ import { describeLastingDamage, explainWrongCause } from './debrief.ts'
 import { describeAlert } from './evidence.ts'
 import { type Incident, incidentCommandLine, incidentTips } from './incident.ts'
 import { applyOrUndoRemedy, areRecentRequestsHealthy, startIncidentSimulation } from './incident-simulation.ts'
-import { REMEDIES, REMEDY_NAMES, substituteDb } from './shop.ts'
+import { fillDbPlaceholders, REMEDIES, REMEDY_NAMES } from './shop.ts'
 
 const numberedList = (texts: readonly string[]): string =>
   texts.map((text, index) => `${index + 1}. ${text}`).join('\n')
@@ -11,12 +11,12 @@ const numberedList = (texts: readonly string[]): string =>
  * The Markdown sheet for an instructor who leads a group through an incident. The sheet reports the effect of each
  * remedy, which is found by simulating that remedy separately.
  */
-export const renderInstructorSheet = (incident: Incident): string => {
+export const renderIncidentInstructorSheet = (incident: Incident): string => {
   const { id, cause, affectedDb, falseLeads, candidateCauses } = incident
   const simulation = startIncidentSimulation(incident)
   const remedies = REMEDY_NAMES.map(name => {
     const after = applyOrUndoRemedy(simulation, name, affectedDb)
-    return `- ${substituteDb(REMEDIES[name].description, affectedDb)}: ${areRecentRequestsHealthy(after) ? '**the shop recovers.**' : describeAlert(after)}`
+    return `- ${fillDbPlaceholders(REMEDIES[name].description, affectedDb)}: ${areRecentRequestsHealthy(after) ? '**the shop recovers.**' : describeAlert(after)}`
   })
   return `${[
     `# Incident ${id}: the leader's sheet`,
@@ -24,7 +24,7 @@ export const renderInstructorSheet = (incident: Incident): string => {
     '## The alert',
     describeAlert(simulation),
     '## The cause',
-    `**${cause.label}.** ${substituteDb(cause.explanation, affectedDb)}`,
+    `**${cause.label}.** ${fillDbPlaceholders(cause.explanation, affectedDb)}`,
     `The lesson about it: \`netsplit learn ${cause.lesson}\``,
     '## False leads',
     falseLeads.map(({ description }) => `- ${description}.`).join('\n'),

@@ -115,14 +115,18 @@ export const remedyTargetsOneDb = (name: RemedyName): boolean => REMEDIES[name].
  * Fills in the placeholders in an incident's script, tip or description. `$db` becomes the database node `db`, such as
  * `db2`, and `$others` becomes the remaining nodes in `dbs`. `dbs` may be omitted if the text has no `$others`.
  */
-export const substituteDb = (text: string, db: string, dbs: readonly string[] = []): string =>
+export const fillDbPlaceholders = (text: string, db: string, dbs: readonly string[] = []): string =>
   text.replaceAll('$db', db).replaceAll('$others', dbs.filter(other => other !== db).join(','))
 
 /** Fills in `$db` and `$others` throughout an action. */
-export const substituteDbInAction = (action: OperatorAction, db: string, dbs: readonly string[]): OperatorAction => ({
-  description: substituteDb(action.description, db, dbs),
-  script: substituteDb(action.script, db, dbs),
-  ...(action.undo && { undo: substituteDbInAction(action.undo, db, dbs) }),
+export const fillDbPlaceholdersInAction = (
+  action: OperatorAction,
+  db: string,
+  dbs: readonly string[],
+): OperatorAction => ({
+  description: fillDbPlaceholders(action.description, db, dbs),
+  script: fillDbPlaceholders(action.script, db, dbs),
+  ...(action.undo && { undo: fillDbPlaceholdersInAction(action.undo, db, dbs) }),
 })
 
 /**

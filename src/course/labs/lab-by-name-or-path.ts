@@ -1,12 +1,12 @@
 import { basename, dirname } from 'node:path'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { createLabValidator, toRunnableLab } from '../loading/lab-validator.ts'
-import { type Course, isLabFile } from '../loading/load.ts'
+import { type Course, looksLikeLabFilePath } from '../loading/load.ts'
 import { findLab } from './labs.ts'
 
 /** The file's path becomes the lab's id, which is how run codes refer to it. */
 const loadLabFile = async (file: string): Promise<Lab> => {
-  const [{ readContentFile }, { loadLab }] = await Promise.all([
+  const [{ readContentFile }, { loadLabDefinition: loadLab }] = await Promise.all([
     import('../loading/read-content-file.ts'),
     import('../loading/load-lab.ts'),
   ])
@@ -20,4 +20,4 @@ const loadLabFile = async (file: string): Promise<Lab> => {
  * ContentError if the lab is missing or invalid.
  */
 export const labByNameOrPath = async (course: Course, name: string): Promise<Lab> =>
-  isLabFile(name) ? loadLabFile(name) : findLab(course, name)
+  looksLikeLabFilePath(name) ? loadLabFile(name) : findLab(course, name)

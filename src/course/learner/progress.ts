@@ -3,7 +3,7 @@ import { migratedPageIdOf, migrateProgressEvent } from '../migrations/progress/m
 import type { Certainty, QuizAnswer } from '../quiz/grade.ts'
 import { type ExerciseProgress, exerciseProgressFromEvents } from './exercise-progress.ts'
 import { withPlausibleTimes } from './plausible-times.ts'
-import { isSupportedEvent, type ProgressEvent, type StoredEvent } from './progress-event.ts'
+import { isSupportedEvent, type JournalRecord, type ProgressEvent } from './progress-event.ts'
 
 /**
  * How far a learner has come in a lesson. Answering the lesson's questions in a quiz does not count as starting the
@@ -16,7 +16,7 @@ export interface PredictionProgress {
   /** Only this choice is scored, because a later one may be made after seeing the run. */
   readonly firstChoice: string
   /** The option that the learner chose most recently. */
-  readonly latestChoice: string
+  readonly option: string
   /**
    * The latest round of a workshop's voting in which the learner voted: 1 before the discussion with a neighbour, 2
    * after it.
@@ -66,8 +66,8 @@ export interface LessonProgress {
    */
   readonly tipsOpened: ReadonlyMap<string, number>
   /**
-   * The spoiler-free summary (`formatIncidentResult`) from the first time that each incident was solved. Empty for real
-   * lessons, because incidents are filed under the pseudo lesson id `incidents`.
+   * The spoiler-free summary (`formatIncidentShareText`) from the first time that each incident was solved. Empty for
+   * real lessons, because incidents are filed under the pseudo lesson id `incidents`.
    */
   readonly incidents: ReadonlyMap<string, string>
   /** The fewest moves in which the puzzle was solved; null while it is unsolved. */
@@ -159,7 +159,7 @@ export const compareEventsByTime = (left: ProgressEvent, right: ProgressEvent): 
  * dated well after `nowMs` is then moved to just after its predecessors in `events`. Otherwise the order of `events`
  * does not matter.
  */
-export const foldProgress = (events: readonly StoredEvent[], nowMs?: number): Progress => {
+export const foldProgress = (events: readonly JournalRecord[], nowMs?: number): Progress => {
   const migrated = events.filter(isSupportedEvent).map(migrateProgressEvent)
   const supported = (nowMs === undefined ? migrated : withPlausibleTimes(migrated, nowMs)).toSorted(compareEventsByTime)
   const lessons = new Map<string, MutableLessonProgress>()
@@ -205,7 +205,7 @@ const applyToLesson = (draft: MutableLessonProgress, event: LessonEvent): void =
       const first = draft.predictions.get(prediction) ?? { firstChoice: option, certainty, at, truth: null }
       draft.predictions.set(prediction, {
         ...first,
-        latestChoice: option,
+        option,
         ...(event.vote !== undefined && { lastVoteRound: event.vote }),
       })
       return

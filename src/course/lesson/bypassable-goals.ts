@@ -1,6 +1,6 @@
-import type { DeclaredRun, Goal, Knob, KnobSettings, Lab } from '../../lab/definition/lab.ts'
+import type { Goal, Knob, KnobSettings, Lab, ResolvedRunDefinition } from '../../lab/definition/lab.ts'
 import { LabError } from '../../lab/definition/lab-error.ts'
-import { completeKnobSettings } from '../../lab/definition/lab-spec.ts'
+import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import { valueCombinations } from '../../lab/definition/resolve-tasks.ts'
 import { formatScript, parseKnobsAndScript } from '../../lab/language/script-text.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from '../../lab/tasks/knob-settings.ts'
@@ -43,7 +43,7 @@ const initialInputsOfLastPage = (pages: readonly Page[], lab: Lab): PuzzleMoves 
  * The run of the goal's solution, but with the knobs in `settings` fixed throughout. Commands that would change those
  * knobs are removed.
  */
-const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: KnobSettings): DeclaredRun => {
+const solutionWith = ({ lab, goal: { solution } }: GoalWithControls, settings: KnobSettings): ResolvedRunDefinition => {
   const fixed = lab.knobs.filter(({ name }) => Object.hasOwn(settings, name))
   const commands = solution.commands.filter(({ do: command }) =>
     fixed.every(({ name, key }) =>
@@ -64,7 +64,7 @@ const runWithKeyPresses = (
   keys: readonly string[],
   waitFraction: number,
   settings: KnobSettings,
-): DeclaredRun => {
+): ResolvedRunDefinition => {
   const openingUs = lab.openAtMs * 1000
   // Normally the keys are pressed `waitFraction` of the solution's duration apart, and the run is extended to match.
   // Extending a run is costly if the lab has a workload, so in that case all presses must fit into the solution's
@@ -83,9 +83,9 @@ const runWithKeyPresses = (
 }
 
 /** Runs that a learner might try without changing `knob`. If one reaches the goal, the knob is not really needed. */
-const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly DeclaredRun[] => {
+const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly ResolvedRunDefinition[] => {
   const { lab, goal, initialInputs, labKeys, offeredKnobs } = page
-  const untouched = { [knob]: completeKnobSettings(lab, initialInputs.settings)[knob] ?? '' }
+  const untouched = { [knob]: settingsForEveryKnob(lab, initialInputs.settings)[knob] ?? '' }
   const others = offeredKnobs.filter(({ name }) => name !== knob)
   const values = Object.fromEntries(others.map(({ name, values }) => [name, values.map(value => value.name)]))
   const solutionKeys = goal.solution.commands.flatMap(({ do: command }) =>
@@ -105,8 +105,8 @@ const runsWithoutKnob = (page: GoalWithControls, knob: string): readonly Declare
 }
 
 /** The knob settings and script of the first run that reaches the goal, as in `policy=AP p@500`; undefined if none. */
-const describeFirstWinningRun = (lab: Lab, goal: Goal, runs: readonly DeclaredRun[]): string | undefined => {
-  const print = ({ settings, commands }: DeclaredRun): string =>
+const describeFirstWinningRun = (lab: Lab, goal: Goal, runs: readonly ResolvedRunDefinition[]): string | undefined => {
+  const print = ({ settings, commands }: ResolvedRunDefinition): string =>
     [...Object.entries(settings).map(entry => entry.join('=')), formatScript(commands)].join(' ').trim()
   const distinct = new Map(runs.map(run => [print(run), run]))
   return [...distinct].find(([, run]) => attemptGoal(lab, goal, run).isReached)?.[0]

@@ -1,5 +1,5 @@
 import { estimatedMinutes } from '../workshop/page-times.ts'
-import type { ExcerptPage } from './excerpt-page.ts'
+import type { ExcerptPageRef } from './excerpt-page.ts'
 import type { Lesson } from './lesson.ts'
 import { areInSameOptionalGroup, inReadingOrder, mainPath } from './main-path.ts'
 import type { Page } from './page.ts'
@@ -41,8 +41,8 @@ const paragraphIfAny = (text: string | undefined): readonly ProseBlock[] =>
  * The other pages are kept and marked `skipped`, because a selected page may continue their run. The copy's `minutes`
  * still includes the skipped pages; use `timedPagesOf` to time only the selected pages.
  */
-export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPage[]): Lesson => {
-  const entryFor = ({ id }: Page): ExcerptPage | undefined => selection.find(({ pageId }) => pageId === id)
+export const excerptOf = (lesson: Lesson, selection: readonly ExcerptPageRef[]): Lesson => {
+  const entryFor = ({ id }: Page): ExcerptPageRef | undefined => selection.find(({ pageId }) => pageId === id)
   const promoted = promoteToMainPath(lesson, lesson.pages.filter(entryFor))
   const chosen = promoted.pages.flatMap((page, at) => (entryFor(page) ? at : []))
   const pages = promoted.pages.map(

@@ -42,5 +42,5 @@ export const findPage = ({ pages }: Lesson, name: number | string): Page | undef
   pages.find(({ number }) => number === Number(name)) ?? pages.find(({ id }) => id === name)
 
 /** Lists pages for an error message: `1 (one-room-left), 2 (the-cut)`. */
-export const formatPageChoices = (pages: readonly Page[]): string =>
+export const formatPageList = (pages: readonly Page[]): string =>
   pages.map(({ number, id }) => `${number} (${id})`).join(', ')

@@ -88,5 +88,5 @@ export const areInSameOptionalGroup = (pages: readonly Page[], a: Page, b: Page)
  * The questions that a page asks. The "More questions" page asks the quiz's optional questions, and the regular quiz
  * page asks the rest. Other pages ask none.
  */
-export const questionsOn = ({ task }: Page, quiz: readonly QuizQuestion[]): readonly QuizQuestion[] =>
+export const questionsOnPage = ({ task }: Page, quiz: readonly QuizQuestion[]): readonly QuizQuestion[] =>
   task.kind === 'questions' ? quiz.filter(({ optional }) => Boolean(optional) === Boolean(task.optional)) : []

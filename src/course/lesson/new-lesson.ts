@@ -80,7 +80,7 @@ const appendToList = (text: string, list: YAMLSeq, entry: Entry): string => {
  * `course` is null if there is no course.yaml yet. `name` is either `track/lesson` or just `lesson`. A new track is
  * created as needed, and a lesson without a track goes into the last track.
  */
-export const addLessonToCourse = (course: TextFile | null, name: string): CourseYamlEdit => {
+export const courseYamlWithLesson = (course: TextFile | null, name: string): CourseYamlEdit => {
   const tracks = course === null ? [] : validateYaml(parseYamlFile(course.file, course.text), courseSchema).tracks
   const lessonId = name.includes('/') ? name : `${tracks.at(-1)?.id ?? DEFAULT_TRACK}/${name}`
   const [track = '', lesson = ''] = lessonId.split('/')

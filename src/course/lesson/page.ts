@@ -92,7 +92,7 @@ interface SettingLine {
 type PageSettings = ReadonlyMap<string, SettingLine>
 
 /** The descriptions in docs/labs.md of the page settings, which are the `name: value` lines below a page's title. */
-export const PAGE_SETTINGS = {
+export const PAGE_SETTING_DOCS = {
   goal: { example: 'goal: charged-twice', means: 'The learner has to reach this goal of the lab, or several.' },
   predict: { example: 'predict: lost-question', means: 'The learner says what will happen, before the run.' },
   answer: { example: 'answer: lost-question', means: 'The next page: it says what did happen, and why.' },
@@ -128,7 +128,7 @@ export const PAGE_SETTINGS = {
       'Its number in workshop files and for `--page`. Pages without this line take the free numbers in order, so give a page that you insert the next unused number, and the others keep theirs.',
   },
 } as const
-const SETTING_NAMES = Object.keys(PAGE_SETTINGS)
+const SETTING_NAMES = Object.keys(PAGE_SETTING_DOCS)
 const TASK_SETTINGS = ['goal', 'predict', 'answer', 'questions', 'puzzle', 'incidents'] as const
 
 /** More than any lesson needs. Together with the limit on a page's length, this bounds the parsing time. */

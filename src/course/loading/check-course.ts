@@ -22,7 +22,7 @@ import {
   readTrackQuizzes,
   type SharedContent,
   sandboxLabFiles,
-  validateSharedContent,
+  validateLessonReferences,
 } from './load-course-folder.ts'
 import { readContentFile } from './read-content-file.ts'
 
@@ -47,7 +47,7 @@ export interface CourseCheckContext extends LessonUiChecks {
  * Lists what to check in `folder`. For a course's folder, that is its lessons, routes and sandbox labs. For a lesson's
  * folder, it is that lesson alone. Throws ContentError if the course file, glossary or other shared content is invalid.
  */
-export const partsToCheck = (folder: string, checkContext: CourseCheckContext): readonly CoursePart[] => {
+export const coursePartsToCheck = (folder: string, checkContext: CourseCheckContext): readonly CoursePart[] => {
   if (findFile(folder, 'lesson.md')) {
     const lessonFolder = resolve(folder)
     const track = dirname(lessonFolder)
@@ -122,7 +122,7 @@ const lessonPart = (id: string, folder: string, shared: SharedContent, uiChecks:
     const files = catchContentError(() => readLessonFiles(id, folder))
     if (files instanceof ContentError) return { lesson: null, errors: [files], warnings: [] }
     const { lesson, errors } = checkLesson(files, createLabValidator(), uiChecks)
-    const sharedContentErrors = lesson === null ? [] : errorsOf(() => validateSharedContent(lesson, files, shared))
+    const sharedContentErrors = lesson === null ? [] : errorsOf(() => validateLessonReferences(lesson, files, shared))
     const trackQuizErrors = lesson === null ? [] : errorsOf(() => validateTrackQuizPages(lesson, join(folder, '..')))
     const warnings = lesson === null ? [] : lessonWarnings(lesson, files, shared.glossary)
     return { lesson, errors: [...sharedContentErrors, ...trackQuizErrors, ...errors], warnings }

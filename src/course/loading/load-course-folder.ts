@@ -23,7 +23,7 @@ import { ContentError } from './content-error.ts'
 import { type CourseDefinition, courseSchema } from './course-file.ts'
 import type { LabValidator } from './lab-validator.ts'
 import { type Course, type SandboxLab, unknownLessonError } from './load.ts'
-import { loadLab, parseAndMigrateLabYaml } from './load-lab.ts'
+import { loadLabDefinition, parseAndMigrateLabYaml } from './load-lab.ts'
 import { loadLesson } from './load-lesson.ts'
 import { type Memoize, noMemoize } from './memoize.ts'
 import { readContentFile, type TextFile } from './read-content-file.ts'
@@ -145,7 +145,7 @@ export const loadCourseFolder = (
       const files = readLessonFiles(id, join(folder, id))
       const texts = [files.lesson.text, files.lab.text, files.quiz.text, files.puzzle?.text ?? '']
       const lesson = memoize(`Reading the lesson ${id}`, texts, () => loadLesson(files, labValidator))
-      validateSharedContent(lesson, files, shared)
+      validateLessonReferences(lesson, files, shared)
       validateTrackQuizPages(lesson, join(folder, track.id))
       lessons.set(id, withLinksToAtlas(lesson, atlas))
       return lessonSummaryOf(lesson)
@@ -228,7 +228,7 @@ export const loadSandboxLabs = (
     const text = readContentFile(folder, file)
     return memoize(`Reading the lab ${name}`, [text.text], () => {
       const { about } = validateYaml(parseAndMigrateLabYaml(text).yaml, labSchema.required({ about: true }))
-      return { name, about, lab: loadLab(text, { id: name, title: name }, labValidator) }
+      return { name, about, lab: loadLabDefinition(text, { id: name, title: name }, labValidator) }
     })
   })
 }
@@ -289,7 +289,7 @@ const parseGlossary = ({ file, text }: TextFile, inheritedIds: readonly string[]
 }
 
 /** Throws ContentError if the lesson refers to a glossary entry or a misconception that is not defined. */
-export const validateSharedContent = (
+export const validateLessonReferences = (
   lesson: Lesson,
   files: LessonFiles,
   { glossary, misconceptions }: SharedContent,

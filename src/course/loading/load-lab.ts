@@ -25,5 +25,8 @@ export const validateLabYaml = (
 })
 
 /** Loads a lab file in the current or the legacy format. Throws ContentError. */
-export const loadLab = (text: TextFile, identity: LabIdentity, labValidator: LabValidator): LoadedLabDefinition =>
-  validateLabYaml(parseAndMigrateLabYaml(text), identity, labValidator)
+export const loadLabDefinition = (
+  text: TextFile,
+  identity: LabIdentity,
+  labValidator: LabValidator,
+): LoadedLabDefinition => validateLabYaml(parseAndMigrateLabYaml(text), identity, labValidator)

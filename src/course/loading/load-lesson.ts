@@ -10,7 +10,7 @@ import { parseQuiz } from '../quiz/parse-quiz.ts'
 import { ContentError } from './content-error.ts'
 import type { LabValidator } from './lab-validator.ts'
 import type { LessonAdapter } from './lesson-adapter.ts'
-import { loadLab, parseAndMigrateLabYaml, validateLabYaml } from './load-lab.ts'
+import { loadLabDefinition, parseAndMigrateLabYaml, validateLabYaml } from './load-lab.ts'
 import { parseYamlFile, validateYaml, type YamlFile } from './yaml-file.ts'
 
 const lessonAdapterOf = (
@@ -49,7 +49,8 @@ export const loadLesson = (files: LessonFiles, labValidator: LabValidator): Less
   if (lab.puzzle !== undefined)
     throw new ContentError(adapter.lab.yaml.locate(['puzzle']), 'a puzzle has a lab of its own; move it to puzzle.yaml')
   const puzzleLab =
-    files.puzzle && loadLab(files.puzzle, { id: puzzleLabId(frontMatter.id), title: frontMatter.title }, labValidator)
+    files.puzzle &&
+    loadLabDefinition(files.puzzle, { id: puzzleLabId(frontMatter.id), title: frontMatter.title }, labValidator)
   const pages = adapter.parsePages(prose, file, bodyLine)
   const yaml = { frontMatter: head, quiz: adapter.quiz }
   return adapter.finishMigration(

@@ -20,7 +20,7 @@ export interface SandboxLab {
 }
 
 /** Whether the argument of `netsplit run` or `netsplit lab` is the path of a lab file rather than a lab's name. */
-export const isLabFile = (name: string): boolean => /\.ya?ml$/i.test(name)
+export const looksLikeLabFilePath = (name: string): boolean => /\.ya?ml$/i.test(name)
 
 /**
  * The content of a course. The bundled course, which ships with netsplit, reads each lesson only when it is opened. A

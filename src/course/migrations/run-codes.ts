@@ -1,5 +1,5 @@
 import type { Lab } from '../../lab/definition/lab.ts'
-import { type ParsedRunCode, RunCodeError } from '../../lab/session/run-code.ts'
+import { InvalidRunCodeError, type ParsedRunCode } from '../../lab/session/run-code.ts'
 import { toRunnableLab } from '../loading/lab-validator.ts'
 import { whyLegacyRunIsUnsupported } from './lab/unsupported-inputs.ts'
 import type { LoadedLabDefinition } from './notices.ts'
@@ -27,5 +27,6 @@ export const validateLegacyRunCode = (code: ParsedRunCode, { migration }: Loaded
   const wasMadeAfterMigration = code.labHash.includes('.')
   if (migration === undefined || wasMadeAfterMigration) return
   const why = whyLegacyRunIsUnsupported(migration.unsupportedInputs, code.settings, code.commands)
-  if (why !== undefined) throw new RunCodeError(`this run code cannot be run: ${why}; use the netsplit that made it.`)
+  if (why !== undefined)
+    throw new InvalidRunCodeError(`this run code cannot be run: ${why}; use the netsplit that made it.`)
 }

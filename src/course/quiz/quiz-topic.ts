@@ -52,7 +52,7 @@ const tracksTopic = (id: string, title: string, tracks: readonly Track[]): QuizT
 }
 
 /** Topics whose id starts with `runs` generate their questions from simulator runs. */
-export const quizTopics = (course: CourseIndex): readonly QuizTopic[] => [
+export const quizMenuTopics = (course: CourseIndex): readonly QuizTopic[] => [
   {
     id: 'runs',
     title: 'Endless fresh runs',
@@ -87,15 +87,15 @@ export const topicOfRoute = ({ id, title, about, questions }: Route, course: Cou
 
 /** Finds a quiz topic by its id. The id of a route or a lesson also counts as a topic. */
 export const findTopic = (course: CourseIndex, id: string): QuizTopic | undefined =>
-  quizTopics(course).find(topic => topic.id === id) ??
+  quizMenuTopics(course).find(topic => topic.id === id) ??
   course.routes.filter(route => route.id === id).map(route => topicOfRoute(route, course))[0] ??
   allLessons(course)
     .filter(lesson => lesson.id === id)
     .map(lesson => ({ id, title: lesson.title, about: lesson.about, handWrittenSets: [lesson], generatedKinds: [] }))[0]
 
 /** All ids that `findTopic` knows. */
-export const topicIds = (course: CourseIndex): readonly string[] => [
-  ...quizTopics(course).map(topic => topic.id),
+export const allQuizTopicIds = (course: CourseIndex): readonly string[] => [
+  ...quizMenuTopics(course).map(topic => topic.id),
   ...course.routes.map(route => route.id),
   ...allLessons(course).map(lesson => lesson.id),
 ]
@@ -150,7 +150,7 @@ export const pseudoLessonIdFor = (kind: GeneratedQuestionKind): string => `runs/
  * undefined if that list is empty. The seed is one more than the number of questions of that kind that the learner has
  * answered, so each question is new to them.
  */
-export const generatedQuestionAt = (topic: QuizTopic, at: number, progress: Progress): QuestionRef | undefined => {
+export const generatedQuestionRefAt = (topic: QuizTopic, at: number, progress: Progress): QuestionRef | undefined => {
   const generatedKind = topic.generatedKinds[at % Math.max(1, topic.generatedKinds.length)]
   if (generatedKind === undefined) return undefined
   const { answers } = lessonProgress(progress, pseudoLessonIdFor(generatedKind))

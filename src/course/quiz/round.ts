@@ -155,7 +155,7 @@ export const roundNumberOf = ({ quiz }: Pick<AnswerEvent, 'quiz'>, topic: Pick<Q
  * The learner's unfinished round on this topic, or else the next round. Rounds are not stored, but reconstructed from
  * the round id that is saved with each answer.
  */
-export const currentRound = (course: CourseIndex, topic: QuizTopic, progress: Progress): QuizRound => {
+export const currentOrNextQuizRound = (course: CourseIndex, topic: QuizTopic, progress: Progress): QuizRound => {
   const answers = answersTo(topic.handWrittenSets, progress)
   const numberOf = (answer: AnswerEvent): number => roundNumberOf(answer, topic)
   const latest = answers.reduce((max, answer) => Math.max(max, numberOf(answer)), 0)

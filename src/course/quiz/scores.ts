@@ -102,7 +102,7 @@ export const lessonScores = (course: CourseIndex, answers: readonly ScorableAnsw
 }
 
 /** The scores of the lessons with a mistake, the weakest first. The screen and the JSON call them weak topics. */
-export const weakLessons = (scores: readonly LessonScore[]): readonly LessonScore[] =>
+export const weakLessonScores = (scores: readonly LessonScore[]): readonly LessonScore[] =>
   scores
     .filter(({ asked, right }) => right < asked)
     .sort((a, b) => a.right / a.asked - b.right / b.asked || b.asked - a.asked)

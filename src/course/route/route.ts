@@ -1,5 +1,5 @@
 import { excerptOf } from '../lesson/excerpt.ts'
-import type { ExcerptPage } from '../lesson/excerpt-page.ts'
+import type { ExcerptPageRef } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { ContentError } from '../loading/content-error.ts'
 
@@ -14,7 +14,7 @@ export interface RouteStop {
    */
   readonly advice?: string | undefined
   /** The lesson's pages that the route shows, in order, including the answer pages of predictions. */
-  readonly shownPages: readonly ExcerptPage[]
+  readonly shownPages: readonly ExcerptPageRef[]
 }
 
 /** A suggestion for what to do after a route. */

@@ -3,7 +3,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import { parseScript } from '../../lab/language/script-text.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import { RunView } from '../../lab/run/run-view.ts'
-import { advanceRun } from '../../lab/run/scheduler.ts'
+import { advanceRunByOneEvent } from '../../lab/run/scheduler.ts'
 import { startRun } from '../../lab/run/start-run.ts'
 
 /**
@@ -68,7 +68,7 @@ const observeRun = (names: ObservedNames, lab: Lab, inputs: RunInputs): void => 
   const untilUs = inputs.untilUs ?? lab.untilUs
   const run = startRun(lab, { ...inputs, untilUs }, { findings: [], tracksGoalsAndLinearizability: false })
   for (let count = 0; count < MAX_EVENTS_PER_RUN; count++) {
-    const event = advanceRun(run, untilUs)
+    const event = advanceRunByOneEvent(run, untilUs)
     if (event === undefined) return
     recordNames(names, event, new RunView(run))
   }

@@ -22,7 +22,7 @@ export interface LessonOrPuzzleActivity {
 }
 
 /** One thing that a workshop can spend time on. */
-export type Activity =
+export type WorkshopActivity =
   | LessonOrPuzzleActivity
   | {
       readonly kind: 'exercise'
@@ -49,7 +49,7 @@ const exercisesAfter = (
   afterLessonId: string,
   candidates: readonly ExerciseSummary[],
   course: ChosenCourse,
-): readonly Activity[] =>
+): readonly WorkshopActivity[] =>
   candidates
     .filter(({ after }) => after === afterLessonId)
     .flatMap(({ id, minutes }) => {
@@ -63,7 +63,10 @@ const exercisesAfter = (
  * Everything that a workshop on `course` could do if time were unlimited. Each lesson is followed by its puzzle and its
  * exercises. Page times measured in `pastWorkshop` replace the estimates.
  */
-export const candidateActivitiesOf = (course: ChosenCourse, pastWorkshop: PastWorkshopEvents): readonly Activity[] => {
+export const candidateActivitiesOf = (
+  course: ChosenCourse,
+  pastWorkshop: PastWorkshopEvents,
+): readonly WorkshopActivity[] => {
   const exercises = course.prescribedExercises ?? nonProjectExercises(course)
   const lessons = allLessons(course.index).flatMap(({ id }, at) => {
     const lesson = course.lesson(id)
@@ -85,20 +88,20 @@ export const nonProjectExercisesUpTo = (
   lesson: string,
   course: ChosenCourse,
   fullIndex: CourseIndex,
-): readonly Activity[] => {
+): readonly WorkshopActivity[] => {
   const ids = allLessons(fullIndex).map(({ id }) => id)
   const coveredIds = ids.slice(0, ids.indexOf(lesson) + 1).reverse()
   return coveredIds.flatMap(id => exercisesAfter(id, nonProjectExercises(course), course))
 }
 
 /** The numbers of the incidents that an activity's pages list under `incidents:`. */
-export const incidentsIn = (activity: Activity): readonly number[] =>
+export const incidentsIn = (activity: WorkshopActivity): readonly number[] =>
   'pages' in activity
     ? activity.pages.flatMap(({ page: { task } }) => (task.kind === 'incidents' ? task.incidents.map(Number) : []))
     : []
 
 /** Creates an `incident` activity for each incident that no page of `activities` offers. */
-export const activitiesForUnusedIncidents = (activities: readonly Activity[]): readonly Activity[] =>
+export const activitiesForUnusedIncidents = (activities: readonly WorkshopActivity[]): readonly WorkshopActivity[] =>
   INCIDENT_CAUSES.flatMap((_, at) =>
     activities.flatMap(incidentsIn).includes(at + 1)
       ? []

@@ -5,7 +5,7 @@ import { allLessons, NO_PRECEDING_LESSON } from '../catalogue/course.ts'
 import { type Exercise, type ExerciseSummary, exerciseSummaryOf } from '../exercises/exercise.ts'
 import { exerciseDefinitionFolders, readExercise } from '../exercises/read-exercise.ts'
 import { isPageChosen, promoteToMainPath } from '../lesson/excerpt.ts'
-import { findPage, formatPageChoices, type Lesson } from '../lesson/lesson.ts'
+import { findPage, formatPageList, type Lesson } from '../lesson/lesson.ts'
 import { inReadingOrder } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
 import { ContentError } from '../loading/content-error.ts'
@@ -16,7 +16,7 @@ import {
   loadCourseFolder,
   readLessonFiles,
   readSharedContent,
-  validateSharedContent,
+  validateLessonReferences,
 } from '../loading/load-course-folder.ts'
 import { loadLesson } from '../loading/load-lesson.ts'
 import { readContentFile } from '../loading/read-content-file.ts'
@@ -180,7 +180,7 @@ const readWorkshop = (path: string, course: Course): ChosenCourse => {
       entry[key]?.map(name => {
         const page = findPage(lesson, name)
         if (page === undefined)
-          throw errorAt(key, `${lesson.id} has no page ${name}; choose from ${formatPageChoices(lesson.pages)}`)
+          throw errorAt(key, `${lesson.id} has no page ${name}; choose from ${formatPageList(lesson.pages)}`)
         return lesson.pages.indexOf(page)
       }),
     )
@@ -214,7 +214,7 @@ const readSingleLesson = (folder: string, course: Course): Course => {
   const lesson = loadLesson({ ...files, id }, createLabValidator())
   const courseFolder = join(folder, '..', '..')
   const shared = readSharedContent(findFile(courseFolder, 'course.yaml') ? courseFolder : folder, course)
-  validateSharedContent(lesson, files, shared)
+  validateLessonReferences(lesson, files, shared)
   const index = { ...course.index, misconceptions: shared.misconceptions }
   return courseWithOnlyLessons({ ...course, index, glossary: () => shared.glossary }, 'Your lesson', [lesson])
 }

@@ -1,7 +1,7 @@
 import { sum } from '../../kernel/sum.ts'
 import type { ProgressEvent } from '../learner/progress-event.ts'
 import type { Lesson } from '../lesson/lesson.ts'
-import { mainPath, questionsOn } from '../lesson/main-path.ts'
+import { mainPath, questionsOnPage } from '../lesson/main-path.ts'
 import type { Page } from '../lesson/page.ts'
 import { displayedPageNumber, pagesCountedForNumbering } from './counted-pages.ts'
 import { ACTIVITY_MINUTES, median, minutesOnPages } from './times.ts'
@@ -31,7 +31,7 @@ export const estimatedMinutes = (lesson: Lesson, pages: readonly Page[]): number
   const weight = (page: Page): number =>
     page.task.kind === 'incidents'
       ? 6 * page.task.incidents.length
-      : { read: 1, answer: 1, predict: 1, goal: 3, puzzle: 3, questions: questionsOn(page, lesson.quiz).length }[
+      : { read: 1, answer: 1, predict: 1, goal: 3, puzzle: 3, questions: questionsOnPage(page, lesson.quiz).length }[
           page.task.kind
         ]
   return sum(pages.map(weight)) * (lesson.minutes / sum(mainPath(lesson.pages).map(weight)))

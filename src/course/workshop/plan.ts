@@ -1,12 +1,12 @@
 import { sum } from '../../kernel/sum.ts'
 import type { CourseIndex } from '../catalogue/course.ts'
 import {
-  type Activity,
   activitiesForUnusedIncidents,
   candidateActivitiesOf,
   type LessonOrPuzzleActivity,
   nonProjectExercisesUpTo,
   totalMinutes,
+  type WorkshopActivity,
 } from './activities.ts'
 import { type ChosenCourse, narrowCourseToSelection } from './chosen-course.ts'
 import type { PastWorkshopEvents } from './page-times.ts'
@@ -18,7 +18,7 @@ import { ACTIVITY_MINUTES } from './times.ts'
  * A scheduled activity. `at` is its start, in minutes from the start of the workshop. `isOptional` is true if the
  * activity was added to fill spare time.
  */
-export type ScheduledActivity = Activity & { readonly at: number; readonly isOptional: boolean }
+export type ScheduledActivity = WorkshopActivity & { readonly at: number; readonly isOptional: boolean }
 
 /** The timetable of a workshop that lasts `minutes`. */
 export interface WorkshopPlan {
@@ -29,7 +29,7 @@ export interface WorkshopPlan {
    * The activities that do not fit, including the rest of a lesson during which time runs out (`isPartialLesson`).
    * Pages that are dropped to shorten a lesson are not listed; `selection` says which pages remain.
    */
-  readonly leftOut: readonly Activity[]
+  readonly leftOut: readonly WorkshopActivity[]
   readonly spareMinutes: number
   /**
    * The lessons and pages that the plan keeps, in the syntax of `formatWorkshopSelection`. For example, `1c.3` means
@@ -44,8 +44,8 @@ export interface WorkshopPlan {
 }
 
 interface ActivitySplit {
-  readonly taken: readonly Activity[]
-  readonly leftOut: readonly Activity[]
+  readonly taken: readonly WorkshopActivity[]
+  readonly leftOut: readonly WorkshopActivity[]
 }
 
 /** A workshop of at least this length has a break. */
@@ -78,9 +78,9 @@ const split = (
  * Takes the activities that fit, in order. A lesson that is too long ends the list, with as many of its pages as fit,
  * because what follows builds on it. Any other activity that is too long is skipped.
  */
-const takeWhatFits = (candidates: readonly Activity[], budgetMinutes: number): ActivitySplit => {
-  const taken: Activity[] = []
-  const leftOut: Activity[] = []
+const takeWhatFits = (candidates: readonly WorkshopActivity[], budgetMinutes: number): ActivitySplit => {
+  const taken: WorkshopActivity[] = []
+  const leftOut: WorkshopActivity[] = []
   for (const [at, activity] of candidates.entries()) {
     const minutesLeft = budgetMinutes - totalMinutes(taken)
     if (activity.minutes <= minutesLeft) taken.push(activity)
@@ -100,10 +100,10 @@ const takeWhatFits = (candidates: readonly Activity[], budgetMinutes: number): A
  * its ideal time, avoiding the gap before a puzzle. A break is dropped if the activities end before its ideal time.
  */
 const withBreaks = (
-  activities: readonly Activity[],
-  breaks: readonly Activity[],
+  activities: readonly WorkshopActivity[],
+  breaks: readonly WorkshopActivity[],
   budgetMinutes: number,
-): readonly Activity[] => {
+): readonly WorkshopActivity[] => {
   const ends = activities.map((_, at) => totalMinutes(activities.slice(0, at + 1)))
   const inner = [...ends.keys()].slice(0, Math.max(1, ends.length - 1))
   const gaps: number[] = []
@@ -117,7 +117,7 @@ const withBreaks = (
   return activities.flatMap((activity, at) => [activity].concat(breaks[gaps.indexOf(at)] ?? []))
 }
 
-const breaksFor = (minutes: number): readonly Activity[] =>
+const breaksFor = (minutes: number): readonly WorkshopActivity[] =>
   Array.from(
     { length: minutes < MIN_MINUTES_FOR_BREAK ? 0 : Math.max(1, Math.floor(minutes / MINUTES_PER_BREAK)) },
     () => ({
@@ -150,7 +150,7 @@ export const workshopMinutesForWholeCourse = (course: ChosenCourse, pastWorkshop
 const buildPlan = (
   minutes: number,
   { taken, leftOut }: ActivitySplit,
-  fillers: readonly Activity[] = [],
+  fillers: readonly WorkshopActivity[] = [],
 ): WorkshopPlan => {
   const schedule = withBreaks([...taken, ...fillers], breaksFor(minutes), usableMinutes(minutes)).map(
     (activity, index, all) => ({
@@ -171,13 +171,15 @@ const buildPlan = (
  * A key for comparing activities. A shortened lesson has the same key as the whole lesson. Incidents and breaks are
  * identified by their kind alone.
  */
-const keyOf = (activity: Activity): string =>
+const keyOf = (activity: WorkshopActivity): string =>
   `${activity.kind} ${'pages' in activity ? activity.lesson.id : activity.kind === 'exercise' ? activity.exercise.id : ''}`
 
-const without = (all: readonly Activity[], excluded: readonly Activity[]): readonly Activity[] =>
-  all.filter(activity => !excluded.some(other => keyOf(activity) === keyOf(other)))
+const without = (
+  all: readonly WorkshopActivity[],
+  excluded: readonly WorkshopActivity[],
+): readonly WorkshopActivity[] => all.filter(activity => !excluded.some(other => keyOf(activity) === keyOf(other)))
 
-const pageCount = (activities: readonly Activity[]): number =>
+const pageCount = (activities: readonly WorkshopActivity[]): number =>
   sum(activities.map(activity => ('pages' in activity ? activity.pages.length : 0)))
 
 /**

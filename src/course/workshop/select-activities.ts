@@ -3,12 +3,12 @@ import { allLessons } from '../catalogue/course.ts'
 import { corePageCandidates } from '../lesson/core-pages.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import type { Course } from '../loading/load.ts'
-import { type Activity, totalMinutes } from './activities.ts'
+import { totalMinutes, type WorkshopActivity } from './activities.ts'
 import { type PastWorkshopEvents, timedPagesOf } from './page-times.ts'
 import { type SelectedLesson, shortenLesson, type WorkshopSelection } from './selection.ts'
 import { ACTIVITY_MINUTES } from './times.ts'
 
-type ExerciseActivity = Extract<Activity, { kind: 'exercise' }>
+type ExerciseActivity = Extract<WorkshopActivity, { kind: 'exercise' }>
 
 interface NumberedLesson {
   readonly lesson: Lesson
@@ -128,7 +128,7 @@ class WorkshopSelectionBuilder {
  */
 export const selectActivitiesWithinBudget = (
   course: Course,
-  candidates: readonly Activity[],
+  candidates: readonly WorkshopActivity[],
   budgetMinutes: number,
   pastWorkshop: PastWorkshopEvents,
 ): WorkshopSelection => {

@@ -1,8 +1,8 @@
 import { allLessons } from '../catalogue/course.ts'
 import type { ExerciseSummary } from '../exercises/exercise.ts'
-import { corePageCandidates, corePagesOf } from '../lesson/core-pages.ts'
+import { corePageCandidates, corePageRefsOf } from '../lesson/core-pages.ts'
 import { excerptOf } from '../lesson/excerpt.ts'
-import { toExcerptPage } from '../lesson/excerpt-page.ts'
+import { toExcerptPageRef } from '../lesson/excerpt-page.ts'
 import type { Lesson } from '../lesson/lesson.ts'
 import { ContentError } from '../loading/content-error.ts'
 import type { Course } from '../loading/load.ts'
@@ -64,10 +64,10 @@ export const shortenLesson = (lesson: Lesson, { isShortenedToCorePages, upToPage
   if (!isShortenedToCorePages && upToPage === undefined) return lesson
   const candidates = corePageCandidates(lesson.pages)
   const firstPages = candidates.slice(0, candidates.findIndex(({ number }) => number === upToPage) + 1)
-  const corePages = isShortenedToCorePages ? corePagesOf(lesson) : []
+  const corePages = isShortenedToCorePages ? corePageRefsOf(lesson) : []
   const laterCorePages = corePages.filter(({ pageId }) => !firstPages.some(({ id }) => id === pageId))
   // A core page among `firstPages` needs no `introduction`, because no page before it is skipped.
-  const kept = [...firstPages.map(({ id }) => toExcerptPage(id)), ...laterCorePages]
+  const kept = [...firstPages.map(({ id }) => toExcerptPageRef(id)), ...laterCorePages]
   const skipsOnlyPuzzle = candidates.every(({ id }) => kept.some(({ pageId }) => pageId === id))
   if (!skipsOnlyPuzzle) return excerptOf(lesson, kept)
   const pages = lesson.pages.map(page => ({ ...page, skipped: page.task.kind === 'puzzle' }))

@@ -1,5 +1,5 @@
 import { compareEventsByTime } from '../learner/progress.ts'
-import { isSupportedEvent, type ProgressEvent, type StoredEvent } from '../learner/progress-event.ts'
+import { isSupportedEvent, type JournalRecord, type ProgressEvent } from '../learner/progress-event.ts'
 import { migrateProgressEvent } from '../migrations/progress/migrate-events.ts'
 
 /** The minutes that a workshop plan allows for activities that have no estimate of their own. */
@@ -25,7 +25,7 @@ export const ACTIVITY_MINUTES = {
 export const MAX_IDLE_MINUTES = 10
 
 /** Keeps the progress events that this release of netsplit understands, migrates them, and sorts them by time. */
-export const supportedProgressEventsByTime = (events: readonly StoredEvent[]): readonly ProgressEvent[] =>
+export const supportedProgressEventsByTime = (events: readonly JournalRecord[]): readonly ProgressEvent[] =>
   events.filter(isSupportedEvent).map(migrateProgressEvent).sort(compareEventsByTime)
 
 /**

@@ -1,4 +1,4 @@
-import type { Exercise, SampleSolution } from '../../course/exercises/exercise.ts'
+import type { Exercise, JudgeTestSolution } from '../../course/exercises/exercise.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { type CodeError, formatCodeError } from '../code/code-error.ts'
 import type { Realm } from '../code/realm.ts'
@@ -54,7 +54,7 @@ const findVerdictMismatch = async (
 export const checkJudge = async (
   realm: Realm,
   exercise: Exercise,
-  samples: readonly SampleSolution[],
+  samples: readonly JudgeTestSolution[],
   options: JudgeCheckOptions,
 ): Promise<CodeError[]> => {
   const { files, starter, runs, keys } = exercise

@@ -38,7 +38,7 @@ export const toJudgeApiRun = ({ scenario, simulation, requests, network, notes, 
     const history = accesses.map(operationOf).sort((a, b) => a.invokedUs - b.invokedUs)
     // A counterexample (`evidence`) is needed only when the run is recorded for the learner to watch. In any other run,
     // the `explanation` and the conflicting operations (`clash`) below are empty.
-    const verdict = checkLinearizable(history, objectModels[model], { initial, evidence: recorder !== null })
+    const verdict = checkLinearizable(history, objectModels[model], { initial, findsCounterexample: recorder !== null })
     if (verdict.answer === 'holds') return undefined
     if (verdict.answer === 'unknown') throw new Error(`the history is too hard to check: ${verdict.why}`)
     const { explanation, clash } = verdict.evidence

@@ -1,4 +1,4 @@
-import type { Exercise, SampleSolution } from '../../course/exercises/exercise.ts'
+import type { Exercise, JudgeTestSolution } from '../../course/exercises/exercise.ts'
 import type { TextFile } from '../../course/loading/read-content-file.ts'
 import type { CodeError } from '../code/code-error.ts'
 import type { JudgeCheckOptions } from '../judge/check-judge.ts'
@@ -26,7 +26,7 @@ export type JudgeJob = {
   | ({ readonly kind: 'judge'; readonly source: TextFile } & JudgeOptions)
   | { readonly kind: 'worker'; readonly source: TextFile; readonly seed: number }
   | { readonly kind: 'replay'; readonly source: TextFile; readonly scenario: ExerciseScenario }
-  | ({ readonly kind: 'check-judge'; readonly samples: readonly SampleSolution[] } & JudgeCheckOptions)
+  | ({ readonly kind: 'check-judge'; readonly samples: readonly JudgeTestSolution[] } & JudgeCheckOptions)
 )
 
 /** What the judge's process has reported so far. */

@@ -6,9 +6,9 @@ import { serialize, setFlagsFromString } from 'node:v8'
 import { UnusableCodeError } from '../code/code-error.ts'
 import { Realm } from '../code/realm.ts'
 import { checkJudge } from '../judge/check-judge.ts'
-import { judge } from '../judge/judge.ts'
+import { judgeSolution } from '../judge/judge.ts'
 import { SolutionRunner } from '../judge/solution-runner.ts'
-import type { Replay } from '../judge/verdict.ts'
+import type { ExerciseReplay } from '../judge/verdict.ts'
 import { MACHINE_INSPECT_PROBLEMS } from '../replay/variable-inspector.ts'
 import { type JudgeJob, type JudgeJobReport, sourceNameToBlame } from './job.ts'
 import { JudgeWorkerPool, type JudgeWorkerResult } from './judge-worker-pool.ts'
@@ -26,8 +26,8 @@ const createReporter = (
   runner: SolutionRunner,
   job: JudgeJob,
 ): ((change: Partial<JudgeJobReport>) => Promise<void>) => {
-  const inspected = new Map<Replay, Replay>()
-  const inspect = async (replay: Replay): Promise<Replay> => {
+  const inspected = new Map<ExerciseReplay, ExerciseReplay>()
+  const inspect = async (replay: ExerciseReplay): Promise<ExerciseReplay> => {
     if (!replay.usesInspect) return replay
     if (job.skipsInspect) return { ...replay, inspectProblem: MACHINE_INSPECT_PROBLEMS.skipped }
     if (inspected.size === 0) report({ hasInspected: true })
@@ -35,7 +35,7 @@ const createReporter = (
     return inspected.get(replay)!
   }
   return async change => {
-    const replays: Replay[] = []
+    const replays: ExerciseReplay[] = []
     for (const replay of change.replays ?? []) replays.push(await inspect(replay))
     report(change.replays === undefined ? change : { ...change, replays })
   }
@@ -71,14 +71,14 @@ const perform = async (job: JudgeJob, realm: Realm): Promise<void> => {
   if (job.kind === 'worker') return serveAsWorker(runner, job.seed)
   const workers = new JudgeWorkerPool(job, Math.min(job.cores ?? availableParallelism(), MAX_CORES) - 1)
   try {
-    for await (const change of judge(runner, job, workers)) await reportUpdate(change)
+    for await (const change of judgeSolution(runner, job, workers)) await reportUpdate(change)
   } finally {
     workers.stop()
   }
 }
 
 /** The main function of the judge's process: reads one job from standard input and performs it. */
-export const serveJob = async (): Promise<void> => {
+export const serveJudgeJob = async (): Promise<void> => {
   const job = (await json(process.stdin)) as JudgeJob
   // Turns off V8's inlining. Every run creates new closures, and this process ends before inlining would pay off.
   setFlagsFromString('--max-inlined-bytecode-size-cumulative=0')

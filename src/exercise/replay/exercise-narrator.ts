@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import { DAY_MS } from '../../kernel/time.ts'
@@ -66,7 +66,7 @@ export class ExerciseNarrator {
 
   /** A machine's name in a sentence: `Alice` for the client `alice`, and the plain id for any other machine. */
   nameOf(id: string): string {
-    return lookup(this.#exercise.machines, id)?.client ? toDisplayName(id) : id
+    return lookup(this.#exercise.machines, id)?.client ? formatNodeId(id) : id
   }
 
   /** Names a packet in a sentence: `shop's charge to bank`. */

@@ -5,7 +5,7 @@ import {
   containerKindOf,
   entriesOfSnapshot,
   type InspectedVariables,
-  isSnapshotContainer,
+  isContainerValue,
 } from './snapshot.ts'
 
 const UUID = /\b([0-9a-f]{4})[0-9a-f]{4}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g
@@ -36,7 +36,7 @@ const bracketsAndItemsOf = (value: object, isBrief: boolean): readonly [string, 
 
 /** Formats a value that `Snapshotter` has copied, on one line. `isBrief` cuts each UUID to its first four digits. */
 export const formatValueSnapshot = (value: unknown, isBrief = false): string => {
-  if (!isSnapshotContainer(value)) return formatScalar(value, isBrief)
+  if (!isContainerValue(value)) return formatScalar(value, isBrief)
   const [open, items, close] = bracketsAndItemsOf(value, isBrief)
   return open + items.join(', ') + close
 }
@@ -49,7 +49,7 @@ export const formatValueSnapshotToFit = (value: unknown, maxLength: number): str
   const full = formatValueSnapshot(value, true)
   if (full.length <= maxLength) return full
   const truncated = `${full.slice(0, Math.max(1, maxLength - 2))}..`
-  if (!isSnapshotContainer(value)) return truncated
+  if (!isContainerValue(value)) return truncated
   const [open, items, close] = bracketsAndItemsOf(value, true)
   const isRecord = containerKindOf(value) === 'object'
   let best = isRecord || items.length === 1 ? truncated : `${open}${items.length} items${close}`
@@ -116,7 +116,7 @@ const describeKeyedChanges = (name: string, before: object, after: object): read
 const describeChanges = (name: string, before: unknown, after: unknown): readonly string[] => {
   if (isDeepStrictEqual(before, after)) return []
   const assignment = [`${name} = ${formatValueSnapshotToFit(after, MAX_VALUE_LENGTH)}`]
-  if (!isSnapshotContainer(before) || !isSnapshotContainer(after) || containerKindOf(before) !== containerKindOf(after))
+  if (!isContainerValue(before) || !isContainerValue(after) || containerKindOf(before) !== containerKindOf(after))
     return assignment
   const changes =
     Array.isArray(after) || after instanceof Set

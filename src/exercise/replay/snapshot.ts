@@ -27,7 +27,7 @@ type Pair = readonly [unknown, unknown]
 const isPlaceholder = (value: unknown): boolean => types.isStringObject(value)
 
 /** Whether a value that `Snapshotter` has copied is an array, object, Map or Set. */
-export const isSnapshotContainer = (value: unknown): value is object =>
+export const isContainerValue = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
 /** The key-value pairs of a container that `Snapshotter` has copied. For an array or a Set, the keys are indexes. */
@@ -102,7 +102,7 @@ export class Snapshotter {
    */
   variablesOf(inspected: unknown, before: InspectedVariables): InspectedVariables {
     const hasNames =
-      isSnapshotContainer(inspected) && containerKindOf(inspected) === 'object' && opaqueText(inspected) === null
+      isContainerValue(inspected) && containerKindOf(inspected) === 'object' && opaqueText(inspected) === null
     const live = Object.entries(hasNames ? inspected : { state: inspected })
     this.visitedValueCount += live.length
     this.hasTruncated ||= live.length > MAX_VARIABLES
@@ -134,7 +134,7 @@ export class Snapshotter {
   }
 
   #copyContainer(value: object, kind: ContainerKind, before: unknown, parents: object[]): unknown {
-    const old = isSnapshotContainer(before) && containerKindOf(before) === kind ? entriesOfSnapshot(before) : null
+    const old = isContainerValue(before) && containerKindOf(before) === kind ? entriesOfSnapshot(before) : null
     const [entries, count] = liveEntriesOf(value, kind)
     const pairs: Pair[] = []
     for (const [key, item] of entries) {

@@ -1,11 +1,11 @@
 import type { Command, ScheduledCommand } from '../language/command.ts'
-import type { Lab, LabKey } from './lab.ts'
+import type { Lab, LabKeyBinding } from './lab.ts'
 
 /**
  * The entry of the lab's `keys` that a `key` command presses. Undefined if the command is of another kind, or if its
  * letter is bound to a knob.
  */
-export const labKeyOf = ({ keys }: Lab, command: Command): LabKey | undefined =>
+export const keyBindingOf = ({ keys }: Lab, command: Command): LabKeyBinding | undefined =>
   command.verb === 'key' ? keys.find(({ letter }) => letter === command.key) : undefined
 
 /**
@@ -13,4 +13,4 @@ export const labKeyOf = ({ keys }: Lab, command: Command): LabKey | undefined =>
  * run as soon as possible.
  */
 export const expandKeyPress = (lab: Lab, command: Command): readonly ScheduledCommand[] =>
-  labKeyOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]
+  keyBindingOf(lab, command)?.commands ?? [{ do: command, when: { type: 'soon' } }]

@@ -4,7 +4,7 @@ import type { LinkSpec, NodeSpec, SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, KnobValue, Lab, LabNode, ProtocolConfig } from './lab.ts'
 
 /** A knob that is missing from `chosen` gets its initial value. */
-export const completeKnobSettings = (lab: Lab, chosen: KnobSettings): KnobSettings =>
+export const settingsForEveryKnob = (lab: Lab, chosen: KnobSettings): KnobSettings =>
   Object.fromEntries(lab.knobs.map(knob => [knob.name, chosen[knob.name] ?? knob.initial]))
 
 const chosenValues = (lab: Lab, settings: KnobSettings): readonly KnobValue[] =>

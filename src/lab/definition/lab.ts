@@ -118,10 +118,10 @@ export interface Knob {
    * Whether the lab asks for a new run when `key` is pressed, even if `canChangeDuringRun` is true. A scripted `set`
    * command never restarts the run. To learn what a press does, call `restartsRunWhenPressed`.
    */
-  readonly restartsOnKeyPress: boolean
+  readonly forcesRestartOnKeyPress: boolean
 }
 
-export interface LabKey {
+export interface LabKeyBinding {
   readonly letter: string
   readonly label: string
   /**
@@ -157,7 +157,7 @@ export interface Workload {
  * A run from a lab file, such as a goal's solution, with its commands parsed and its defaults filled in. It can be
  * passed as `RunInputs`.
  */
-export interface DeclaredRun {
+export interface ResolvedRunDefinition {
   /**
    * The run's name among a claim's variants, such as `machines=three`. Empty if the run is not one of several variants.
    */
@@ -171,7 +171,7 @@ export interface DeclaredRun {
 }
 
 /** A plausible attempt that does not reach the goal, with the reason why it fails. */
-export interface WrongAttempt extends DeclaredRun {
+export interface WrongAttempt extends ResolvedRunDefinition {
   readonly because: string
 }
 
@@ -182,7 +182,7 @@ export interface WrongAttempt extends DeclaredRun {
 export interface Prediction {
   readonly id: string
   readonly question: string
-  readonly run: DeclaredRun
+  readonly run: ResolvedRunDefinition
   readonly options: readonly {
     readonly id: string
     /** The option's text. */
@@ -236,14 +236,14 @@ export interface Goal {
   readonly deadEnds: readonly { readonly when: Condition; readonly because: string }[]
   readonly tips: readonly string[]
   /** A run that reaches the goal. */
-  readonly solution: DeclaredRun
+  readonly solution: ResolvedRunDefinition
   readonly wrongAttempts: readonly WrongAttempt[]
 }
 
 /** A scripted run of a puzzle. The learner's knob settings must reach the `goal` of every scenario. */
 export interface PuzzleScenario {
   readonly description: string
-  readonly run: DeclaredRun
+  readonly run: ResolvedRunDefinition
   /** The puzzle's goal, reduced to the conditions that apply to this scenario. It is checked when the run ends. */
   readonly goal: Goal
 }
@@ -283,7 +283,7 @@ export interface PuzzleExplanation {
 export interface Claim {
   readonly id: string
   /** The claim must hold for each of these runs, such as one for each value of a knob. */
-  readonly variants: readonly DeclaredRun[]
+  readonly variants: readonly ResolvedRunDefinition[]
   /** How many consecutive seeds each of the `variants` is simulated with, starting at that variant's `seed`. */
   readonly seedCount: number
   /**
@@ -386,7 +386,7 @@ export interface Lab extends FieldsCopiedFromDefinition {
   /** The data type, such as a register or a counter, that the checkers assume for each key. */
   readonly model: ObjectModelName
   readonly knobs: readonly Knob[]
-  readonly keys: readonly LabKey[]
+  readonly keys: readonly LabKeyBinding[]
   /** The names of the nodes, groups, lab keys, knobs and prices that commands and conditions may use. */
   readonly names: LabNames
   /** The commands that are part of every run. */

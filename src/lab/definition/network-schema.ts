@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { Json } from '../../kernel/json.ts'
 import type { OptionDeclaration } from '../../protocols/options.ts'
 import type { LinkSpec } from '../../sim/spec.ts'
-import { durationDistributionOption, linkProperties } from '../language/link-properties.ts'
+import { durationDistributionOption, linkPropertyDeclarations } from '../language/link-properties.ts'
 import { defaultLocalLink } from './defaults.ts'
 
 /**
@@ -28,17 +28,17 @@ export const durationSchema = (doc: string, defaultValue?: number) =>
 const property = <Value extends Json>(option: OptionDeclaration<Value>) => optionSchema(option, option.default)
 
 const linkFields = {
-  latencyMs: property(linkProperties.latencyMs),
-  minMs: property(linkProperties.minMs),
-  loss: property(linkProperties.loss),
-  duplicate: property(linkProperties.duplicate),
-  reorder: property(linkProperties.reorder),
-  reorderMs: property(linkProperties.reorderMs),
-  fifo: property(linkProperties.fifo),
-  bandwidth: property(linkProperties.bandwidth),
-  queueBytes: property(linkProperties.queueBytes),
-  mtu: property(linkProperties.mtu),
-  line: property(linkProperties.line),
+  latencyMs: property(linkPropertyDeclarations.latencyMs),
+  minMs: property(linkPropertyDeclarations.minMs),
+  loss: property(linkPropertyDeclarations.loss),
+  duplicate: property(linkPropertyDeclarations.duplicate),
+  reorder: property(linkPropertyDeclarations.reorder),
+  reorderMs: property(linkPropertyDeclarations.reorderMs),
+  fifo: property(linkPropertyDeclarations.fifo),
+  bandwidth: property(linkPropertyDeclarations.bandwidth),
+  queueBytes: property(linkPropertyDeclarations.queueBytes),
+  mtu: property(linkPropertyDeclarations.mtu),
+  line: property(linkPropertyDeclarations.line),
 } satisfies { readonly [name in keyof LinkSpec]-?: z.ZodType }
 
 export const linkPropertiesSchema = z.strictObject(linkFields)

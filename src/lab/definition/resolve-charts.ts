@@ -1,7 +1,7 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { LabNames } from '../language/lab-names.ts'
 import { type MeasureSelector, parseMeasureSelector } from '../language/measure-selector.ts'
-import { RATE_COUNTER_BY_MEASURE } from '../story/rate-counts.ts'
+import { RATE_COUNTER_BY_MEASURE } from '../run/rate-chart-counts.ts'
 import type { Lab, LabChart, TradeoffChart } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { ChartDefinition, TradeoffChartDefinition } from './numbers-schema.ts'

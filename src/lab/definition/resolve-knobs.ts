@@ -110,7 +110,7 @@ const resolveKnob = (name: string, definition: KnobDefinition, context: Context)
     key: definition.key ?? null,
     initial,
     values,
-    restartsOnKeyPress: definition.restarts === 'on-screen',
+    forcesRestartOnKeyPress: definition.restarts === 'on-screen',
     canChangeDuringRun:
       definition.restarts !== true &&
       // In a puzzle, the learner sets each knob that has a key before the attempt, and cannot change it later.

@@ -6,11 +6,12 @@ import type { LabNames } from '../language/lab-names.ts'
 import { parseScript } from '../language/script-text.ts'
 import { panelDataSourcesOf, panelDefinitionsOf } from '../panels/resolve-panels.ts'
 import { labDefaults } from './defaults.ts'
-import type { Knob, Lab, LabKey, ProtocolRegistry } from './lab.ts'
+import type { Knob, Lab, LabKeyBinding, ProtocolRegistry } from './lab.ts'
 import { LabError, withLabErrorPath } from './lab-error.ts'
 import { labHash } from './lab-hash.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import { resolvePrices } from './price.ts'
+import { rejectReservedNames } from './reject-reserved-names.ts'
 import { resolveCharts, resolveTradeoffChart } from './resolve-charts.ts'
 import { resolveKnobs } from './resolve-knobs.ts'
 import { resolveMapPositions, resolveZones } from './resolve-map.ts'
@@ -20,9 +21,8 @@ import { resolvePuzzle } from './resolve-puzzle.ts'
 import { resolveRoles } from './resolve-roles.ts'
 import { resolvePredictionsGoalsAndClaims } from './resolve-tasks.ts'
 import { resolveWorkloads } from './resolve-workloads.ts'
-import { validateLabNames } from './validate-lab-names.ts'
 
-const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKey[] =>
+const resolveKeys = (definition: LabDefinition, names: LabNames): readonly LabKeyBinding[] =>
   Object.entries(definition.keys ?? {}).map(([letter, key]) => {
     const { do: text, label, tells = null } = typeof key === 'string' ? { do: key, label: key } : key
     const path = typeof key === 'string' ? ['keys', letter] : ['keys', letter, 'do']
@@ -98,7 +98,7 @@ const resolveAddresses = ({ addresses = {} }: LabDefinition, nodes: Lab['nodes']
  * that it finds.
  */
 export const resolveLab = (definition: LabDefinition, registry: ProtocolRegistry): Lab => {
-  validateLabNames(definition)
+  rejectReservedNames(definition)
   const withDefaults = { ...labDefaults, ...definition }
   const roles = resolveRoles(definition, registry)
   const nodes = resolveNodes(definition, roles, registry)

@@ -1,7 +1,7 @@
 import { type NodeId, nodeId } from '../../kernel/ids.ts'
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { NodeNames } from '../language/lab-names.ts'
-import { scanNodeSet, scanStaticNodes } from '../language/node-set.ts'
+import { scanAndResolveStaticNodeSet, scanNodeSet } from '../language/node-set.ts'
 import { Scanner } from '../language/scanner.ts'
 import { nodeDefaults } from './defaults.ts'
 import type { LabNode, LabRole, ProtocolConfig, ProtocolRegistry } from './lab.ts'
@@ -35,7 +35,7 @@ export const requireNode = (name: string, nodes: readonly Pick<LabNode, 'id'>[],
 export const parseStaticNodes = (text: string, names: NodeNames, path: DefinitionPath): readonly NodeId[] =>
   withLabErrorPath(path, () => {
     const scanner = new Scanner(text)
-    const nodes = scanStaticNodes(scanner, names)
+    const nodes = scanAndResolveStaticNodeSet(scanner, names)
     scanner.expectEnd('the nodes end here; separate them with commas.')
     return nodes
   })

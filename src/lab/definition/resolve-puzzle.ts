@@ -1,8 +1,8 @@
 import { formatSuggestion } from '../../kernel/suggestion.ts'
 import type { ScheduledCommand } from '../language/command.ts'
-import type { DeclaredRun, Puzzle, PuzzleExplanation, PuzzleScenario } from './lab.ts'
+import type { Puzzle, PuzzleExplanation, PuzzleScenario, ResolvedRunDefinition } from './lab.ts'
 import { type DefinitionPath, LabError } from './lab-error.ts'
-import { parseConditionField, type RunDefinitionContext, resolveGoal, resolveRunDefinition } from './resolve-tasks.ts'
+import { parseConditionAtPath, type RunDefinitionContext, resolveGoal, resolveRunDefinition } from './resolve-tasks.ts'
 import type { PuzzleDefinition } from './task-schema.ts'
 
 /**
@@ -41,7 +41,7 @@ const resolveExplanation = (
     ...texts,
     // `day` is the lab file's word for a scenario, and counts from 1.
     scenarioIndex: Math.max(0, day - 1),
-    decisiveMoment: at === undefined ? null : parseConditionField(at, names, ['puzzle', 'why', 'at']),
+    decisiveMoment: at === undefined ? null : parseConditionAtPath(at, names, ['puzzle', 'why', 'at']),
   }
 }
 
@@ -68,7 +68,7 @@ export const resolvePuzzle = (
         `there is no day "${unknown}"; ${formatSuggestion(unknown, scenarioNames)}`,
       )
   }
-  const validateAttempt = ({ commands }: DeclaredRun, path: DefinitionPath): void => {
+  const validateAttempt = ({ commands }: ResolvedRunDefinition, path: DefinitionPath): void => {
     if (scenarioNames.length > 0 && commands.length > 0)
       throw new LabError(path, 'in a puzzle with days the learner only sets switches; write "knobs" and no commands.')
     validatePresses(commands, openAtMs, path)

@@ -8,7 +8,7 @@ import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasureSelector, splitPlaceholders } from '../language/measure-selector.ts'
 import { parseScript } from '../language/script-text.ts'
 import { findingsMentionedIn } from '../run/condition-holds.ts'
-import type { Claim, DeclaredRun, Goal, KnobSettings, Lab, Prediction } from './lab.ts'
+import type { Claim, Goal, KnobSettings, Lab, Prediction, ResolvedRunDefinition } from './lab.ts'
 import { type DefinitionPath, LabError, withLabErrorPath } from './lab-error.ts'
 import type { LabDefinition } from './lab-schema.ts'
 import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefinition } from './task-schema.ts'
@@ -20,7 +20,7 @@ import type { ClaimDefinition, GoalDefinition, PredictionDefinition, RunDefiniti
 export type RunDefinitionContext = Pick<Lab, 'names' | 'seed' | 'untilUs'>
 
 /** Throws a LabError at `path` if the condition is invalid. */
-export const parseConditionField = (text: string, names: LabNames, path: DefinitionPath): Condition =>
+export const parseConditionAtPath = (text: string, names: LabNames, path: DefinitionPath): Condition =>
   withLabErrorPath(path, () => parseCondition(text, names))
 
 const validateSettings = (settings: KnobSettings = {}, names: LabNames, path: DefinitionPath): KnobSettings => {
@@ -41,7 +41,7 @@ export const resolveRunDefinition = (
   { names, seed, untilUs }: RunDefinitionContext,
   path: DefinitionPath,
   variantValues: VariantValues = {},
-): DeclaredRun => {
+): ResolvedRunDefinition => {
   const isKnob = ([name]: readonly [string, string]): boolean => Object.hasOwn(names.knobs, name)
   const variant = Object.entries(variantValues)
   const text = variant
@@ -88,7 +88,7 @@ const resolvePrediction = (
     say,
     why,
     rightWhen:
-      truth === undefined ? null : parseConditionField(truth, context.names, [...path, 'options', index, 'truth']),
+      truth === undefined ? null : parseConditionAtPath(truth, context.names, [...path, 'options', index, 'truth']),
     misconceptions,
   })),
 })
@@ -96,14 +96,14 @@ const resolvePrediction = (
 /** Parses a goal. Its solution and its wrong attempts inherit its knob settings. Throws LabError. */
 export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionContext, path: DefinitionPath): Goal => {
   const requiredSettings = validateSettings(definition.knobs, context.names, [...path, 'knobs'])
-  const runOf = (run: RunDefinition, ...subPath: DefinitionPath): DeclaredRun =>
+  const runOf = (run: RunDefinition, ...subPath: DefinitionPath): ResolvedRunDefinition =>
     resolveRunDefinition({ ...run, knobs: { ...requiredSettings, ...run.knobs } }, context, [...path, ...subPath])
   const parts = (definition.steps ?? []).map(({ say: description, when, now: progressTemplate = null }, index) => {
     const partPath = [...path, 'steps', index]
     // The pieces at odd indexes are placeholders, such as `{waiting of alice}`. Parse them only to report mistakes.
     for (const [position, piece] of splitPlaceholders(progressTemplate ?? '').entries())
       if (position % 2 === 1) withLabErrorPath([...partPath, 'now'], () => parseMeasureSelector(piece, context.names))
-    return { description, when: parseConditionField(when, context.names, [...partPath, 'when']), progressTemplate }
+    return { description, when: parseConditionAtPath(when, context.names, [...partPath, 'when']), progressTemplate }
   })
   const knobs = Object.keys(context.names.knobs)
   const unknown = definition.needs?.find(name => !knobs.includes(name))
@@ -119,10 +119,10 @@ export const resolveGoal = (definition: GoalDefinition, context: RunDefinitionCo
     when:
       definition.when === undefined
         ? { type: 'all', of: parts.map(part => part.when) }
-        : parseConditionField(definition.when, context.names, [...path, 'when']),
+        : parseConditionAtPath(definition.when, context.names, [...path, 'when']),
     requiredSettings,
     deadEnds: (definition.lost ?? []).map(({ when, because }, index) => ({
-      when: parseConditionField(when, context.names, [...path, 'lost', index, 'when']),
+      when: parseConditionAtPath(when, context.names, [...path, 'lost', index, 'when']),
       because,
     })),
     tips: definition.tips ?? [],
@@ -141,7 +141,7 @@ const resolveClaim = (definition: ClaimDefinition, context: RunDefinitionContext
   const { names } = context
   const { measure } = definition
   const expect =
-    definition.expect === undefined ? null : parseConditionField(definition.expect, names, [...path, 'expect'])
+    definition.expect === undefined ? null : parseConditionAtPath(definition.expect, names, [...path, 'expect'])
   const variants = valueCombinations(definition.run.over ?? {}).map(chosen =>
     resolveRunDefinition(definition.run, context, [...path, 'run'], chosen),
   )

@@ -39,7 +39,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { createRequestAction } from '../run/resolve-command.ts'
 import type { RunInputs } from '../run/run-state.ts'
-import { reproducesFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
+import { reproducesFinding, shrinkCommandsWithProgress } from '../session/shrink-commands.ts'
 import { countInterleavings, type InterleavingCounts } from './count-interleavings.ts'
 import { GRACE_PERIOD_BY_FINDING } from './finding-monitor.ts'
 import { commandsForPath } from './replay-path.ts'
@@ -54,7 +54,7 @@ import {
 } from './seed-search.ts'
 import { StateSpace } from './state-space.ts'
 import { type SearchLimits, StateSpaceSearch } from './state-space-search.ts'
-import type { InjectableFault, SearchTransition, StateSpaceOptions } from './transitions.ts'
+import type { ModelCheckerFaultKind, SearchTransition, StateSpaceOptions } from './transitions.ts'
 
 /** The finding to search for, the run to start from, and the bounds of the search. */
 export interface ExploreOptions {
@@ -66,7 +66,7 @@ export interface ExploreOptions {
   /** The requests to interleave. Each client makes its own requests in the order of this list. */
   readonly requests: readonly RequestCommand[]
   /** The kinds of fault that the search may inject. Each explored run has at most `maxFaults` faults in total. */
-  readonly faults: readonly InjectableFault[]
+  readonly faults: readonly ModelCheckerFaultKind[]
   readonly maxFaults: number
   /** If true, a timer can fire only when no message is in flight. If false, messages can be delayed arbitrarily. */
   readonly deliversBeforeTimers: boolean
@@ -74,7 +74,7 @@ export interface ExploreOptions {
 }
 
 /** The result of a model checker's search for a counterexample, or its result so far. */
-export interface Exploration {
+export interface ExplorationResult {
   /**
    * The number of states that the exhaustive and the delay-bounded search have stored. A state that both have reached
    * counts twice.
@@ -200,7 +200,7 @@ function* alternateSearches(
  * Runs the model checker, which searches for a run that shows the finding. The top of this file describes how. If the
  * result is `complete`, no run with fewer transitions shows the finding.
  */
-export function* explore(options: ExploreOptions): InterruptibleWork<Exploration> {
+export function* explore(options: ExploreOptions): InterruptibleWork<ExplorationResult> {
   const { lab, inputs, atUs, limits } = options
   const requests = toSingleClientRequestsWithValues(options)
   const space = new StateSpace(createSearchOrigin(lab, inputs, atUs), boundsOf(options, requests))
@@ -210,7 +210,7 @@ export function* explore(options: ExploreOptions): InterruptibleWork<Exploration
     incompleteReason: string | null,
     found: RunInputs | null = null,
     depth = exhaustive.depth,
-  ): Exploration => {
+  ): ExplorationResult => {
     // A search stores the initial state from the outset, so count the delay-bounded search only once it has stored
     // more.
     const states = exhaustive.visited.size + (delayBounded.visited.size > 1 ? delayBounded.visited.size : 0)
@@ -254,8 +254,8 @@ export function* shrinkCounterexample(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
-): InterruptibleWork<Exploration> {
-  const resultOf = (found: RunInputs | null, incompleteReason: string | null = null): Exploration => ({
+): InterruptibleWork<ExplorationResult> {
+  const resultOf = (found: RunInputs | null, incompleteReason: string | null = null): ExplorationResult => ({
     states: 1,
     depth: 0,
     phase: 'replaying',
@@ -265,7 +265,7 @@ export function* shrinkCounterexample(
     bytes: 0,
   })
   if (!reproducesFinding(lab, inputs, finding)) return resultOf(null)
-  const work = shrinkCommandsStepwise(lab, inputs, finding)
+  const work = shrinkCommandsWithProgress(lab, inputs, finding)
   for (;;) {
     const { done, value: commands } = work.next()
     if (done) return resultOf({ ...inputs, commands })

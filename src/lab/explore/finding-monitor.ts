@@ -26,7 +26,7 @@ const otherEventUs = (logicalTime: number): number => clientEventUs(logicalTime)
 const roundUpToEven = (value: number): number => 2 * Math.ceil(value / 2)
 
 /** What detectors can see of the cluster after a transition. */
-export type ClusterSnapshot = Pick<
+export type DetectorClusterView = Pick<
   DetectorContext,
   'servers' | 'clients' | 'view' | 'status' | 'faulty' | 'serverMessagesInFlight' | 'initial' | 'invariants'
 >
@@ -168,7 +168,7 @@ export class FindingMonitor {
    * Returns the id of the monitor state that follows `stateId` when a node handles one input. `cluster` must return a
    * view of the cluster after that transition.
    */
-  advance(stateId: number, localTransition: LocalTransition, cluster: () => ClusterSnapshot): number {
+  advance(stateId: number, localTransition: LocalTransition, cluster: () => DetectorClusterView): number {
     if (this.readsClusterState) return this.#computeNext(stateId, localTransition, cluster())
     this.#nextStateIds[stateId] ??= new Map()
     const cases = this.#nextStateIds[stateId]
@@ -180,7 +180,7 @@ export class FindingMonitor {
   }
 
   /** Whether the detector would report the finding if the run ended here. */
-  isFoundAtEnd(stateId: number, cluster: ClusterSnapshot): boolean {
+  isFoundAtEnd(stateId: number, cluster: DetectorClusterView): boolean {
     const { history, logicalTime, detectorState } = this.#states.at(stateId)
     const cause: TraceCause = { type: 'act', kind: 'end', label: 'end', nodes: [], links: [], messages: [] }
     const atUs = otherEventUs(logicalTime)
@@ -189,7 +189,11 @@ export class FindingMonitor {
     return this.#detector.report(state, context).some(({ final }) => final)
   }
 
-  #computeNext(stateId: number, { cause, effects, completions }: LocalTransition, cluster: ClusterSnapshot): number {
+  #computeNext(
+    stateId: number,
+    { cause, effects, completions }: LocalTransition,
+    cluster: DetectorClusterView,
+  ): number {
     const { history: past, logicalTime: earlier, detectorState } = this.#states.at(stateId)
     const isInvocation = cause.type === 'invoke'
     const advancesTime = isInvocation || completions.length > 0
@@ -313,7 +317,7 @@ const dummyPartitionTransition = (kind: 'cut' | 'heal'): LocalTransition => ({
  * These tell `FindingMonitor` that a partition starts or ends. `advance` takes a `LocalTransition`, but a partition is
  * not a transition of any node.
  */
-export const PARTITION_STAND_IN_TRANSITIONS = {
+export const DUMMY_PARTITION_TRANSITIONS = {
   cut: dummyPartitionTransition('cut'),
   heal: dummyPartitionTransition('heal'),
 }

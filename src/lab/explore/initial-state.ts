@@ -2,7 +2,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import { isAwaitingReply } from '../../kernel/operation.ts'
 import { toSimulationTimeRange } from '../../sim/timers.ts'
 import type { LocalTransitionCache } from './local-transition-cache.ts'
-import { pendingEnvelopes, type SearchOrigin } from './search-origin.ts'
+import { envelopesInFlight, type SearchOrigin } from './search-origin.ts'
 import { FIRST_CLIENT_SLOT, MONITOR_SLOT, NEVER_US, NOW_SLOT, type StateVectorCodec } from './state-vectors.ts'
 import { pendingSyncs } from './sync-timers.ts'
 
@@ -53,8 +53,8 @@ export const initialStateVectorOf = (
   const head = new Array<number>(FIRST_CLIENT_SLOT).fill(0)
   head[MONITOR_SLOT] = initialMonitorStateId
   if (isTimed) head[NOW_SLOT] = world.nowUs
-  const messages = pendingEnvelopes(world).flatMap(
-    ({ message, content }) => localTransitions.internMessage(message.from, message.to, content) ?? [],
+  const messages = envelopesInFlight(world).flatMap(
+    ({ record, content }) => localTransitions.internMessage(record.from, record.to, content) ?? [],
   )
   return codec.withMessages([...head, ...waiting, ...localStates, ...timerRangesUs], messages)
 }

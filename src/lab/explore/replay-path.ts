@@ -5,7 +5,7 @@ import type { Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import { addCommand, isCommandDoneOrAwaitingCondition } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceClockAndEndIfDue, advanceRun, currentRunPosition, stepRun } from '../run/scheduler.ts'
+import { advanceClockAndEndIfDue, advanceRunByOneEvent, currentRunPosition, stepRun } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 import type { ModelCheckerMessage } from './local-state.ts'
 import type { RequestCommand } from './requests.ts'
@@ -37,7 +37,7 @@ export const commandsForPath = (
   deliveryTiming: DeliveryTiming,
 ): readonly ScheduledCommand[] | null => {
   const run = startRun(lab, baseRun, { findings: [], tracksGoalsAndLinearizability: false })
-  while (advanceRun(run, atUs) !== undefined);
+  while (advanceRunByOneEvent(run, atUs) !== undefined);
   advanceClockAndEndIfDue(run, atUs)
   const replayer = new PathReplayer(run, requests, deliveryTiming)
   return path.every(transition => replayer.replay(transition)) && replayer.releaseAll()
@@ -128,7 +128,7 @@ class PathReplayer {
       ...held.map(entry => entry.envelope),
     ]
     return envelopes
-      .map(({ message }) => message)
+      .map(({ record }) => record)
       .filter(({ from, to, info }) => from === record.from && to === record.to && info.label === record.info.label)
       .sort((a, b) => a.sentAt - b.sentAt)[0]?.id
   }
@@ -150,8 +150,8 @@ class PathReplayer {
   #deliver(message: ModelCheckerMessage): boolean {
     const id = this.#findMessageId(message)
     if (id === undefined) return false
-    const isTarget = ({ event }: QueueEntry): boolean => event.type === 'deliver' && event.envelope.message.id === id
-    const isHeld = this.#run.world.held.some(({ envelope }) => envelope.message.id === id)
+    const isTarget = ({ event }: QueueEntry): boolean => event.type === 'deliver' && event.envelope.record.id === id
+    const isHeld = this.#run.world.held.some(({ envelope }) => envelope.record.id === id)
     if (isHeld || this.#deliveryTiming === 'at once') {
       if (!this.#actOnMessage(id, 'deliver')) return false
       return this.#advanceTo(isTarget) === 'reached'
@@ -182,14 +182,14 @@ class PathReplayer {
         if (event.type === 'timer') return 'not next'
         if (event.type === 'deliver') {
           if (
-            event.envelope.message.from !== event.envelope.message.to &&
-            !this.#actOnMessage(event.envelope.message.id, 'hold')
+            event.envelope.record.from !== event.envelope.record.to &&
+            !this.#actOnMessage(event.envelope.record.id, 'hold')
           )
             return 'not next'
-          if (event.envelope.message.from !== event.envelope.message.to) continue
+          if (event.envelope.record.from !== event.envelope.record.to) continue
         }
       }
-      advanceRun(this.#run, next.us)
+      advanceRunByOneEvent(this.#run, next.us)
       if (isTarget(next)) return 'reached'
     }
   }

@@ -5,7 +5,7 @@ import type { NodeSpec, SimSpec } from '../../sim/spec.ts'
 import type { Envelope, World } from '../../sim/world.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
-import { advanceClockAndEndIfDue, advanceRun } from '../run/scheduler.ts'
+import { advanceClockAndEndIfDue, advanceRunByOneEvent } from '../run/scheduler.ts'
 import { startRun } from '../run/start-run.ts'
 
 /** The model checker's starting point: a simulated run, stopped at the moment at which the search branches off. */
@@ -41,7 +41,7 @@ export const createSearchOrigin = (lab: Lab, inputs: RunInputs, atUs: number): S
     ...start,
     constants: { ...constants, spec: { ...spec, nodes: spec.nodes.map(observeTimers) } },
   }
-  while (advanceRun(run, atUs) !== undefined);
+  while (advanceRunByOneEvent(run, atUs) !== undefined);
   advanceClockAndEndIfDue(run, atUs)
   // The search gets the original protocols, which do not write to `timerRanges`.
   return { run: { ...run, constants }, spec, world, timerRanges }
@@ -67,7 +67,7 @@ const observingOutbox = (
 })
 
 /** Like `messagesInFlight`, held messages included, but with each message's content. */
-export const pendingEnvelopes = ({ queue, held }: World): readonly Envelope[] => [
+export const envelopesInFlight = ({ queue, held }: World): readonly Envelope[] => [
   ...queue
     .toSorted((a, b) => a.us - b.us || a.seq - b.seq)
     .flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope] : [])),

@@ -2,7 +2,7 @@ import type { FindingName } from '../../check/finding.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import type { RunInputs } from '../run/run-state.ts'
-import { reproducesFinding, shrinkCommandsStepwise } from '../session/shrink-commands.ts'
+import { reproducesFinding, shrinkCommandsWithProgress } from '../session/shrink-commands.ts'
 import type { RequestCommand } from './requests.ts'
 
 /** How many seeds are tried to make the simulator show a finding. The seed decides latencies and timeouts. */
@@ -48,7 +48,7 @@ export function* shrinkIfReproduced(
 ): Generator<void, RunInputs | null, void> {
   const run = { ...inputs, untilUs: Math.max(lab.untilUs, settledUs(lab, inputs.commands)) }
   if (!reproducesFinding(lab, run, finding)) return null
-  const work = shrinkCommandsStepwise(lab, run, finding)
+  const work = shrinkCommandsWithProgress(lab, run, finding)
   for (let next = work.next(); ; next = work.next()) {
     if (next.done) {
       const short = { ...run, commands: next.value, untilUs: lab.untilUs }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
-import type { ClusterSnapshot } from './finding-monitor.ts'
+import type { DetectorClusterView } from './finding-monitor.ts'
 import type { LocalTransitionCache } from './local-transition-cache.ts'
 import { BLOCKED_LINKS_SLOT, type StateVectorCodec } from './state-vectors.ts'
 
@@ -30,7 +30,7 @@ export class StateInspector {
     this.#clients = specs.filter(({ kind }) => kind === 'client').map(({ id }) => id)
   }
 
-  snapshotOf(state: Int32Array): ClusterSnapshot {
+  clusterViewOf(state: Int32Array): DetectorClusterView {
     const indexOf = (id: NodeId) => this.#ids.indexOf(id)
     return {
       servers: this.#servers,

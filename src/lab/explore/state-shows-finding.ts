@@ -30,7 +30,7 @@ export const stateShowsFinding = (space: StateSpace, state: Int32Array, isDelayB
  */
 const isFoundAtEnd = (space: StateSpace, state: Int32Array, { requiresNoFaults }: FindingGracePeriod): boolean => {
   if ((requiresNoFaults && space.inspector.hasActiveFault(state)) || !space.inspector.isQuiet(state)) return false
-  return space.monitor.isFoundAtEnd(state[MONITOR_SLOT] as number, space.inspector.snapshotOf(state))
+  return space.monitor.isFoundAtEnd(state[MONITOR_SLOT] as number, space.inspector.clusterViewOf(state))
 }
 
 /**

@@ -1,7 +1,7 @@
 import { type NodeId, requestId } from '../../kernel/ids.ts'
 import type { Lab } from '../definition/lab.ts'
 import { linkSpecOf } from '../definition/lab-spec.ts'
-import { FindingMonitor, PARTITION_STAND_IN_TRANSITIONS } from './finding-monitor.ts'
+import { DUMMY_PARTITION_TRANSITIONS, FindingMonitor } from './finding-monitor.ts'
 import { initialStateVectorOf } from './initial-state.ts'
 import { LocalTransitionCache } from './local-transition-cache.ts'
 import { type PartitionChoice, partitionChoicesOf } from './partition-choices.ts'
@@ -367,13 +367,13 @@ export class StateSpace {
       }
       if (monitor.isRelevant(localTransition))
         next[MONITOR_SLOT] = monitor.advance(state[MONITOR_SLOT] as number, localTransition, () =>
-          this.inspector.snapshotOf(next.subarray(0, length)),
+          this.inspector.clusterViewOf(next.subarray(0, length)),
         )
     } else if (networkAction !== undefined && monitor.readsClusterState) {
-      const cluster = this.inspector.snapshotOf(next.subarray(0, length))
+      const cluster = this.inspector.clusterViewOf(next.subarray(0, length))
       next[MONITOR_SLOT] = monitor.advance(
         state[MONITOR_SLOT] as number,
-        PARTITION_STAND_IN_TRANSITIONS[networkAction],
+        DUMMY_PARTITION_TRANSITIONS[networkAction],
         () => cluster,
       )
     }

@@ -9,8 +9,8 @@ import type { PartitionChoice } from './partition-choices.ts'
  * and `drop` loses one message. `crash` lets a server crash and restart. `disk` implies `crash`, and adds restarts with
  * an empty disk.
  */
-export const INJECTABLE_FAULTS = ['cut', 'crash', 'drop', 'disk'] as const
-export type InjectableFault = (typeof INJECTABLE_FAULTS)[number]
+export const MODEL_CHECKER_FAULT_KINDS = ['cut', 'crash', 'drop', 'disk'] as const
+export type ModelCheckerFaultKind = (typeof MODEL_CHECKER_FAULT_KINDS)[number]
 
 /** Defines a state space for the model checker: the finding to watch for, the requests and the faults allowed. */
 export interface StateSpaceOptions {
@@ -20,7 +20,7 @@ export interface StateSpaceOptions {
    * when each is sent.
    */
   readonly requests: readonly { readonly client: NodeId; readonly request: Omit<ClientRequest, 'id'> }[]
-  readonly faults: readonly InjectableFault[]
+  readonly faults: readonly ModelCheckerFaultKind[]
   /** The maximum number of faults in one run. Heals and restarts do not count. */
   readonly maxFaults: number
   /**

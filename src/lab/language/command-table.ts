@@ -1,4 +1,5 @@
 import { isRead, type OperationKind } from '../../kernel/operation.ts'
+import { MAX_FLIPPABLE_BIT } from '../../sim/actions.ts'
 import type { Command } from './command.ts'
 import { scanKnobSetting } from './knob-text.ts'
 import { scanLinkChange, scanLinkSides } from './link-text.ts'
@@ -188,7 +189,8 @@ export const COMMAND_SYNTAX: { readonly [verb: string]: CommandSyntax } = {
       const path = scanStatePath(scanner)
       const start = scanner.at
       const bit = scanner.number('the bit, 0 for the lowest')
-      if (!Number.isInteger(bit) || bit < 0 || bit > 51) scanner.fail('a bit is a whole number from 0 to 51.', start)
+      if (!Number.isInteger(bit) || bit < 0 || bit > MAX_FLIPPABLE_BIT)
+        scanner.fail(`a bit is a whole number from 0 to ${MAX_FLIPPABLE_BIT}.`, start)
       return { verb: 'flip', nodes, path, bit }
     },
   },

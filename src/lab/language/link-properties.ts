@@ -60,7 +60,7 @@ export const durationDistributionOption = (declaration: {
 const probability = (doc: string): OptionDeclaration<number> => numberOption({ min: 0, max: 1, default: 0, doc })
 
 /** The default, documentation and validation of each link property that a lab file or a `link` command can set. */
-export const linkProperties = {
+export const linkPropertyDeclarations = {
   latencyMs: durationDistributionOption({
     default: { normal: { mean: 10, sd: 2 } },
     doc: 'The one-way latency of a message.',
@@ -95,4 +95,4 @@ export const linkProperties = {
 } satisfies { readonly [name in keyof LinkSpec]-?: OptionDeclaration<Exclude<LinkSpec[name], undefined>> }
 
 /** A link's properties where the lab file's `network` does not set them. */
-export const defaultLinkSpec: LinkSpec = defineOptions(linkProperties).defaults
+export const defaultLinkSpec: LinkSpec = defineOptions(linkPropertyDeclarations).defaults

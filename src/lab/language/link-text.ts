@@ -2,8 +2,8 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { LinkSpec } from '../../sim/spec.ts'
 import type { NodeNames } from './lab-names.ts'
-import { linkProperties } from './link-properties.ts'
-import { formatNodeSet, type NodeSet, scanNodeSet, scanStaticNodes } from './node-set.ts'
+import { linkPropertyDeclarations } from './link-properties.ts'
+import { formatNodeSet, type NodeSet, scanAndResolveStaticNodeSet, scanNodeSet } from './node-set.ts'
 import { formatScriptValue, Scanner } from './scanner.ts'
 
 /**
@@ -52,10 +52,10 @@ export const linksBetween = (
 /** Parses a pattern such as `eu|us` or `gate>p1..p5` into directed links such as `n1>n2`. Throws ScriptError. */
 export const parseLinks = (text: string, names: NodeNames): readonly string[] => {
   const scanner = new Scanner(text)
-  const sides = [scanStaticNodes(scanner, names)]
+  const sides = [scanAndResolveStaticNodeSet(scanner, names)]
   const oneWay = scanner.eat('>')
   if (!oneWay && !scanner.eat('|')) scanner.fail('a link has two ends; write n1|n2 for both ways or n1>n2 for one.')
-  sides.push(scanStaticNodes(scanner, names))
+  sides.push(scanAndResolveStaticNodeSet(scanner, names))
   scanner.expectEnd('a link has only two ends.')
   return linksBetween(sides, oneWay).map(([from, to]) => `${from}>${to}`)
 }
@@ -68,11 +68,14 @@ export const scanLinkChange = (scanner: Scanner): Partial<LinkSpec> | 'default' 
   if (scanner.eatWord('default')) return 'default'
   const overrides: { [name: string]: Json } = {}
   while (!scanner.skipSpaceAndCheckEnd() && scanner.text[scanner.at] !== ')') {
-    const name = scanner.expectOneOf('property of a link', Object.keys(linkProperties) as readonly (keyof LinkSpec)[])
+    const name = scanner.expectOneOf(
+      'property of a link',
+      Object.keys(linkPropertyDeclarations) as readonly (keyof LinkSpec)[],
+    )
     scanner.expect('=', name)
     const start = scanner.at
     const value = scanner.value(`the value of ${name}`)
-    const { accepts, expects } = linkProperties[name]
+    const { accepts, expects } = linkPropertyDeclarations[name]
     if (!accepts(value)) scanner.fail(`${name} must be ${expects}.`, start)
     overrides[name] = value
   }

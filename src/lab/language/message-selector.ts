@@ -11,8 +11,8 @@ import {
 } from './node-set.ts'
 import {
   formatOperationSelector,
+  type KindAndOrdinalLookup,
   matchesOperation,
-  type OperationKindLookup,
   type OperationSelector,
   scanOperationSelector,
 } from './operation-selector.ts'
@@ -99,7 +99,7 @@ export const matchesMessage = (
   selector: MessageSelector,
   message: MessageRecord,
   context: NodeSetContext,
-  lookUpKind: OperationKindLookup,
+  lookUpKind: KindAndOrdinalLookup,
 ): boolean => {
   if ('id' in selector) return message.id === selector.id
   const { purpose, label, op } = message.info

@@ -167,7 +167,7 @@ export const isInNodeSet = (node: NodeId, set: NodeSet, context: NodeSetContext)
  * Returns node ids, without duplicates. It accepts names, ranges, groups, `servers`, `clients` and `all`. It rejects a
  * role such as `leader`, which needs a run, and `others`, which needs a second set.
  */
-export const scanStaticNodes = (scanner: Scanner, names: NodeNames): readonly NodeId[] => {
+export const scanAndResolveStaticNodeSet = (scanner: Scanner, names: NodeNames): readonly NodeId[] => {
   const start = scanner.at
   const nodes = scanNodeSet(scanner, 'a node').flatMap(entry => {
     const known = [...names.servers, ...names.clients, ...Object.keys(names.groups)]

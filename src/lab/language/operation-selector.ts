@@ -43,7 +43,7 @@ export const formatOperationSelector = ({ clients, kind, nth }: OperationSelecto
  * Looks up an operation by its id. If `alice#3` is Alice's first write, the result is the kind `write` and an
  * `nthOfKind` of 1. A selector such as `alice.write#1` needs both, and neither can be read from the id.
  */
-export type OperationKindLookup = (
+export type KindAndOrdinalLookup = (
   id: string,
 ) => { readonly kind: OperationKind; readonly nthOfKind: number } | undefined
 
@@ -52,7 +52,7 @@ export const matchesOperation = (
   selector: OperationSelector,
   id: string,
   context: NodeSetContext,
-  lookUpKind: OperationKindLookup,
+  lookUpKind: KindAndOrdinalLookup,
 ): boolean => {
   const request = parseRequestId(id)
   if (request === undefined || !isInNodeSet(request.client, selector.clients, context)) return false

@@ -3,7 +3,7 @@ import type { Lab } from '../definition/lab.ts'
 import type { DefinitionPath } from '../definition/lab-error.ts'
 import type { RunView } from '../run/run-view.ts'
 import type { Tint } from './label.ts'
-import type { Picture } from './picture.ts'
+import type { PanelPicture } from './picture.ts'
 
 /** What a panel needs to know about the lesson page on which it is shown. */
 export interface PanelPageContext {
@@ -30,7 +30,7 @@ export interface PanelDataSource<State = unknown> {
    */
   observe?(state: State | undefined, event: TraceEvent, run: RunView): State | undefined
   /** The panel's current content. `state` is undefined until `observe` has returned one. */
-  picture(run: RunView, pageContext: PanelPageContext, state: State | undefined): Picture
+  picture(run: RunView, pageContext: PanelPageContext, state: State | undefined): PanelPicture
 }
 
 /** Creates a data source from a panel's entry in a lab file. Throws LabError if the entry does not fit the lab. */

@@ -8,7 +8,7 @@ import type { LabNames } from '../language/lab-names.ts'
 import { parseMeasureSelector } from '../language/measure-selector.ts'
 import { conditionHolds } from '../run/condition-holds.ts'
 import type { RunView } from '../run/run-view.ts'
-import { fillWildcard } from './wildcard.ts'
+import { replaceWildcardWithNode } from './wildcard.ts'
 
 /**
  * Computes one of a gauge's numbers, such as its amount or its limit. Returns null while there is nothing to measure.
@@ -17,7 +17,7 @@ import { fillWildcard } from './wildcard.ts'
 export type AmountEvaluator = (run: RunView, totals: readonly number[]) => number | null
 
 /** What an event adds to a gauge's running total, such as the size of the message delivered. */
-export type IncrementEvaluator = (event: TraceEvent, run: RunView) => number
+export type AmountAddedByEvent = (event: TraceEvent, run: RunView) => number
 
 /** What it takes to turn a gauge's formula from the lab file into an `AmountEvaluator`. */
 export interface GaugeCompileContext {
@@ -25,14 +25,14 @@ export interface GaugeCompileContext {
   /** The node that replaces `*` in an expression such as `calls of *`, if the gauge is repeated for several nodes. */
   readonly wildcardNode: NodeId | undefined
   /** Makes the panel add up `increment` over all events. Returns the sum's index in an `AmountEvaluator`'s `totals`. */
-  addRunningTotal(increment: IncrementEvaluator): number
+  addRunningTotal(increment: AmountAddedByEvent): number
 }
 
 const parseGaugeCondition = (
   text: string,
   { names, wildcardNode }: GaugeCompileContext,
   path: DefinitionPath,
-): Condition => withLabErrorPath(path, () => parseCondition(fillWildcard(text, wildcardNode), names))
+): Condition => withLabErrorPath(path, () => parseCondition(replaceWildcardWithNode(text, wildcardNode), names))
 
 const deliveredBytes = ({ cause }: TraceEvent): number => (cause.type === 'deliver' ? cause.message.info.bytes : 0)
 
@@ -40,7 +40,7 @@ const compileIncrement = (
   operand: Exclude<GaugeOperandDefinition, number | string>,
   context: GaugeCompileContext,
   path: DefinitionPath,
-): IncrementEvaluator => {
+): AmountAddedByEvent => {
   const [key, text] = 'events' in operand ? ['events', operand.events] : ['bytes', operand.bytes]
   const condition = parseGaugeCondition(text, context, [...path, key])
   return (event, run) => {
@@ -57,7 +57,7 @@ const compileOperand = (
   if (typeof operand === 'number') return () => operand
   if (typeof operand === 'string') {
     const selector = withLabErrorPath(path, () =>
-      parseMeasureSelector(fillWildcard(operand, context.wildcardNode), context.names),
+      parseMeasureSelector(replaceWildcardWithNode(operand, context.wildcardNode), context.names),
     )
     return run => run.measure(selector)
   }

@@ -14,7 +14,7 @@ import type { PanelPageContext } from './data-source.ts'
 import { formatQuantity, QUANTITY_UNITS } from './format-quantity.ts'
 import { type Label, tintFromLabFile } from './label.ts'
 import { formatStoredValue, formatValueOrSiblings } from './value-text.ts'
-import { fillWildcard } from './wildcard.ts'
+import { replaceWildcardWithNode } from './wildcard.ts'
 
 /** A label whose text is computed from the run. The result is undefined while there is nothing to show. */
 export type LiveLabel = (run: RunView, pageContext: PanelPageContext) => Label | undefined
@@ -81,8 +81,10 @@ const compileAlternative = (
   const condition =
     when === undefined
       ? null
-      : withLabErrorPath([...path, 'when'], () => parseCondition(fillWildcard(when, wildcardNode), lab.names))
-  const parts = splitPlaceholders(fillWildcard(text, wildcardNode)).map((part, index) =>
+      : withLabErrorPath([...path, 'when'], () =>
+          parseCondition(replaceWildcardWithNode(when, wildcardNode), lab.names),
+        )
+  const parts = splitPlaceholders(replaceWildcardWithNode(text, wildcardNode)).map((part, index) =>
     index % 2 === 0 ? () => part : compilePlaceholder(part.trim(), lab, path),
   )
   return (run, { colourOf }) => {

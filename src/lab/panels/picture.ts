@@ -21,7 +21,7 @@ export type Shape =
   | TextShape
 
 /** The content of a panel at one moment, as plain data: a title, and shapes one below the other. */
-export interface Picture {
+export interface PanelPicture {
   readonly title: string
   /** A text to the right of the title, such as `TTL 3 s`. */
   readonly aside?: string | undefined

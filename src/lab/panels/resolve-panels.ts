@@ -11,9 +11,9 @@ import { createVotesDataSource } from './sources/logs-votes.ts'
 import { createQuorumDataSource } from './sources/quorum.ts'
 import { createRequestsDataSource } from './sources/requests.ts'
 import { createStatesDataSource } from './sources/states.ts'
-import { createStillDataSource } from './sources/still.ts'
+import { createStillPictureDataSource } from './sources/still.ts'
 import { createTableDataSource } from './sources/table.ts'
-import { createTimelineDataSource } from './sources/timeline.ts'
+import { createTimelinePanelDataSource } from './sources/timeline.ts'
 import { createTreeDataSource } from './sources/tree.ts'
 import { createTtlDataSource } from './sources/ttl.ts'
 import { createWaterfallDataSource } from './sources/waterfall.ts'
@@ -33,12 +33,12 @@ const DATA_SOURCE_FACTORIES: {
   breaker: createBreakerDataSource,
   workers: createWorkersDataSource,
   waterfall: createWaterfallDataSource,
-  timeline: createTimelineDataSource,
+  timeline: createTimelinePanelDataSource,
   logs: createLogsDataSource,
   election: createElectionDataSource,
   votes: createVotesDataSource,
   quorum: createQuorumDataSource,
-  still: createStillDataSource,
+  still: createStillPictureDataSource,
 }
 
 /** The panel that each protocol gets if the lab declares no panels. `chain` is the blockchain protocol. */

@@ -4,21 +4,21 @@ import type { StateArrow } from './shapes/states.ts'
  * A change of the current state in a state machine's diagram. `from` or `to` is undefined if no state applies, so
  * entering the initial state is a change from undefined.
  */
-export interface StateChange {
+export interface DiagramStateChange {
   readonly from: string | undefined
   readonly to: string | undefined
 }
 
 /** Returns `latest` if `state` is still `latest.to`, and otherwise a new change from `latest.to` to `state`. */
-export const latestStateChange = (
-  latest: StateChange | undefined,
+export const stateChangeAfter = (
+  latest: DiagramStateChange | undefined,
   state: string | undefined,
-): StateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })
+): DiagramStateChange | undefined => (latest?.to === state ? latest : { from: latest?.to, to: state })
 
 /** Sets `isLatest` on the arrow that matches the latest change, if the diagram has one. */
 export const markLatestArrow = (
   arrows: readonly Omit<StateArrow, 'isLatest'>[],
-  latest: StateChange | undefined,
+  latest: DiagramStateChange | undefined,
 ): readonly StateArrow[] =>
   arrows.map(arrow => ({
     ...arrow,

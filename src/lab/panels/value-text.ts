@@ -1,5 +1,5 @@
 import type { Json } from '../../kernel/json.ts'
-import type { KeyCopy } from '../../kernel/view.ts'
+import type { ReplicaValue } from '../../kernel/view.ts'
 
 /** Formats a stored value for the stage. The caller applies any display aliases from the lab's `words`. */
 export const formatStoredValue = (value: Json): string => {
@@ -9,7 +9,7 @@ export const formatStoredValue = (value: Json): string => {
 }
 
 /** Formats a node's copy of a key for the stage. Siblings (concurrent versions) are joined, as in `A+B`. */
-export const formatValueOrSiblings = ({ value, siblings = [] }: KeyCopy): string =>
+export const formatValueOrSiblings = ({ value, siblings = [] }: ReplicaValue): string =>
   siblings.length > 1
     ? [...new Set(siblings.map(sibling => formatStoredValue(sibling.value)))].sort().join('+')
     : formatStoredValue(value)

@@ -1,6 +1,6 @@
 import type { DetectorContext } from '../../check/detector-context.ts'
 import type { Finding, FindingName } from '../../check/finding.ts'
-import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
+import type { ConsistencyModel, ConsistencyVerdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../kernel/json.ts'
@@ -20,7 +20,7 @@ import {
   resolveNodeSet,
   resolveNodeSetLeniently,
 } from '../language/node-set.ts'
-import type { OperationKindLookup } from '../language/operation-selector.ts'
+import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'
 
 /** What a condition can read of a run, just after an event. */
 export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 'groups'> {
@@ -31,7 +31,7 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
   readonly lastExecutedUs: { readonly [verb: string]: number }
   isCut(from: NodeId, to: NodeId): boolean
   findingsOf(name: FindingName): readonly Finding[]
-  verdict(consistency: ConsistencyModel): Verdict
+  verdict(consistency: ConsistencyModel): ConsistencyVerdict
   measure(selector: MeasureSelector): number | null
   /** How many operations match the condition. The required number (`condition.min`) is ignored. */
   countOperations(condition: OperationCondition): number
@@ -41,8 +41,8 @@ export interface ConditionContext extends DetectorContext, Pick<NodeSetContext, 
 export type OperationCondition = ConditionOf<'operation'>
 
 /** Returns a function that finds an operation's kind, and its position among its client's operations of that kind. */
-export const createOperationKindLookup =
-  (history: History): OperationKindLookup =>
+export const createKindAndOrdinalLookup =
+  (history: History): KindAndOrdinalLookup =>
   id => {
     const target = history.find(operation => operation.id === id)
     if (target === undefined) return undefined
@@ -185,7 +185,7 @@ export const conditionHolds = (c: Condition, context: ConditionContext): boolean
     case 'reaches':
       return reaches(c, context)
     case 'message': {
-      const lookUpKind = createOperationKindLookup(context.history)
+      const lookUpKind = createKindAndOrdinalLookup(context.history)
       return messagesOf(context.event, c.happened).some(message =>
         matchesMessage(c.selector, message, context, lookUpKind),
       )

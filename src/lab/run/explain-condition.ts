@@ -6,7 +6,7 @@ import { formatOperationSelector, matchesOperation } from '../language/operation
 import {
   type ConditionContext,
   conditionHolds,
-  createOperationKindLookup,
+  createKindAndOrdinalLookup,
   matchingFindings,
 } from './condition-holds.ts'
 
@@ -28,7 +28,7 @@ const explainMissingFinding = (c: ConditionOf<'see'>, context: ConditionContext)
 }
 
 const explainMissingOperation = (c: ConditionOf<'operation'>, context: ConditionContext): string => {
-  const lookUpKind = createOperationKindLookup(context.history)
+  const lookUpKind = createKindAndOrdinalLookup(context.history)
   const selected = context.history.filter(op => matchesOperation(c.selector, op.id, context, lookUpKind))
   if (selected.length === 0) return `there was no ${formatOperationSelector(c.selector)}`
   return `${selected.slice(0, 3).map(describeOperation).join(', ')}${selected.length > 3 ? `, and ${selected.length - 3} more` : ''}, not ${formatCondition(c)}`

@@ -9,7 +9,7 @@ import { type ObjectModel, objectModels } from '../../check/model.ts'
 import { checkSequential } from '../../check/sequential.ts'
 import { checkSessionGuarantee } from '../../check/sessions.ts'
 import { inferObjectModel } from '../../check/subhistory.ts'
-import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
+import type { ConsistencyModel, ConsistencyVerdict } from '../../check/verdict.ts'
 import { assertNever } from '../../kernel/assert-never.ts'
 import type { History } from '../../kernel/operation.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -37,14 +37,14 @@ export const checkRunHistory = (
   history: History,
   lab: Lab,
   budget: number,
-  evidence = true,
-): Verdict => {
+  findsCounterexample = true,
+): ConsistencyVerdict => {
   const labModel = objectModels[lab.model]
   const model = supportsHistory(labModel, history) ? labModel : (inferObjectModel(history) ?? labModel)
   const initialState = lab.initial === null ? {} : { initial: lab.initial }
   switch (consistency) {
     case 'linearizable':
-      return checkLinearizable(history, model, { ...initialState, budget, evidence })
+      return checkLinearizable(history, model, { ...initialState, budget, findsCounterexample })
     case 'sequential':
       return checkSequential(history, model, { ...initialState, budget })
     case 'causal':
@@ -68,7 +68,7 @@ export type LinearizabilityCheckState = IncrementalCheckState | null
  * Feeds an event to the incremental checker. It gives up (null) if a client invokes an operation that the lab's object
  * model does not support.
  */
-export const linearizabilityCheckAfterEvent = (
+export const linearizabilityCheckStateAfterEvent = (
   check: LinearizabilityCheckState,
   event: TraceEvent,
   history: History,
@@ -87,7 +87,7 @@ export const incrementalLinearizabilityVerdict = (
   check: LinearizabilityCheckState,
   history: History,
   lab: Lab,
-): Verdict | null => {
+): ConsistencyVerdict | null => {
   if (check === null) return null
   const verdict = verdictOfIncrementalCheck(check, history, objectModelOfLab(lab))
   return verdict.answer === 'unknown' ? null : verdict

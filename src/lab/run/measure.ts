@@ -137,7 +137,7 @@ const onePerOperation = (history: History): readonly number[] => history.map(() 
  * a duration for each successful operation, and `messages` has a count for each sender. A measure that counts
  * operations, such as `ok`, has a 1 for each of them.
  */
-export const measuredValues = (
+export const samplesOfMeasure = (
   selector: MeasureSelector,
   history: History,
   counters: RunCounters,
@@ -196,10 +196,10 @@ export const evaluateMeasure = (
   counters: RunCounters,
   context: MeasureContext,
 ): number | null =>
-  computeStatistic(measuredValues(selector, history, counters, context), selectedStatisticOf(selector))
+  computeStatistic(samplesOfMeasure(selector, history, counters, context), selectedStatisticOf(selector))
 
 /** The bins have equal width, and reach from the smallest value to the largest. */
-export const binValues = (
+export const countValuesInBins = (
   values: readonly number[],
   bins: number,
 ): readonly { readonly from: number; readonly to: number; readonly count: number }[] => {

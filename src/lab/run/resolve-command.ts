@@ -8,7 +8,7 @@ import type { ActionRefusal, LinkSpec, SimAction, SimSpec } from '../../sim/spec
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import type { Command } from '../language/command.ts'
-import { linkProperties } from '../language/link-properties.ts'
+import { linkPropertyDeclarations } from '../language/link-properties.ts'
 import { linksBetween } from '../language/link-text.ts'
 import { formatMessageSelector, type MessageSelector, matchesMessage } from '../language/message-selector.ts'
 import { type NodeSet, resolveNodeSet } from '../language/node-set.ts'
@@ -168,7 +168,7 @@ const resolveRequest = (command: CommandOf<'request'>, run: RunView): Resolution
   return { acts: actions, generatedValueCount }
 }
 
-const LINK_PROPERTIES = Object.keys(linkProperties) as readonly (keyof LinkSpec)[]
+const LINK_PROPERTIES = Object.keys(linkPropertyDeclarations) as readonly (keyof LinkSpec)[]
 
 /**
  * The actions that take a running simulation from one spec to another when a knob changes: they reconfigure the nodes

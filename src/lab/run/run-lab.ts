@@ -3,7 +3,7 @@ import type { Goal, Lab } from '../definition/lab.ts'
 import { findingsMentionedIn } from './condition-holds.ts'
 import type { AnalysisOptions, RunInputs } from './run-state.ts'
 import { RunView } from './run-view.ts'
-import { advanceClockAndEndIfDue, advanceRun } from './scheduler.ts'
+import { advanceClockAndEndIfDue, advanceRunByOneEvent } from './scheduler.ts'
 import { startRun } from './start-run.ts'
 
 /**
@@ -23,7 +23,11 @@ export const runLab = (
   const untilUs = inputs.untilUs ?? lab.untilUs
   const run = startRun(lab, { ...inputs, untilUs }, options)
   const trace: TraceEvent[] = []
-  for (let event = advanceRun(run, untilUs); event !== undefined; event = advanceRun(run, untilUs)) {
+  for (
+    let event = advanceRunByOneEvent(run, untilUs);
+    event !== undefined;
+    event = advanceRunByOneEvent(run, untilUs)
+  ) {
     if (options.trace) trace.push(event)
   }
   advanceClockAndEndIfDue(run, untilUs)
@@ -38,6 +42,6 @@ export const runToGoal = (lab: Lab, goal: Goal, inputs: RunInputs): RunView => {
   const untilUs = inputs.untilUs ?? lab.untilUs
   const run = startRun({ ...lab, goals: [goal] }, { ...inputs, untilUs }, { findings: findingsMentionedIn(goal.when) })
   while (!run.ended && run.goals[goal.id] === undefined)
-    if (advanceRun(run, untilUs) === undefined) advanceClockAndEndIfDue(run, untilUs)
+    if (advanceRunByOneEvent(run, untilUs) === undefined) advanceClockAndEndIfDue(run, untilUs)
   return new RunView(run)
 }

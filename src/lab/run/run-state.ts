@@ -1,6 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 import type { EventSkippingDetector } from '../../check/findings/event-skipping.ts'
-import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
+import type { ConsistencyModel, ConsistencyVerdict } from '../../check/verdict.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
@@ -12,10 +12,10 @@ import type { KnobSettings, Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { Condition } from '../language/condition.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
-import type { RateCounts } from '../story/rate-counts.ts'
 import type { Story } from '../story/story.ts'
 import type { RunCounters } from './counters.ts'
 import type { LinearizabilityCheckState } from './history-check.ts'
+import type { RateChartCounts } from './rate-chart-counts.ts'
 import type { WorkloadState } from './workloads.ts'
 
 /** The inputs that, together with a lab, determine one run. An omitted seed or knob takes the lab's default. */
@@ -168,7 +168,7 @@ export interface RunState {
   cachedHasActiveFault: boolean | undefined
   linearizabilityCheck: LinearizabilityCheckState
   /** Caches the verdicts on the current history, each with the limit on search steps that its checker was given. */
-  verdictCache: Map<ConsistencyModel, { readonly budget: number; readonly verdict: Verdict }>
+  verdictCache: Map<ConsistencyModel, { readonly budget: number; readonly verdict: ConsistencyVerdict }>
   /**
    * Caches two kinds of number that goals read after every event: the value of a measure, such as the median latency,
    * and the number of operations that match a condition such as `alice ok`. The cache is valid until the history,
@@ -182,7 +182,7 @@ export interface RunState {
   /** Empty unless `constants.collectsDisplayData` is on. */
   story: Story
   /** Empty unless `constants.collectsDisplayData` is on. */
-  rateCounts: RateCounts
+  rateChartCounts: RateChartCounts
   /** Empty unless `constants.collectsDisplayData` is on. */
   panelStates: PanelStates
 }

@@ -1,6 +1,6 @@
 import type { Finding, FindingName } from '../../check/finding.ts'
 import { type OperationTally, tallyOperations } from '../../check/findings/operation-tally.ts'
-import type { ConsistencyModel, Verdict } from '../../check/verdict.ts'
+import type { ConsistencyModel, ConsistencyVerdict } from '../../check/verdict.ts'
 import type { NodeDetails } from '../../kernel/details.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { copyJson } from '../../kernel/json.ts'
@@ -21,12 +21,12 @@ import type { KnobSettings, Lab } from '../definition/lab.ts'
 import { buildSimSpec } from '../definition/lab-spec.ts'
 import type { MeasureSelector } from '../language/measure-selector.ts'
 import { isStaticNodeSet } from '../language/node-set.ts'
-import type { OperationKindLookup } from '../language/operation-selector.ts'
+import type { KindAndOrdinalLookup } from '../language/operation-selector.ts'
 import { storyLinesOfRun } from '../story/narrate-run.ts'
 import type { StoryLine } from '../story/story.ts'
 import {
   type ConditionContext,
-  createOperationKindLookup,
+  createKindAndOrdinalLookup,
   matchingOperations,
   type OperationCondition,
 } from './condition-holds.ts'
@@ -109,8 +109,8 @@ export class RunView implements ConditionContext {
     return this.run.counters
   }
   // The data for the lab's rate charts. For each series, such as lost messages, it holds a count per time interval.
-  get rateCounts(): RunState['rateCounts'] {
-    return this.run.rateCounts
+  get rateChartCounts(): RunState['rateChartCounts'] {
+    return this.run.rateChartCounts
   }
   // How long the detectors give the replicas to repair themselves once no fault is active.
   get settlingUs(): number {
@@ -210,8 +210,8 @@ export class RunView implements ConditionContext {
    * A function that looks up an operation by id, for matching a selector such as `alice.write#2`. It tells, for
    * example, that `alice#5` is a write, and that it is Alice's second write.
    */
-  get operationKinds(): OperationKindLookup {
-    return createOperationKindLookup(this.history)
+  get operationKinds(): KindAndOrdinalLookup {
+    return createKindAndOrdinalLookup(this.history)
   }
   /** The findings of one kind so far. Empty if the run does not look for that kind (see `AnalysisOptions.findings`). */
   findingsOf(name: FindingName): readonly Finding[] {
@@ -238,7 +238,7 @@ export class RunView implements ConditionContext {
     return this.run.goals
   }
   /** A verdict for each consistency model that the lab lists. `budget` limits each checker's steps. */
-  verdicts(budget?: number): readonly Verdict[] {
+  verdicts(budget?: number): readonly ConsistencyVerdict[] {
     return this.lab.verdicts.map(consistency => this.verdict(consistency, budget))
   }
   /**
@@ -246,7 +246,7 @@ export class RunView implements ConditionContext {
    * can. Otherwise the whole history is checked, and the verdict is cached until the history changes. `budget` limits
    * the steps of that check (see `checkRunHistory`).
    */
-  verdict(consistency: ConsistencyModel, budget: number = DEFAULT_STEP_BUDGET): Verdict {
+  verdict(consistency: ConsistencyModel, budget: number = DEFAULT_STEP_BUDGET): ConsistencyVerdict {
     const { history, run, lab } = this
     const live =
       consistency === 'linearizable' ? incrementalLinearizabilityVerdict(run.linearizabilityCheck, history, lab) : null

@@ -1,10 +1,10 @@
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { applyAction, idleUntil, nextEventUs, runNextEvent } from '../../sim/simulator.ts'
 import type { RunPosition } from '../language/command.ts'
-import { recordEndOfRun, recordEvent } from './record-event.ts'
 import { createRequestAction } from './resolve-command.ts'
 import { handleDueCommand, performCommandStep, skipWaitingCommands } from './run-commands.ts'
 import type { RunState, WaitingCommand } from './run-state.ts'
+import { recordEndOfRun, updateRunAfterEvent } from './update-run.ts'
 import { nextWorkloadRequest, workloadAfterRequest } from './workloads.ts'
 
 /**
@@ -118,7 +118,7 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'no-event'
   const commandStep = run.commandSteps[0]
   if (commandStep !== undefined) {
     const event = performCommandStep(run, commandStep)
-    return event ? recordEvent(run, event) : 'no-event'
+    return event ? updateRunAfterEvent(run, event) : 'no-event'
   }
   const next = nextDue(run)
   if (next === undefined || next.us > limitUs) return 'nothing-due'
@@ -130,11 +130,11 @@ export const stepRun = (run: RunState, limitUs: number): TraceEvent | 'no-event'
   const event = next.type === 'request' ? sendRequest(run, next.workload) : runNextEvent(run.constants.spec, run.world)
   if (!event) return 'no-event'
   run.latestInstant = { us: next.us, events: run.latestInstant.us === next.us ? run.latestInstant.events + 1 : 1 }
-  return recordEvent(run, event)
+  return updateRunAfterEvent(run, event)
 }
 
 /** Repeats `stepRun` until a step produces an event. Returns undefined if no more events are due by `limitUs`. */
-export const advanceRun = (run: RunState, limitUs: number): TraceEvent | undefined => {
+export const advanceRunByOneEvent = (run: RunState, limitUs: number): TraceEvent | undefined => {
   for (;;) {
     const result = stepRun(run, limitUs)
     if (result !== 'no-event') return result === 'nothing-due' ? undefined : result

@@ -3,7 +3,7 @@ import { INITIAL_INCREMENTAL_CHECK_STATE } from '../../check/incremental.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { createWorld } from '../../sim/simulator.ts'
 import type { Lab } from '../definition/lab.ts'
-import { buildSimSpec, completeKnobSettings } from '../definition/lab-spec.ts'
+import { buildSimSpec, settingsForEveryKnob } from '../definition/lab-spec.ts'
 import { EMPTY_STORY } from '../story/story.ts'
 import { createRunCounters } from './counters.ts'
 import { addCommand } from './run-commands.ts'
@@ -15,7 +15,7 @@ const runConstantsOf = (
   inputs: RunInputs,
   { findings, tracksGoalsAndLinearizability, collectsDisplayData }: AnalysisOptions,
 ): RunConstants => {
-  const settings = completeKnobSettings(lab, inputs.settings ?? {})
+  const settings = settingsForEveryKnob(lab, inputs.settings ?? {})
   const spec = buildSimSpec(lab, settings, inputs.seed ?? lab.seed)
   const nodesOfKind = (kind: 'server' | 'client'): readonly NodeId[] =>
     spec.nodes.filter(node => node.kind === kind).map(node => node.id)
@@ -64,7 +64,7 @@ export const startRun = (lab: Lab, inputs: RunInputs, options: AnalysisOptions =
     lastExecutedUs: {},
     counters: createRunCounters(),
     story: EMPTY_STORY,
-    rateCounts: new Map(),
+    rateChartCounts: new Map(),
     panelStates: new Map(),
   }
   for (const command of [...lab.script, ...constants.commands]) addCommand(run, command)

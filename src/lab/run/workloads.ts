@@ -98,7 +98,7 @@ export const workloadAfterRequest = (state: WorkloadState, op: string | null, se
  * Returns the workloads' states after an event. If the event ends the operation that a closed-loop client is waiting
  * for, whether by a reply or by giving up, that client's next request is scheduled.
  */
-export const workloadsAfterEvent = (
+export const workloadStatesAfterEvent = (
   states: readonly WorkloadState[],
   event: TraceEvent,
   seed: number,

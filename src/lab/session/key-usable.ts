@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { lookup } from '../../kernel/lookup.ts'
-import type { Lab, LabKey } from '../definition/lab.ts'
+import type { Lab, LabKeyBinding } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
 import type { NodeSet } from '../language/node-set.ts'
 
@@ -29,7 +29,7 @@ const namedNodes = (command: Command): readonly NodeSet[] => {
  * Knobs can remove nodes, and `present` lists those that remain. A key is usable if one of its commands names only
  * present nodes. A group is present if any of its members is, and a role such as `leader` always is.
  */
-export const isLabKeyUsable = ({ commands }: LabKey, lab: Lab, present: readonly NodeId[]): boolean => {
+export const isLabKeyUsable = ({ commands }: LabKeyBinding, lab: Lab, present: readonly NodeId[]): boolean => {
   const isPresent = (name: string): boolean => {
     const group = lookup(lab.groups, name)
     if (group !== undefined) return group.some(node => present.includes(node))

@@ -1,16 +1,16 @@
 import { fnv1a64 } from '../../sim/fnv.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
-import { completeKnobSettings } from '../definition/lab-spec.ts'
+import { settingsForEveryKnob } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { parseKnobSettings } from '../language/knob-text.ts'
 import { ScriptError } from '../language/scanner.ts'
 import { formatScheduledCommand, formatScript, parseScript } from '../language/script-text.ts'
 
 /** Thrown for a run code, the line of text that shares a run. `message` is one sentence that includes the remedy. */
-export class RunCodeError extends Error {
+export class InvalidRunCodeError extends Error {
   constructor(message: string) {
     super(message)
-    this.name = 'RunCodeError'
+    this.name = 'InvalidRunCodeError'
   }
 }
 
@@ -67,7 +67,7 @@ const unescapeLabId = (field: string): string => {
   try {
     return field.startsWith('?') ? unescapeField(field.slice(1)) : field
   } catch {
-    throw new RunCodeError(DAMAGED_MESSAGE)
+    throw new InvalidRunCodeError(DAMAGED_MESSAGE)
   }
 }
 
@@ -88,7 +88,7 @@ export const formatRunCode = (
   lab: Lab,
   { atUs = null, ...run }: RunCodeInputs & { readonly atUs?: number | null },
 ): string => {
-  const settings = completeKnobSettings(lab, run.settings)
+  const settings = settingsForEveryKnob(lab, run.settings)
   const knobs = lab.knobs
     .filter(knob => settings[knob.name] !== knob.initial)
     .map(({ name }) => `${name}=${settings[name]}`)
@@ -117,14 +117,14 @@ const splitFields = (text: string): readonly [string, string, string, string, st
   // left alone, because an older code may hold a lab's path with unescaped spaces and colons.
   const code = hasValidChecksum(unquoted) ? unquoted : unquoted.replace(/\s+/g, '')
   const format = /^netsplit([0-9]+):/.exec(code)?.[1]
-  if (format === undefined) throw new RunCodeError('this is not a run code; run codes begin with "netsplit1:".')
+  if (format === undefined) throw new InvalidRunCodeError('this is not a run code; run codes begin with "netsplit1:".')
   if (Number(format) > FORMAT_VERSION) {
-    throw new RunCodeError(
+    throw new InvalidRunCodeError(
       `this run code has format ${format}, but this netsplit only reads up to ${FORMAT_VERSION}; update netsplit.`,
     )
   }
   const parts = code.slice(0, -5).split(':')
-  if (!hasValidChecksum(code) || parts.length < 7) throw new RunCodeError(DAMAGED_MESSAGE)
+  if (!hasValidChecksum(code) || parts.length < 7) throw new InvalidRunCodeError(DAMAGED_MESSAGE)
   const [seed = '', knobs = '', commands = '', end = '', hash = ''] = parts.slice(-5)
   return [unescapeLabId(parts.slice(1, -5).join(':')), seed, knobs, commands, end, hash]
 }
@@ -145,7 +145,7 @@ const parseCommandsField = (text: string): readonly ScheduledCommand[] => {
     return parseScript(unescapeField(text))
   } catch (error) {
     if (error instanceof ScriptError || error instanceof URIError) {
-      throw new RunCodeError(`the commands of this run code cannot be read, ${error.message}`)
+      throw new InvalidRunCodeError(`the commands of this run code cannot be read, ${error.message}`)
     }
     throw error
   }
@@ -157,7 +157,7 @@ export const parseRunCode = (text: string): ParsedRunCode => {
   const seed = Number(seedText)
   const [endUs = null, atUs = null] = end.split('@').map(ms => (ms === '' ? null : Math.round(Number(ms) * 1000)))
   const isInvalid = !Number.isSafeInteger(seed) || seed < 0 || (endUs !== null && !(endUs > 0)) || Number.isNaN(atUs)
-  if (isInvalid) throw new RunCodeError(DAMAGED_MESSAGE)
+  if (isInvalid) throw new InvalidRunCodeError(DAMAGED_MESSAGE)
   return {
     lab,
     seed,
@@ -181,7 +181,7 @@ export const validateRunCodeForLab = (code: ParsedRunCode, lab: Lab): void => {
     parseKnobSettings(settings.join(' '), lab.names)
   } catch (error) {
     if (error instanceof ScriptError)
-      throw new RunCodeError(`this run code does not fit the lab ${lab.id}: ${error.message}`)
+      throw new InvalidRunCodeError(`this run code does not fit the lab ${lab.id}: ${error.message}`)
     throw error
   }
 }

@@ -3,7 +3,7 @@ import type { TraceEvent } from '../../kernel/trace.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { CommandTiming, RunPosition, ScheduledCommand } from '../language/command.ts'
 import type { PanelPageContext } from '../panels/data-source.ts'
-import type { Picture } from '../panels/picture.ts'
+import type { PanelPicture } from '../panels/picture.ts'
 import { panelDataSourcesOf } from '../panels/resolve-panels.ts'
 import { isCommandDoneOrAwaitingCondition } from '../run/run-commands.ts'
 import type { RunInputs, RunState } from '../run/run-state.ts'
@@ -79,7 +79,7 @@ export class Session extends RunView {
    * The data that the named panel currently shows: a title and shapes, which the screen then draws. Undefined if the
    * lab has no such panel.
    */
-  picture(panel: string, pageContext: PanelPageContext): Picture | undefined {
+  picture(panel: string, pageContext: PanelPageContext): PanelPicture | undefined {
     return panelDataSourcesOf(this.lab).get(panel)?.picture(this, pageContext, this.run.panelStates.get(panel))
   }
 

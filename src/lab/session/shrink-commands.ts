@@ -29,7 +29,7 @@ export const reproducesFinding = (lab: Lab, inputs: RunInputs, finding: FindingN
  * Large chunks of commands are removed first, and then smaller ones. This is delta debugging: Zeller and Hildebrandt,
  * "Simplifying and Isolating Failure-Inducing Input", IEEE Transactions on Software Engineering 28(2), 2002.
  */
-export function* shrinkCommandsStepwise(
+export function* shrinkCommandsWithProgress(
   lab: Lab,
   inputs: RunInputs,
   finding: FindingName,
@@ -61,7 +61,7 @@ export function* shrinkCommandsStepwise(
 
 /** Shrinks a run's commands to those that are needed to produce the finding, without reporting progress. */
 export const shrinkCommands = (lab: Lab, inputs: RunInputs, finding: FindingName): readonly ScheduledCommand[] =>
-  runToCompletion(shrinkCommandsStepwise(lab, inputs, finding))
+  runToCompletion(shrinkCommandsWithProgress(lab, inputs, finding))
 
 /**
  * Shorter gaps to try between two commands, with those that are easiest to watch first. The first that still produces

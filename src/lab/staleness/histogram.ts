@@ -32,7 +32,7 @@ const BIN_COUNT = binOf(1e9) - FIRST_BIN + 1
 
 export const createLatencyHistogram = (): LatencyHistogram => new Uint32Array(BIN_COUNT)
 
-export const recordDurationMs = (histogram: LatencyHistogram, ms: number): void => {
+export const addToHistogram = (histogram: LatencyHistogram, ms: number): void => {
   const bin = Math.min(BIN_COUNT - 1, Math.max(0, binOf(ms) - FIRST_BIN))
   histogram[bin] = (histogram[bin] as number) + 1
 }

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../kernel/ids.ts'
 import { mean } from '../../kernel/sum.ts'
-import { clientOptions } from '../../protocols/clients/client.ts'
+import { storeClientOptions } from '../../protocols/clients/client.ts'
 import { quorumOptions } from '../../protocols/quorum/config.ts'
 import { quorumStore } from '../../protocols/quorum/quorum.ts'
 import { replicasOfKey } from '../../protocols/quorum/state.ts'
@@ -9,8 +9,8 @@ import type { SimSpec } from '../../sim/spec.ts'
 import type { KnobSettings, Lab, TradeoffChart } from '../definition/lab.ts'
 import { buildSimSpec, linkSpecOf } from '../definition/lab-spec.ts'
 import { fractionAtMost, histogramPercentileMs } from './histogram.ts'
-import { warsModelOfLab } from './store-in-lab.ts'
 import { runStalenessTrials } from './wars.ts'
+import { warsModelOfLab } from './wars-model-of-lab.ts'
 
 /** One point of the chart of latency against staleness: the result for one value of a knob. */
 export interface TradeoffChartPoint {
@@ -47,7 +47,7 @@ const estimateWriteThenRead = (
     return null
   const config = quorumOptions.withDefaults(writeCoordinator.config as object)
   // A client can override its coordinator's R or W. In a client's options, 0 means no override.
-  const clientConfig = (client: NodeId) => clientOptions.withDefaults((nodeOf(client)?.config ?? {}) as object)
+  const clientConfig = (client: NodeId) => storeClientOptions.withDefaults((nodeOf(client)?.config ?? {}) as object)
   const w = clientConfig(writer).w || config.w
   const r = clientConfig(reader).r || quorumOptions.withDefaults(readCoordinator.config as object).r
   const replicas = replicasOfKey({ nodes: [writeCoordinator.id, ...writeCoordinator.peers].sort(), config }, key)

@@ -13,7 +13,7 @@
  */
 import { RANDOM_STREAMS, sampleRandomBits } from '../../sim/random.ts'
 import type { DurationDistributionMs } from '../../sim/spec.ts'
-import { createLatencyHistogram, recordDurationMs } from './histogram.ts'
+import { addToHistogram, createLatencyHistogram } from './histogram.ts'
 import { createSamplingTable, type SamplingTable, sampleFromTableMs } from './sampling-table.ts'
 import { READ_DELAYS_MS, type StalenessTrialResults } from './trials.ts'
 
@@ -131,10 +131,10 @@ export const runStalenessTrials = (
       const rank = rankOf(responseArrivalMs, i)
       if (rank < r)
         afterMs = Math.min(afterMs, (writeArrivalMs[i] as number) - (readArrivalMs[i] as number) - writeReturnedMs)
-      if (rank === r - 1) recordDurationMs(readMs, responseArrivalMs[i] as number)
+      if (rank === r - 1) addToHistogram(readMs, responseArrivalMs[i] as number)
     }
-    recordDurationMs(writeMs, writeReturnedMs)
-    recordDurationMs(freshAfterMs, afterMs)
+    addToHistogram(writeMs, writeReturnedMs)
+    addToHistogram(freshAfterMs, afterMs)
     for (let i = READ_DELAYS_MS.length - 1; i >= 0 && afterMs <= (READ_DELAYS_MS[i] as number); i--)
       freshCountByDelay[i] = (freshCountByDelay[i] as number) + 1
   }

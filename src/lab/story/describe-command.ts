@@ -1,7 +1,7 @@
 import { assertNever } from '../../kernel/assert-never.ts'
 import { formatPercent } from '../../kernel/format-number.ts'
 import type { MessageId } from '../../kernel/ids.ts'
-import { labKeyOf } from '../definition/key-press.ts'
+import { keyBindingOf } from '../definition/key-press.ts'
 import type { Lab } from '../definition/lab.ts'
 import type { Command } from '../language/command.ts'
 import { formatCommand } from '../language/command-text.ts'
@@ -96,7 +96,7 @@ export const describeCommand = (command: Command): string => {
  */
 export const describeCommandInLab = (lab: Lab, command: Command): string => {
   if (command.verb !== 'key') return describeCommand(command)
-  const pressed = labKeyOf(lab, command)
+  const pressed = keyBindingOf(lab, command)
   const first = pressed?.commands[0]?.do
   if (first !== undefined && first.verb !== 'request') return describeCommand(first)
   const keyOrKnob = pressed ?? lab.knobs.find(({ key }) => key === command.key)

@@ -1,9 +1,9 @@
 import type { Finding } from '../../check/finding.ts'
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { isLinkCut } from '../../sim/simulator.ts'
-import { labKeyOf } from '../definition/key-press.ts'
+import { keyBindingOf } from '../definition/key-press.ts'
 import type { KnobSettings, Lab } from '../definition/lab.ts'
 import type { Command, ScheduledCommand } from '../language/command.ts'
 import type { CommandLogEntry, RunConstants, RunState } from '../run/run-state.ts'
@@ -19,14 +19,14 @@ import {
   type StoryLine,
   storyLinesWithFindings,
   toPlaceholderValues,
-  withCommandOrFaultLine,
+  withActionEntry,
 } from './story.ts'
 
 /** What the screen calls a node: `Alice`, `n1`, `the bank`. */
 export const displayNameOf = (lab: Lab, id: NodeId): string => {
   const node = lab.nodes.find(candidate => candidate.id === id)
   if (node === undefined) return id
-  return lab.displayNames[id] ?? (node.kind === 'client' ? toDisplayName(id) : /\d/.test(id) ? id : `the ${id}`)
+  return lab.displayNames[id] ?? (node.kind === 'client' ? formatNodeId(id) : /\d/.test(id) ? id : `the ${id}`)
 }
 
 const storyContextOf = (
@@ -60,7 +60,7 @@ const describeKnobChange = ({ lab }: RunConstants, settings: KnobSettings, comma
 export const narrateCommand = (run: RunState, command: Command, event: TraceEvent | null): Story => {
   if (event?.cause.type === 'invoke') return run.story
   const { lab } = run.constants
-  const key = labKeyOf(lab, command)
+  const key = keyBindingOf(lab, command)
   const description = key?.label ?? describeCommand(command)
   // Scripted commands were not issued by the learner, so their sentences do not start with "You".
   const isByLearner = ![...lab.script, ...run.constants.commands].some(scripted => scripted.do === command)
@@ -70,7 +70,7 @@ export const narrateCommand = (run: RunState, command: Command, event: TraceEven
     : formatSentence(isByLearner ? `You ${description}` : description, {})
   const text = key?.storyTextOverride ?? describeKnobChange(run.constants, run.settings, command) ?? defaultText
   if (text === '') return run.story
-  return withCommandOrFaultLine(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
+  return withActionEntry(run.story, text, { atUs: run.world.nowUs, index: event?.index ?? run.world.nextIndex })
 }
 
 /**
@@ -90,7 +90,7 @@ const narrateDelayedFault = (
     !entry.isScheduledByKeyPress && entry.atUs === atUs && entry.events.includes(index)
   if (!template || commandLog.some(isAlreadyNarrated)) return story
   const text = formatSentence(template, { node: cause.nodes.map(node => displayNameOf(lab, node)) })
-  return withCommandOrFaultLine(story, text, { atUs, index })
+  return withActionEntry(story, text, { atUs, index })
 }
 
 /** `history` holds the clients' operations up to and including this event. */
@@ -141,11 +141,11 @@ const isDefined = <T>(value: T | undefined): value is T => value !== undefined
  * `lab.openAtMs` are left out, because the learner does not see that part of the run. The lines belong to no event, so
  * their `index` is a placeholder.
  */
-export const previewStoryLines = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
+export const storyLinesOfScheduledCommands = (lab: Lab, commands: readonly ScheduledCommand[]): readonly StoryLine[] =>
   [...lab.script.filter(({ when }) => when.type === 'at' && when.atUs > lab.openAtMs * 1000), ...commands]
     .map(({ do: command, when }): StoryLine | undefined => {
       if (when.type !== 'at') return undefined
-      const key = labKeyOf(lab, command)
+      const key = keyBindingOf(lab, command)
       const first = key?.commands[0]?.do ?? command
       const line = { atUs: when.atUs, index: Number.MAX_SAFE_INTEGER, arrows: [], cuts: NO_CUT_LINKS }
       if (first.verb !== 'request') {

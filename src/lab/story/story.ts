@@ -37,15 +37,15 @@ export interface StoryLine {
   readonly text: string
   readonly arrows: readonly StoryArrow[]
   /** The links that were cut at that time. */
-  readonly cuts: CutLinks
+  readonly cuts: CutLinkSet
   /** The status of the nodes at that time. Nodes that are not listed were up. */
   readonly statuses?: { readonly [node: string]: NodeStatus } | undefined
 }
 
 /** The directed links that are cut, each as `n1>n2`. */
-export type CutLinks = ReadonlySet<string>
+export type CutLinkSet = ReadonlySet<string>
 
-export const NO_CUT_LINKS: CutLinks = new Set()
+export const NO_CUT_LINKS: CutLinkSet = new Set()
 
 /** A story line before its template is filled in. */
 interface StoryEntry extends Omit<StoryLine, 'text' | 'cuts' | 'statuses'> {
@@ -274,7 +274,7 @@ const isRepeatedLoss = (entries: readonly StoryEntry[], entry: NewEntry): boolea
 /**
  * Appends a sentence about a command or a fault. Braces in `text` are removed, because they would mark placeholders.
  */
-export const withCommandOrFaultLine = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
+export const withActionEntry = (story: Story, text: string, at: Pick<StoryLine, 'atUs' | 'index'>): Story => ({
   ...story,
   entries: [
     ...story.entries.slice(1 - MAX_STORY_ENTRIES),

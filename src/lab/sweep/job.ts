@@ -11,8 +11,8 @@ import { runSeedBatch, type SeedSweepResults } from './lab-runs.ts'
  * of a quorum store's staleness, or `runs` of a lab whose seeds count up from `inputs.seed`.
  */
 export type SweepJob =
-  | { readonly kind: 'trials'; readonly model: WarsModel; readonly seed: number }
-  | { readonly kind: 'runs'; readonly lab: LabDefinition; readonly inputs: RunInputs & { readonly seed: number } }
+  | { readonly kind: 'staleness-trials'; readonly model: WarsModel; readonly seed: number }
+  | { readonly kind: 'lab-runs'; readonly lab: LabDefinition; readonly inputs: RunInputs & { readonly seed: number } }
 
 /**
  * Runs one batch of a sweep: `count` repetitions, starting at number `first`. A repetition is either a full run of a
@@ -23,7 +23,7 @@ export type SweepBatchRunner = (first: number, count: number) => StalenessTrialR
 
 /** Returns a function that runs batches of this sweep. A lab is resolved only once, for all batches. */
 export const createBatchRunner = (job: SweepJob): SweepBatchRunner => {
-  if (job.kind === 'trials') return (first, count) => runStalenessTrials(job.model, job.seed, first, count)
+  if (job.kind === 'staleness-trials') return (first, count) => runStalenessTrials(job.model, job.seed, first, count)
   const lab = resolveLab(job.lab, protocolsByName)
   return (first, count) => runSeedBatch(lab, job.inputs, first, count)
 }

@@ -1,6 +1,6 @@
 import type { FindingName } from '../../check/finding.ts'
 import { allDetectors } from '../../check/findings/detectors.ts'
-import type { Verdict } from '../../check/verdict.ts'
+import type { ConsistencyVerdict } from '../../check/verdict.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { Lab } from '../definition/lab.ts'
 import { checkRunHistory } from '../run/history-check.ts'
@@ -8,11 +8,11 @@ import { runLab } from '../run/run-lab.ts'
 import type { RunInputs } from '../run/run-state.ts'
 import { wilsonInterval } from '../run/wilson-interval.ts'
 import {
+  addToHistogram,
   createLatencyHistogram,
   histogramPercentileMs,
   type LatencyHistogram,
   mergeHistograms,
-  recordDurationMs,
 } from '../staleness/histogram.ts'
 import { violatesLinearizability } from './violates-linearizability.ts'
 
@@ -52,7 +52,7 @@ export interface SeedSweepResults {
   /**
    * How many runs got each answer from the linearizability checker. Empty if the lab file does not ask for that check.
    */
-  readonly verdicts: Readonly<OccurrencesByName<Verdict['answer']>>
+  readonly verdicts: Readonly<OccurrencesByName<ConsistencyVerdict['answer']>>
   /**
    * The commands that could not be carried out, keyed by their text. Each entry counts the runs in which this happened,
    * and gives an example reason.
@@ -80,7 +80,7 @@ const CHECKER_STEPS_PER_RUN = 20_000
 /** Performs `count` runs, starting with run number `first`. Run k uses the seed `inputs.seed + k`. */
 export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: number, count: number): SeedSweepResults => {
   const findings: OccurrencesByName<FindingName> = {}
-  const verdicts: OccurrencesByName<Verdict['answer']> = {}
+  const verdicts: OccurrencesByName<ConsistencyVerdict['answer']> = {}
   const skippedCommands: Skipped = {}
   const readMs = createLatencyHistogram()
   const writeMs = createLatencyHistogram()
@@ -102,7 +102,7 @@ export const runSeedBatch = (lab: Lab, inputs: SeedSweep['inputs'], first: numbe
     for (const [text, why] of reasons) countSkipped(skippedCommands, text, { runs: 1, why })
     for (const op of history)
       if (op.outcome === 'ok' && op.returnedUs !== null)
-        recordDurationMs(isRead(op) ? readMs : writeMs, (op.returnedUs - op.invokedUs) / 1000)
+        addToHistogram(isRead(op) ? readMs : writeMs, (op.returnedUs - op.invokedUs) / 1000)
   }
   return { count, findings, verdicts, skippedCommands, readMs, writeMs }
 }
@@ -144,14 +144,14 @@ const proportionOf = (occurrences: Occurrences | undefined, count: number): Prop
   return { runs, p: runs / count, lo, hi, seed }
 }
 
-export interface FindingProportion extends ProportionOfRuns {
+export interface ProportionOfRunsWithFinding extends ProportionOfRuns {
   readonly finding: FindingName
   /** Whether the finding violates linearizability, whatever the lab's protocol promises. The JSON fixes the name. */
   readonly breaksPromise: boolean
 }
 
 /** For every kind of finding, such as a stale read, the proportion of runs in which it occurred, even if that is 0. */
-export const proportionsOfFindings = ({ count, findings }: SeedSweepResults): readonly FindingProportion[] =>
+export const proportionsOfFindings = ({ count, findings }: SeedSweepResults): readonly ProportionOfRunsWithFinding[] =>
   allDetectors.map(({ name }) => ({
     finding: name,
     ...proportionOf(findings[name], count),

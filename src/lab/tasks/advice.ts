@@ -1,5 +1,5 @@
 import type { Goal, Knob } from '../definition/lab.ts'
-import { completeKnobSettings } from '../definition/lab-spec.ts'
+import { settingsForEveryKnob } from '../definition/lab-spec.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { runToGoal } from '../run/run-lab.ts'
 import type { Session } from '../session/session.ts'
@@ -100,7 +100,7 @@ export const adviceForGoal = (goal: Goal, session: Session, offeredKeys: readonl
   const presses = solutionPressesOf(goal, session)
   if (presses === null) return null
   const { lab, settings } = session
-  const wanted = completeKnobSettings(lab, goal.solution.settings)
+  const wanted = settingsForEveryKnob(lab, goal.solution.settings)
   for (const knob of lab.knobs) {
     const { key, name } = knob
     if (key === null || !offeredKeys.includes(key) || presses.some(press => press.key === key)) continue

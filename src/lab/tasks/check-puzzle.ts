@@ -1,12 +1,12 @@
-import type { DeclaredRun, Goal, Knob, KnobSettings, Lab, Puzzle } from '../definition/lab.ts'
+import type { Goal, Knob, KnobSettings, Lab, Puzzle, ResolvedRunDefinition } from '../definition/lab.ts'
 import { type DefinitionPath, LabError } from '../definition/lab-error.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
 import { Session } from '../session/session.ts'
 import { settingsAfterPressingEachKnob, settingsAtLastListedValues } from './knob-settings.ts'
 import {
-  declaredRunOfScenario,
   firstFailingScenario,
   puzzleTimeLimitUs,
+  scenarioRunWithSettings,
   type TimedLabKeyPress,
   timedKeyPressesIn,
   toStaggeredCommands,
@@ -22,7 +22,7 @@ interface PuzzleAttempt {
 const DO_NOTHING: PuzzleAttempt = { settings: {}, presses: [] }
 const SOLUTION_PATH = ['puzzle', 'solution']
 
-const attemptOf = ({ settings, commands }: DeclaredRun): PuzzleAttempt => ({
+const attemptOf = ({ settings, commands }: ResolvedRunDefinition): PuzzleAttempt => ({
   settings,
   presses: timedKeyPressesIn(commands),
 })
@@ -41,7 +41,7 @@ const failureReason = (goal: Goal, { run }: GoalAttemptResult): string =>
 const inputsOfAttempt = (
   lab: Lab,
   { settings, presses }: PuzzleAttempt,
-): Pick<DeclaredRun, 'settings' | 'commands' | 'untilUs'> => ({
+): Pick<ResolvedRunDefinition, 'settings' | 'commands' | 'untilUs'> => ({
   settings,
   commands: toStaggeredCommands(presses),
   untilUs: puzzleTimeLimitUs(lab) ?? lab.untilUs + (presses.at(-1)?.atUs ?? 0),
@@ -120,7 +120,7 @@ const decisiveMomentErrors = (lab: Lab, { explanation, scenarios, solution }: Pu
   if (!explanation?.decisiveMoment) return []
   const { settings, presses } = attemptOf(solution)
   const scenario = scenarios[explanation.scenarioIndex]
-  const run = scenario ? declaredRunOfScenario(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
+  const run = scenario ? scenarioRunWithSettings(scenario, settings) : inputsOfAttempt(lab, { settings, presses })
   if (replayUntilCondition(Session.create(lab, run), explanation.decisiveMoment, run.untilUs) !== null) return []
   return [
     new LabError(
@@ -190,7 +190,7 @@ export const puzzleErrors = (lab: Lab, offeredKeys: readonly string[]): readonly
   const keys = offeredKeys.filter(letter => lab.keys.some(key => key.letter === letter))
   const offeredKnobs = lab.knobs.filter(({ key }) => key !== null && offeredKeys.includes(key))
   const isOffered = (knob: string): boolean => offeredKnobs.some(({ name }) => name === knob)
-  const notOffered = ({ settings, commands }: DeclaredRun, path: DefinitionPath): readonly LabError[] =>
+  const notOffered = ({ settings, commands }: ResolvedRunDefinition, path: DefinitionPath): readonly LabError[] =>
     [
       ...timedKeyPressesIn(commands).flatMap(({ key }) => (keys.includes(key) ? [] : `key ${key}`)),
       ...Object.keys(settings).flatMap(knob => (isOffered(knob) ? [] : `switch ${knob}`)),

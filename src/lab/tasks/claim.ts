@@ -1,12 +1,12 @@
 import type { FindingName } from '../../check/finding.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import type { Claim, DeclaredRun, Lab } from '../definition/lab.ts'
+import type { Claim, Lab, ResolvedRunDefinition } from '../definition/lab.ts'
 import { countLabInterleavings } from '../explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../explore/requests.ts'
 import { formatMeasureSelector } from '../language/measure-selector.ts'
 import { conditionHolds, findingsMentionedIn } from '../run/condition-holds.ts'
 import { explainUnmetCondition } from '../run/explain-condition.ts'
-import { computeStatistic, measuredValues, selectedStatisticOf } from '../run/measure.ts'
+import { computeStatistic, samplesOfMeasure, selectedStatisticOf } from '../run/measure.ts'
 import { runLab } from '../run/run-lab.ts'
 import { wilsonInterval } from '../run/wilson-interval.ts'
 
@@ -62,7 +62,7 @@ interface SeedResults {
   readonly values: number[]
 }
 
-const runSeeds = (lab: Lab, claim: Claim, run: DeclaredRun): SeedResults => {
+const runSeeds = (lab: Lab, claim: Claim, run: ResolvedRunDefinition): SeedResults => {
   const results: SeedResults = { matchingRunCount: 0, values: [], firstMismatch: null, firstMatchingSeed: null }
   const { expect, measure } = claim
   const findings = expect === null ? [] : findingsMentionedIn(expect)
@@ -73,7 +73,7 @@ const runSeeds = (lab: Lab, claim: Claim, run: DeclaredRun): SeedResults => {
       results.firstMatchingSeed ??= seed
     } else if (expect !== null) results.firstMismatch ??= { seed, why: explainUnmetCondition(expect, result) }
     if (measure === null) continue
-    const values = measuredValues(measure, result.history, result.counters, result)
+    const values = samplesOfMeasure(measure, result.history, result.counters, result)
     // Keep one total per run, for `measuredValue` to average. Samples such as latencies are pooled instead.
     if (selectedStatisticOf(measure) === 'sum' || selectedStatisticOf(measure) === 'count') {
       results.values.push(computeStatistic(values, selectedStatisticOf(measure)) ?? 0)
@@ -115,7 +115,12 @@ const describeResults = (claim: Claim, results: SeedResults, value: number | nul
   return parts.join(', ')
 }
 
-const checkOverAllOrders = (lab: Lab, claim: Claim, run: DeclaredRun, finding: FindingName): ClaimVariantResult => {
+const checkOverAllOrders = (
+  lab: Lab,
+  claim: Claim,
+  run: ResolvedRunDefinition,
+  finding: FindingName,
+): ClaimVariantResult => {
   const requests = requestsToInterleave(lab, run.commands)
   const orderCounts =
     requests &&
@@ -139,7 +144,7 @@ const checkOverAllOrders = (lab: Lab, claim: Claim, run: DeclaredRun, finding: F
   }
 }
 
-const checkVariant = (lab: Lab, claim: Claim, run: DeclaredRun): ClaimVariantResult => {
+const checkVariant = (lab: Lab, claim: Claim, run: ResolvedRunDefinition): ClaimVariantResult => {
   if (claim.findingInAllInterleavings !== null)
     return checkOverAllOrders(lab, claim, run, claim.findingInAllInterleavings)
   const results = runSeeds(lab, claim, run)

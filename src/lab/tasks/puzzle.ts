@@ -1,4 +1,4 @@
-import type { DeclaredRun, KnobSettings, Lab, Puzzle, PuzzleScenario } from '../definition/lab.ts'
+import type { KnobSettings, Lab, Puzzle, PuzzleScenario, ResolvedRunDefinition } from '../definition/lab.ts'
 import type { ScheduledCommand } from '../language/command.ts'
 import { attemptGoal, type GoalAttemptResult } from './unreachable-goal.ts'
 
@@ -22,7 +22,7 @@ export const toStaggeredCommands = (presses: readonly TimedLabKeyPress[]): reado
   presses.map(({ key, atUs }, index) => ({ do: { verb: 'key', key }, when: { type: 'at', atUs: atUs + index + 1 } }))
 
 /** A learner's moves in a puzzle: the knobs that they set and the commands that they issue. */
-export type PuzzleMoves = Pick<DeclaredRun, 'settings' | 'commands'>
+export type PuzzleMoves = Pick<ResolvedRunDefinition, 'settings' | 'commands'>
 
 /**
  * The number of moves in an attempt at a puzzle. Each command is one move, and so is each knob that is not at its
@@ -41,7 +41,7 @@ export const puzzleTimeLimitUs = ({ workloads, untilUs }: Lab): number | null =>
  * The run that tests the learner's knob settings in a puzzle's scenario. The scenario's own settings override the
  * learner's.
  */
-export const declaredRunOfScenario = ({ run }: PuzzleScenario, settings: KnobSettings): DeclaredRun => ({
+export const scenarioRunWithSettings = ({ run }: PuzzleScenario, settings: KnobSettings): ResolvedRunDefinition => ({
   ...run,
   settings: { ...settings, ...run.settings },
 })
@@ -53,7 +53,7 @@ export const firstFailingScenario = (
   settings: KnobSettings,
 ): (GoalAttemptResult & { readonly scenario: PuzzleScenario }) | null => {
   for (const scenario of scenarios) {
-    const attempt = attemptGoal(lab, scenario.goal, declaredRunOfScenario(scenario, settings))
+    const attempt = attemptGoal(lab, scenario.goal, scenarioRunWithSettings(scenario, settings))
     if (!attempt.isReached) return { ...attempt, scenario }
   }
   return null

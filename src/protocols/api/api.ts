@@ -21,7 +21,7 @@ import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { Json } from '../../kernel/json.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { FACT_LABELS, NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOption } from '../options.ts'
 import { afterUs, timerSubject } from '../shared/timer.ts'
 import { findIdleWorker } from '../shared/work-queue.ts'
@@ -304,7 +304,7 @@ const on = (state: ApiState, event: NodeEvent<ApiMessage, ApiTimer, Partial<ApiC
 
 const view = ({ disk, memory }: ApiState): NodeView => {
   const { config, waiting, working, cpuNs, calls, peakBytes } = memory
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   for (const [key, { value, version, op }] of Object.entries(disk.resources))
     values[key] = { value, op, version: `v${version}` }
   const busy = Object.keys(working).length

@@ -1,6 +1,6 @@
 import type { NodeDetails } from '../../kernel/details.ts'
 import { numberFact } from '../../kernel/facts.ts'
-import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { attackerLead, type BlockchainNodeState, type DoubleSpendAttack } from './blockchain-state.ts'
 import { type Blockchain, confirmationsOf, knownBlocks } from './blocks.ts'
 
@@ -17,7 +17,7 @@ const attackFact = (attack: DoubleSpendAttack, chain: Blockchain): Fact => {
 export const blockchainView = ({ disk: { chain, deepestReorg, mined }, memory }: BlockchainNodeState): NodeView => {
   const { config, attack } = memory
   const secretTip = attack?.secretBlocks.at(-1)
-  const values: { [coin: string]: KeyCopy } = {}
+  const values: { [coin: string]: ReplicaValue } = {}
   let mostConfirmations = 0
   for (const [coin, { payment, height }] of Object.entries(chain.spent)) {
     const depth = confirmationsOf(chain, coin)

@@ -27,14 +27,14 @@ import { copyJson, type Json } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, numberOption } from '../options.ts'
 import { type Call, type CallReply, clientRequestToCall } from '../shared/call.ts'
 import { describeCallOrReply, jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs } from '../shared/timer.ts'
 
-export const causalOptions = defineOptions({
+export const causalReplicaOptions = defineOptions({
   waitForCauses: booleanOption({
     default: true,
     doc: 'A node holds a write back until it has everything that the writer had seen.',
@@ -46,7 +46,7 @@ export const causalOptions = defineOptions({
   }),
 })
 
-type CausalConfig = ConfigOf<typeof causalOptions>
+type CausalConfig = ConfigOf<typeof causalReplicaOptions>
 
 /** A node between two restarts: the node's name, with a new suffix after each restart. */
 type IncarnationId = string
@@ -274,7 +274,7 @@ const on = (
       resend(state, out)
       break
     case 'configured':
-      state.memory.config = causalOptions.withDefaults(event.config)
+      state.memory.config = causalReplicaOptions.withDefaults(event.config)
       applyDeliverable(state, out)
       break
     case 'synced':
@@ -293,7 +293,7 @@ const formatClock = (clock: VectorClock): string =>
 const formatWrite = ({ key, value }: Write): string => `${key}=${JSON.stringify(value)}`
 
 const view = ({ disk }: CausalState): NodeView => {
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   for (const key of [...new Set(disk.applied.map(applied => applied.key))].sort()) {
     const write = winningWrite(disk.applied, key)
     if (write !== undefined) values[key] = { value: write.value, version: `${write.by}:${write.n}`, op: write.op }
@@ -344,7 +344,7 @@ const describe = (m: CausalMessage): MessageInfo => {
 }
 
 /** A replica of a causally consistent store. */
-export const causal: Protocol<
+export const causalReplica: Protocol<
   CausalReplicaDisk,
   CausalReplicaMemory,
   CausalMessage,
@@ -355,7 +355,7 @@ export const causal: Protocol<
   revision: 1,
   boot: (self, peers, disk, config) => ({
     disk: disk ?? { incarnationIds: [self], applied: [], heldBack: [], acknowledged: {}, recoveringFrom: [] },
-    memory: { self, peers: [...peers], config: causalOptions.withDefaults(config) },
+    memory: { self, peers: [...peers], config: causalReplicaOptions.withDefaults(config) },
   }),
   on,
   view,

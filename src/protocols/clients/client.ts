@@ -44,7 +44,7 @@ import {
 import { timerSubject } from '../shared/timer.ts'
 
 /** The options of the protocol `client`, which most stores share. Other clients, such as PBFT's, declare their own. */
-export const clientOptions = defineOptions({
+export const storeClientOptions = defineOptions({
   servers: nodeListOption({ doc: 'The nodes that the client may ask, in this order.' }),
   at: nodeOption({
     default: '',
@@ -70,7 +70,7 @@ export const clientOptions = defineOptions({
   ...retryOptions.declared,
 })
 
-type ClientConfig = ConfigOf<typeof clientOptions>
+type ClientConfig = ConfigOf<typeof storeClientOptions>
 
 type OpenOperation = {
   readonly request: ClientRequest
@@ -275,7 +275,7 @@ const onTimer = (memory: ClientMemory, timer: RetryTimer, now: number, out: Out)
 
 const reconfigure = (memory: ClientMemory, config: Partial<ClientConfig>): void => {
   const { at } = memory.config
-  memory.config = clientOptions.withDefaults(config)
+  memory.config = storeClientOptions.withDefaults(config)
   const servers = serversOf(memory.config)
   if (memory.server === null || !servers.includes(memory.server) || memory.config.at !== at)
     memory.server = servers[0] ?? null
@@ -327,11 +327,11 @@ const view = ({ memory }: ClientState): NodeView => {
 }
 
 /** The general-purpose client of a store, with timeouts, retries and redirects. */
-export const client: Protocol<ClientDisk, ClientMemory, ClientWireMessage, RetryTimer, Partial<ClientConfig>> = {
+export const storeClient: Protocol<ClientDisk, ClientMemory, ClientWireMessage, RetryTimer, Partial<ClientConfig>> = {
   name: 'client',
   revision: 1,
   boot: (self, _peers, disk, partialConfig) => {
-    const config = clientOptions.withDefaults(partialConfig)
+    const config = storeClientOptions.withDefaults(partialConfig)
     return {
       disk: disk ?? { seq: 0 },
       memory: {

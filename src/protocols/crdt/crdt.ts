@@ -37,7 +37,7 @@ import { isRead } from '../../kernel/operation.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption } from '../options.ts'
 import {
   type AntiEntropyExchange,
@@ -285,7 +285,7 @@ const on = (state: CrdtState, event: NodeEvent<CrdtMessage, 'gossip', Partial<Cr
 }
 
 const view = ({ disk, memory }: CrdtState): NodeView => {
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   const { type } = memory.config
   for (const [key, item] of Object.entries(disk.items))
     values[key] = {

@@ -30,7 +30,7 @@ import { freezeJson } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
 import {
   createDiskSyncState,
@@ -375,7 +375,7 @@ const view = (state: Node): NodeView => {
   const keys = [
     ...new Set([...parseNameValuePairs(memory.config.start).map(([key]) => key), ...Object.keys(disk.versions)]),
   ]
-  const values = keys.map((key): [string, KeyCopy] => {
+  const values = keys.map((key): [string, ReplicaValue] => {
     const { value, op, at } = latestVersion(state, key)
     return [key, { value, op, version: `c${at}` }]
   })

@@ -18,7 +18,7 @@ import type { Json } from '../../kernel/json.ts'
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption } from '../options.ts'
 import { describeLeaseMessage, type LeaseMessage } from './messages.ts'
 
@@ -129,7 +129,7 @@ const on = (
 }
 
 const view = ({ disk, memory }: FencedStoreState): NodeView => {
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   for (const [key, { value, op, version }] of Object.entries(disk.values))
     values[key] = { value, op, version: `v${version}` }
   const { fence } = memory.config

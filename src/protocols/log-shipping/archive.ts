@@ -5,7 +5,7 @@
 import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import type { Call } from '../shared/call.ts'
 import { afterMs } from '../shared/timer.ts'
 import type { LogShippingConfig, LogShippingDisk, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
@@ -178,9 +178,10 @@ const arrivalStatusFacts = ({ senders }: LogShippingDisk, { sequence }: LogShipp
 /** The card of an archive node: how many records it keeps, and how many are missing, damaged or repeated. */
 export const archiveView = (disk: LogShippingDisk, config: LogShippingConfig): NodeView => {
   const anomalies = anomalyFacts(disk, config)
-  // `KeyCopy.version` is only a label. A log has no version, so the label shows the anomalies, such as `missing 2`.
+  // `ReplicaValue.version` is only a label. A log has no version, so the label shows the anomalies, such as `missing
+  // 2`.
   const anomalyLabel = anomalies.map(({ label, value }) => `${label} ${value}`).join('  ')
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   for (const [key, log] of Object.entries(disk.logs))
     values[key] = { value: log.length, version: anomalyLabel, op: log.at(-1)?.op ?? null }
   const lastSeqTexts = Object.values(disk.logs).flat().slice(-MAX_LISTED_SEQS).map(seqTextInBody)

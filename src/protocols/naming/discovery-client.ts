@@ -20,8 +20,8 @@ import type { ClientRequest } from '../../kernel/operation.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { msToUs } from '../../kernel/time.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import { valuesForName } from '../shared/name-value.ts'
-import { identityError } from '../shared/service-identity.ts'
+import { valuesInNameValueList } from '../shared/name-value.ts'
+import { whyIdentityProofIsInvalid } from '../shared/service-identity.ts'
 import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   currentAddresses,
@@ -139,9 +139,9 @@ const receiveOpened = (
   if (connection === undefined || connection.open || pending === undefined) return
   const { address, nonce } = connection
   const { name, trust, verify } = config
-  const trusted = valuesForName(trust, name)
+  const trusted = valuesInNameValueList(trust, name)
   const keys = trusted.length > 0 ? trusted : [name]
-  const proofError = identityError(proof, { name, nonce, trustedSigners: verify ? keys : null }, out)
+  const proofError = whyIdentityProofIsInvalid(proof, { name, nonce, trustedSigners: verify ? keys : null }, out)
   if (proofError === null) {
     connection.open = true
     sendCall(state.memory, pending, conn, out)

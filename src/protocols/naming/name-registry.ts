@@ -25,7 +25,7 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import type { NodeView } from '../../kernel/view.ts'
 import { type ConfigOf, defineOptions, enumOption, nodeMappingOption, numberOption } from '../options.ts'
-import { parseNameValuePairs, valuesForName } from '../shared/name-value.ts'
+import { parseNameValuePairs, valuesInNameValueList } from '../shared/name-value.ts'
 import { afterMs } from '../shared/timer.ts'
 import {
   type Address,
@@ -105,7 +105,7 @@ const SUBSCRIPTION_TTL_US = 60_000_000
 
 const addressesOf = ({ disk, memory }: Registry, name: string): readonly Address[] => {
   const { config, unansweredHealthChecks } = memory
-  if (config.keptBy === 'hand') return valuesForName(config.records, name) as readonly Address[]
+  if (config.keptBy === 'hand') return valuesInNameValueList(config.records, name) as readonly Address[]
   return disk.registrations
     .filter(registration => registration.name === name)
     .map(({ address }) => address)
@@ -299,7 +299,7 @@ const details = ({ disk, memory: { config, renewedUs } }: Registry): NodeDetails
 })
 
 /** A name server that knows which addresses serve a name. `nameRegistryOptions` describes how it keeps its list. */
-export const nameRegistry: Protocol<Disk, Memory, DiscoveryMessage, Timer, Partial<Config>> = {
+export const nameRegistryServer: Protocol<Disk, Memory, DiscoveryMessage, Timer, Partial<Config>> = {
   name: 'name-registry',
   revision: 4,
   noteSentences: { expired: '{node} takes {address} off its list' },

@@ -6,7 +6,7 @@ import { isRead } from '../../kernel/operation.ts'
 import type { Signed } from '../../kernel/signature.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { CallReply } from '../shared/call.ts'
-import { executeCommand } from '../shared/kv-machine.ts'
+import { executeKvCommandWithoutDedup } from '../shared/kv-machine.ts'
 import { replyToCall } from '../shared/reply-to-call.ts'
 import { afterMs } from '../shared/timer.ts'
 import type { AdminDomainOutbox, AdminDomainState, InboundServiceCall } from './admin-domain-state.ts'
@@ -52,7 +52,7 @@ const executeCall = (
   const { disk } = state
   if (!isRead(pendingCall.call)) disk.applied += 1
   const position = { term: 0, index: disk.applied }
-  const output = executeCommand(disk, pendingCall.call, position, (key, op, over) =>
+  const output = executeKvCommandWithoutDedup(disk, pendingCall.call, position, (key, op, over) =>
     out.note(NOTE_TEXTS.applied, { key, op, over }),
   )
   out.sync()

@@ -40,10 +40,10 @@ import { numberFact, textFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Protocol } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { handleSyncCompleted, syncIfDirty } from '../shared/disk-sync.ts'
-import { relayReply, takeUnsentCalls } from '../shared/forwarding.ts'
+import { relayReply, takeCallsQueuedForLeader } from '../shared/forwarding.ts'
 import { receiveFencedNotice, receiveReplicate, receiveSnapshotFromPrimary, tryFollowPrimary } from './backup.ts'
 import { commitAndReplyToWrites, receivePrimaryBackupCall } from './clients.ts'
 import { type PrimaryBackupConfig, primaryBackupOptions } from './config.ts'
@@ -189,13 +189,14 @@ const handle = (state: PrimaryBackupState, event: PrimaryBackupEvent, out: Out):
   }
   // A new primary executes the calls that it had queued for forwarding.
   if (isServingPrimary(state) && memory.forwarded.length > 0)
-    for (const { from, call } of takeUnsentCalls(memory)) receivePrimaryBackupCall(state, from, call, event.now, out)
+    for (const { from, call } of takeCallsQueuedForLeader(memory))
+      receivePrimaryBackupCall(state, from, call, event.now, out)
 }
 
 /** What a server's card shows. */
 const view = (state: PrimaryBackupState): NodeView => {
   const { disk, memory } = state
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   for (const [key, { value, op, term, index }] of Object.entries(disk.machine.values)) {
     const copy = { value, op, version: `e${term} i${index}` }
     values[key] = index > disk.commitIndex ? { ...copy, tentative: true } : copy

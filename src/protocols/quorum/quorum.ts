@@ -32,7 +32,7 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { NodeEvent, Protocol } from '../../kernel/protocol.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
-import type { Fact, KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { Fact, NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { armAntiEntropyTimer } from '../shared/anti-entropy.ts'
 import { clientRequestToCall } from '../shared/call.ts'
 import { countDotsFrom } from '../shared/causal-context.ts'
@@ -178,7 +178,7 @@ const formatWriteTime = (us: number): string => `at ${formatUsAsSeconds(us, us <
 
 const view = ({ disk, memory }: QuorumState): NodeView => {
   const { conflict, n, r, w, sloppy } = memory.config
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   for (const [key, item] of Object.entries(disk.items)) {
     const last = item.versions.at(-1)
     if (last === undefined) continue

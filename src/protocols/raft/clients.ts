@@ -3,7 +3,7 @@ import { copyJson } from '../../kernel/json.ts'
 import { isRead } from '../../kernel/operation.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call } from '../shared/call.ts'
-import { redirectOrForward, takeUnsentCalls } from '../shared/forwarding.ts'
+import { redirectOrForward, takeCallsQueuedForLeader } from '../shared/forwarding.ts'
 import {
   executeAtMostOnce,
   findCachedResult,
@@ -156,5 +156,5 @@ export const redirectPendingReads = ({ memory }: RaftState, out: RaftOutbox): vo
 
 /** Lets a new leader handle the calls that it received while no leader was known, as if they had just arrived. */
 export const handleCallsQueuedForLeader = (state: RaftState, now: number, out: RaftOutbox): void => {
-  for (const { from, call } of takeUnsentCalls(state.memory)) receiveRaftCall(state, from, call, now, out)
+  for (const { from, call } of takeCallsQueuedForLeader(state.memory)) receiveRaftCall(state, from, call, now, out)
 }

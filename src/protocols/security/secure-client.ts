@@ -34,8 +34,8 @@ import {
   numberOption,
   textOption,
 } from '../options.ts'
-import { valuesForName } from '../shared/name-value.ts'
-import { identityError } from '../shared/service-identity.ts'
+import { valuesInNameValueList } from '../shared/name-value.ts'
+import { whyIdentityProofIsInvalid } from '../shared/service-identity.ts'
 import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   type AccessToken,
@@ -137,7 +137,7 @@ const sendRequest = (
 const startOperation = ({ disk, memory }: Client, request: ClientRequest, now: number, out: Out): void => {
   const { server, name: serviceName, routes, encryption, timeoutMs } = memory.config
   const { id: op, key } = request
-  const [addressForKey] = valuesForName(routes, key)
+  const [addressForKey] = valuesInNameValueList(routes, key)
   const address = (addressForKey ?? server) as NodeId
   const service = (addressForKey ?? (serviceName || server)) as NodeId
   const nonce = ++disk.lastNonce
@@ -158,7 +158,7 @@ const receiveCertificate = (memory: Memory, { conn, proof }: CertificateMessage,
   if (pending === undefined || pending.isSent) return
   const { service, nonce } = pending
   memory.lastCertificateSigner = proof.signer
-  const error = identityError(
+  const error = whyIdentityProofIsInvalid(
     proof,
     { name: service, nonce, trustedSigners: memory.config.verify ? [service] : null },
     out,

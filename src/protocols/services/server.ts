@@ -33,12 +33,12 @@ import { executeAndNoteWrites, type UnreplicatedStore } from '../shared/unreplic
 import {
   createWorkQueue,
   enqueueJob,
-  type Job,
   processingTimeRange,
   queueFacts,
   queueOptions,
   takeNextJob,
   type WorkQueue,
+  type WorkQueueJob,
 } from '../shared/work-queue.ts'
 import { describeServiceMessage, type ServiceMessage } from './messages.ts'
 
@@ -83,9 +83,9 @@ type ServerDisk = UnreplicatedStore &
 type ServerMemory = {
   readonly self: NodeId
   config: ServerConfig
-  queue: WorkQueue<Job>
+  queue: WorkQueue<WorkQueueJob>
   /** Calls that arrived out of order and wait for earlier ones, by client. */
-  heldBack: { [client: string]: Job[] }
+  heldBack: { [client: string]: WorkQueueJob[] }
 }
 /**
  * `work:` fires when a worker has processed its call, `gap:` when the server stops waiting for a client's missing
@@ -101,7 +101,7 @@ type Out = Outbox<ServiceMessage, ServerTimer>
  */
 const MAX_CACHED_REPLIES = 256
 
-const reply = ({ memory }: ServerState, { from, call }: Job, result: CallReply['result'], out: Out): void => {
+const reply = ({ memory }: ServerState, { from, call }: WorkQueueJob, result: CallReply['result'], out: Out): void => {
   replyToCall(memory.self, out, from, call, result)
 }
 
@@ -121,7 +121,7 @@ const expireKey = ({ disk }: ServerState, key: string, out: Out): void => {
 }
 
 /** Executes a call, caches its reply if it has an idempotency key, and replies. */
-const executeAndReply = (state: ServerState, job: Job, out: Out): void => {
+const executeAndReply = (state: ServerState, job: WorkQueueJob, out: Out): void => {
   const { disk } = state
   const { call } = job
   const { session } = call
@@ -139,7 +139,7 @@ const executeAndReply = (state: ServerState, job: Job, out: Out): void => {
  * Returns whether the call is a duplicate of one that has been executed, and if so resends the cached reply. A
  * duplicate whose reply has been evicted gets no reply. Always returns false if the `deduplicate` option is off.
  */
-const handleDuplicate = (state: ServerState, job: Job, out: Out): boolean => {
+const handleDuplicate = (state: ServerState, job: WorkQueueJob, out: Out): boolean => {
   const { session, op } = job.call
   const cached = state.memory.config.deduplicate ? findCachedResult(state.disk, session) : undefined
   if (cached === undefined) return false
@@ -149,14 +149,19 @@ const handleDuplicate = (state: ServerState, job: Job, out: Out): boolean => {
 }
 
 /** Executes a call whose processing time has elapsed, unless it is a duplicate or has to wait for earlier calls. */
-const finishJob = (state: ServerState, job: Job, out: Out): void => {
+const finishJob = (state: ServerState, job: WorkQueueJob, out: Out): void => {
   if (handleDuplicate(state, job, out)) return
   const { session } = job.call
   if (session === null || !state.memory.config.inOrder) executeAndReply(state, job, out)
   else executeInOrder(state, job, session, out)
 }
 
-const executeInOrder = (state: ServerState, job: Job, session: { client: NodeId; seq: number }, out: Out): void => {
+const executeInOrder = (
+  state: ServerState,
+  job: WorkQueueJob,
+  session: { client: NodeId; seq: number },
+  out: Out,
+): void => {
   const expected = expectedSeqOf(state, session.client)
   const { op } = job.call
   if (session.seq < expected) {
@@ -179,7 +184,7 @@ const executeInOrder = (state: ServerState, job: Job, session: { client: NodeId;
 /** Executes the client's calls that arrived early and are now next in sequence. */
 const executeHeldBack = (state: ServerState, client: NodeId, out: Out): void => {
   const { heldBack, config } = state.memory
-  const seqOf = ({ call }: Job): number => call.session?.seq ?? 0
+  const seqOf = ({ call }: WorkQueueJob): number => call.session?.seq ?? 0
   for (;;) {
     const next = heldBack[client]?.find(job => seqOf(job) === expectedSeqOf(state, client))
     if (next === undefined) break
@@ -213,7 +218,7 @@ const startWork = (state: ServerState, now: number, out: Out): void => {
   }
 }
 
-const receive = (state: ServerState, job: Job, out: Out): void => {
+const receive = (state: ServerState, job: WorkQueueJob, out: Out): void => {
   const { queue, config } = state.memory
   if (handleDuplicate(state, job, out)) return
   const outcome = enqueueJob(queue, config, job)

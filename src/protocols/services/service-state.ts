@@ -8,7 +8,7 @@ import type { NodeView } from '../../kernel/view.ts'
 import type { AdmissionRecord } from '../shared/admission-record.ts'
 import type { CallReply } from '../shared/call.ts'
 import { createRetryState, type InFlightAttempt, type RetryState, retryFacts } from '../shared/retry-policy.ts'
-import { type Job, queueFacts, type WorkQueue } from '../shared/work-queue.ts'
+import { queueFacts, type WorkQueue, type WorkQueueJob } from '../shared/work-queue.ts'
 import { type BreakersByDependency, dependencyBreakerFacts } from './dependency-breakers.ts'
 import type { ServiceConfig } from './service-options.ts'
 
@@ -18,7 +18,7 @@ import type { ServiceConfig } from './service-options.ts'
  * page.
  */
 export type JobInProgress = {
-  readonly job: Job
+  readonly job: WorkQueueJob
   /**
    * The number of this job's first request to a backend. The numbers of different jobs for one operation do not
    * overlap, so that a reply matches only one job. With `retries: 2`, a call's job uses 1 to 3, and the job for the

@@ -51,10 +51,10 @@ import { afterMs, timerSubject } from '../shared/timer.ts'
 import {
   createWorkQueue,
   enqueueJob,
-  type Job,
   markRefused,
   processingTimeRange,
   takeNextJob,
+  type WorkQueueJob,
 } from '../shared/work-queue.ts'
 import {
   dependencyBreakerNoteSentences,
@@ -280,7 +280,7 @@ const startWork = (memory: ServiceMemory, now: number, out: Out): void => {
   }
 }
 
-const receiveCall = (memory: ServiceMemory, job: Job, out: Out): void => {
+const receiveCall = (memory: ServiceMemory, job: WorkQueueJob, out: Out): void => {
   const { queue, config, self } = memory
   const { op } = job.call
   const cached = cachedResult(memory, job.call, job.arrivedUs)

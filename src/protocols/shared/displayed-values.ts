@@ -1,4 +1,4 @@
-import type { KeyCopy } from '../../kernel/view.ts'
+import type { ReplicaValue } from '../../kernel/view.ts'
 import type { KvMachineState, StoredValue } from './kv-machine.ts'
 
 /**
@@ -8,8 +8,8 @@ import type { KvMachineState, StoredValue } from './kv-machine.ts'
 export const displayedValuesOf = (
   values: KvMachineState['values'],
   formatVersion: (stored: StoredValue) => string,
-): { readonly [key: string]: KeyCopy } => {
-  const copies: { [key: string]: KeyCopy } = {}
+): { readonly [key: string]: ReplicaValue } => {
+  const copies: { [key: string]: ReplicaValue } = {}
   for (const [key, stored] of Object.entries(values))
     copies[key] = { value: stored.value, op: stored.op, version: formatVersion(stored) }
   return copies

@@ -77,7 +77,7 @@ export const relayReply = ({ self, forwarded }: Server, from: NodeId, reply: Cal
  * Removes and returns the queued calls that still wait for a leader, so that this server can handle them when it
  * becomes the leader itself.
  */
-export const takeUnsentCalls = (server: Server): readonly ForwardedCall[] => {
+export const takeCallsQueuedForLeader = (server: Server): readonly ForwardedCall[] => {
   const unsent = server.forwarded.filter(({ sentTo }) => sentTo === null)
   if (unsent.length > 0) server.forwarded = server.forwarded.filter(({ sentTo }) => sentTo !== null)
   return unsent

@@ -134,7 +134,7 @@ const valueAfterAdd = (old: Json, input: Json): Json => {
 }
 
 /** Returns the command's output. `position` is its place in the log, and is stored with each value that it writes. */
-export const executeCommand = (
+export const executeKvCommandWithoutDedup = (
   machine: Pick<KvMachineState, 'values'>,
   command: Omit<KvCommand, 'session'>,
   position: { term: number; index: number },
@@ -193,7 +193,7 @@ export const executeAtMostOnce = (
   const { session: idempotencyKey } = command
   const cached = findCachedResult(machine, idempotencyKey)
   if (cached !== undefined) return cached
-  const output = executeCommand(machine, command, position, onWrite)
+  const output = executeKvCommandWithoutDedup(machine, command, position, onWrite)
   if (idempotencyKey !== null) cacheResponse(machine, idempotencyKey, output)
   return { is: 'executed', output }
 }

@@ -13,7 +13,7 @@ export type IdentityProofPayload = { readonly name: string; readonly nonce: numb
  * `trustedSigners` lists the nodes that may sign for the service, and takes the place of a certificate authority. If it
  * is null, any name and signer pass, as long as the signature and the nonce are valid.
  */
-export const identityError = (
+export const whyIdentityProofIsInvalid = (
   proof: Signed<IdentityProofPayload>,
   expected: { readonly name: string; readonly nonce: number; readonly trustedSigners: readonly string[] | null },
   out: Pick<Outbox<never, never>, 'verify'>,

@@ -3,7 +3,7 @@ import { isRead } from '../../kernel/operation.ts'
 import type { Outbox } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
 import type { Call } from './call.ts'
-import { executeCommand, type KvMachineState } from './kv-machine.ts'
+import { executeKvCommandWithoutDedup, type KvMachineState } from './kv-machine.ts'
 
 /** The on-disk state of a server that keeps the only copy of its data. */
 export type UnreplicatedStore = {
@@ -24,7 +24,7 @@ export const executeAndNoteWrites = (
   if (!isRead(command)) store.applied += 1
   // There is no log and no election, so the count of writes serves as the index, and the term is always 0.
   const index = store.applied
-  return executeCommand(store, command, { term: 0, index }, (key, op, over) =>
+  return executeKvCommandWithoutDedup(store, command, { term: 0, index }, (key, op, over) =>
     out.note(NOTE_TEXTS.applied, { key, op, over, index }),
   )
 }

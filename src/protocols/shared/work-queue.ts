@@ -55,7 +55,7 @@ export const queueOptions = defineOptions({
 type QueueConfig = ConfigOf<typeof queueOptions>
 
 /** A call that has arrived at a server, to be handled by a worker. */
-export type Job = { readonly from: NodeId; readonly call: Call; readonly arrivedUs: number }
+export type WorkQueueJob = { readonly from: NodeId; readonly call: Call; readonly arrivedUs: number }
 
 /**
  * A server's queue and workers.
@@ -65,7 +65,7 @@ export type Job = { readonly from: NodeId; readonly call: Call; readonly arrived
  * - `admissions`: which calls were accepted or refused, so that a duplicate is treated like its original.
  */
 export type WorkQueue<JobState> = {
-  waiting: Job[]
+  waiting: WorkQueueJob[]
   working: { [worker: string]: JobState }
   admissions: AdmissionRecord
 }
@@ -92,7 +92,11 @@ export const markRefused = (queue: WorkQueue<unknown>, call: Call): void => {
  * A refusal tells the client that the attempt will never take effect. So a duplicate of a refused attempt is refused
  * again, even if the queue now has room.
  */
-export const enqueueJob = (queue: WorkQueue<unknown>, config: QueueConfig, job: Job): 'queued' | 'lost' | 'refused' => {
+export const enqueueJob = (
+  queue: WorkQueue<unknown>,
+  config: QueueConfig,
+  job: WorkQueueJob,
+): 'queued' | 'lost' | 'refused' => {
   const { admissions, waiting, working } = queue
   if (wasAttemptRefused(admissions, job.call)) return 'refused'
   const isFull = config.queueLimit > 0 && waiting.length >= config.queueLimit
@@ -130,7 +134,7 @@ export const takeNextJob = (
   { waiting, working }: WorkQueue<unknown>,
   { workers, expireMs }: QueueConfig,
   now: number,
-): { readonly worker: string; readonly job: Job } | undefined => {
+): { readonly worker: string; readonly job: WorkQueueJob } | undefined => {
   const worker = waiting.length === 0 ? undefined : findIdleWorker(working, workers)
   if (worker === undefined) return undefined
   let job = waiting.shift()

@@ -20,7 +20,7 @@ import type { Json } from '../../kernel/json.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import type { MessageInfo, NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, nodeOption, numberOption } from '../options.ts'
 import { jsonBytes, messageInfo } from '../shared/call-message.ts'
 import { afterMs } from '../shared/timer.ts'
@@ -265,7 +265,7 @@ const on = (
 }
 
 const view = ({ disk, memory }: ConnectionState): NodeView => {
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   for (const [key, messages] of Object.entries(disk.delivered))
     values[key] = {
       value: messages.map(({ body }) => body),

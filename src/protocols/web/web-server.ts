@@ -16,7 +16,7 @@ import { numberFact } from '../../kernel/facts.ts'
 import type { NodeId, RequestId } from '../../kernel/ids.ts'
 import type { NodeEvent, Outbox, Protocol, ProtocolState } from '../../kernel/protocol.ts'
 import { NOTE_TEXTS } from '../../kernel/trace-texts.ts'
-import type { KeyCopy, NodeView } from '../../kernel/view.ts'
+import type { NodeView, ReplicaValue } from '../../kernel/view.ts'
 import { booleanOption, type ConfigOf, defineOptions, enumOption, numberOption, textListOption } from '../options.ts'
 import { timerSubject } from '../shared/timer.ts'
 import { describeIpPacket, type HttpRequest, type HttpResponse, type IpPacket, PACKET_HEADER_BYTES } from './packet.ts'
@@ -244,7 +244,7 @@ const on = (
 
 const view = ({ disk, memory }: WebServerState): NodeView => {
   const { config, refused, latestMssBytes } = memory
-  const values: { [key: string]: KeyCopy } = {}
+  const values: { [key: string]: ReplicaValue } = {}
   for (const [key, { text, op, n }] of Object.entries(disk.texts)) values[key] = { value: text, op, version: `#${n}` }
   return {
     role: 'server',

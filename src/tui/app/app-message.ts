@@ -6,12 +6,12 @@ import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { QuestionRef } from '../../course/quiz/quiz-topic.ts'
 import type { ScheduledQuestion } from '../../course/review/due.ts'
-import type { Replay } from '../../exercise/judge/verdict.ts'
+import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
 import type { SeedSweepResults } from '../../lab/sweep/lab-runs.ts'
-import type { ExistingSolutionState } from '../existing-solution/existing-solution.ts'
+import type { ExistingSolutionPromptState } from '../existing-solution/existing-solution.ts'
 import type { LoadedQuestion } from '../quiz/topic-quiz.ts'
 import type { TrackRecapState } from '../review/track-recap.ts'
 import type { FindingSearchProgress } from '../sandbox/finding-search.ts'
@@ -100,13 +100,13 @@ export type AppMessage =
    * The learner began this exercise in another folder, and must choose between the existing solution file and a fresh
    * one.
    */
-  | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionState }
+  | { readonly type: 'existing-solution-found'; readonly state: ExistingSolutionPromptState }
   /**
    * The judge has started checking a saved version of the learner's file, or has updated the verdict for that version.
    */
   | { readonly type: 'judging-progress'; readonly judgingSetup: JudgingSetup; readonly attempt: ExerciseAttempt }
   /** The learner has added a fault, and the run has been recorded again. `text` is the source code that ran. */
-  | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: Replay }
+  | { readonly type: 'exercise-replayed'; readonly text: string; readonly replay: ExerciseReplay }
   | { readonly type: 'notice'; readonly sentence: string | null }
 
 export type AppMessageOf<Type extends AppMessage['type']> = Extract<AppMessage, { readonly type: Type }>

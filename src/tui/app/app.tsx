@@ -13,7 +13,7 @@ import { TopicQuizScreen } from '../quiz/topic-quiz-screen.tsx'
 import { TrackRecapScreen } from '../review/track-recap-screen.tsx'
 import { RouteOverviewScreen } from '../route/route-overview-screen.tsx'
 import { SandboxScreen } from '../sandbox/sandbox-screen.tsx'
-import { isTooSmall, MIN_TERMINAL_SIZE } from '../screen/layout.ts'
+import { isBelowMinTerminalSize, MIN_TERMINAL_SIZE } from '../screen/layout.ts'
 import { ShareDialogue } from '../share/share-dialogue.tsx'
 import { BannerScreen } from '../workshop/banner-screen.tsx'
 import { GoToScreen } from '../workshop/go-to-screen.tsx'
@@ -36,7 +36,7 @@ const TooSmall = ({ size }: Pick<AppModel, 'size'>): ReactNode => (
 
 const CurrentScreen = ({ model, send }: AppProps): ReactNode => {
   const screen = currentScreen(model)
-  if (isTooSmall(model.size)) return <TooSmall size={model.size} />
+  if (isBelowMinTerminalSize(model.size)) return <TooSmall size={model.size} />
   if (model.sharedRunCode !== null) return <ShareDialogue context={model} state={model.sharedRunCode} />
   switch (screen.kind) {
     case 'lesson':

@@ -1,9 +1,9 @@
 import { findRoute, lessonOnRoute } from '../../course/route/route.ts'
 import { editState } from '../edit-state.ts'
 import {
+  initialExerciseState,
   playReplayWithAddedFault,
   progressEventsOfAttempt,
-  startExercise,
   withJudgedVersion,
 } from '../exercise/exercise-state.ts'
 import { onLessonProgressSaved } from '../lesson/lesson-keys.ts'
@@ -118,7 +118,10 @@ export const onExerciseAppMessage = (
     const { id, continues } = message.judgingSetup.exercise
     const inheritsPreviousFile =
       continues !== undefined && !message.hasExplicitPath && !model.progress.exercises.has(id)
-    const screen = { kind: 'exercise', state: startExercise(message.judgingSetup, inheritsPreviousFile) } as const
+    const screen = {
+      kind: 'exercise',
+      state: initialExerciseState(message.judgingSetup, inheritsPreviousFile),
+    } as const
     // The next exercise of a project replaces the screen of the previous one.
     const show = currentScreen(model).kind === 'exercise' ? replaceCurrentScreen : pushScreen
     return [show({ ...model, notice }, screen), []]

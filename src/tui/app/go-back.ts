@@ -1,5 +1,5 @@
 import { editState } from '../edit-state.ts'
-import { isTextMode } from '../exercise/exercise-state.ts'
+import { showsFullWidthText } from '../exercise/exercise-state.ts'
 import { isOnLastMainOrOptionalPage } from '../lesson/lesson-state.ts'
 import { pauseStageRunIfPlaying } from '../stage/stage-run.ts'
 import { type AppModel, type AppScreen, currentScreen, popScreen, replaceCurrentScreen } from './model.ts'
@@ -9,7 +9,7 @@ export const handlesEscape = (screen: AppScreen): boolean => {
   switch (screen.kind) {
     case 'exercise':
       // With the starter code, an exercise opens on its instructions, so there is no earlier mode to return to.
-      return isTextMode(screen.state) && !(screen.state.mode === 'task' && screen.state.attempt.isStarter)
+      return showsFullWidthText(screen.state) && !(screen.state.mode === 'task' && screen.state.attempt.isStarter)
     case 'incident':
       return screen.state.phase.kind !== 'evidence' && screen.state.phase.kind !== 'debrief-cause'
     // These two decide for themselves whether to close something first, or to return `leaves: 'back'`.

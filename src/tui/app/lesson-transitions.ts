@@ -1,9 +1,9 @@
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { findRoute, lessonOnRoute } from '../../course/route/route.ts'
 import type { ExerciseTransition } from '../exercise/exercise-keys.ts'
-import { goingDeeperPages, MOVE_ON_ENTRY } from '../home/going-deeper.ts'
 import { lessonToOpenAfter } from '../home/next-lesson.ts'
-import { runWithEarlierGoalsSolved } from '../lesson/expected-run.ts'
+import { offeredOptionalPages, SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/optional-pages.ts'
+import { inheritedRunWithGoalsSolved } from '../lesson/expected-run.ts'
 import type { LessonTransition } from '../lesson/lesson-keys.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf, openPage, resumePageIndex } from '../lesson/lesson-state.ts'
@@ -56,9 +56,9 @@ const navigateOutOfLesson = (
 const afterLastPage = (model: AppModel, state: LessonState): AppUpdateResult => {
   if (model.screens.at(-2)?.kind === 'puzzles') return [popScreen(model), []]
   const lesson = state.lesson.id
-  if (currentPageOf(state).optional || goingDeeperPages(model, lesson).length === 0)
+  if (currentPageOf(state).optional || offeredOptionalPages(model, lesson).length === 0)
     return advanceAfterLesson(model, lesson)
-  return [pushScreen(model, { kind: 'optional-pages', lesson, highlighted: MOVE_ON_ENTRY }), []]
+  return [pushScreen(model, { kind: 'optional-pages', lesson, highlighted: SKIP_OPTIONAL_PAGES_MENU_VALUE }), []]
 }
 
 /**
@@ -120,7 +120,7 @@ export const onLessonLoaded = (model: AppModel, message: AppMessageOf<'lesson-lo
       lab,
       pageIndex,
       model.progress,
-      shouldSolveEarlierGoals ? runWithEarlierGoalsSolved(lesson, lab, pageIndex) : null,
+      shouldSolveEarlierGoals ? inheritedRunWithGoalsSolved(lesson, lab, pageIndex) : null,
     ),
     model,
   )

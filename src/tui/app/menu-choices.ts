@@ -4,8 +4,8 @@ import { findTopic } from '../../course/quiz/quiz-topic.ts'
 import { routeToContinue } from '../../course/route/route-progress.ts'
 import { startComparison } from '../atlas/atlas-state.ts'
 import { initiallyHighlightedExerciseId } from '../home/exercises.ts'
-import { MOVE_ON_ENTRY } from '../home/going-deeper.ts'
 import { lessonToContinue } from '../home/next-lesson.ts'
+import { SKIP_OPTIONAL_PAGES_MENU_VALUE } from '../home/optional-pages.ts'
 import { puzzleMenuEntries } from '../home/puzzles.ts'
 import { pressLessonLabKey } from '../lesson/lesson-keys.ts'
 import { pressSandboxLabKey } from '../sandbox/sandbox-keys.ts'
@@ -40,7 +40,7 @@ export const onMenuChosen = (model: AppModel, value: string): AppUpdateResult =>
       return [model, lesson === undefined ? [] : [{ type: 'open-lesson', id: value, page: lesson.mainPageCount }]]
     }
     case 'optional-pages':
-      if (value === MOVE_ON_ENTRY) return advanceAfterLesson(popScreen(model), screen.lesson)
+      if (value === SKIP_OPTIONAL_PAGES_MENU_VALUE) return advanceAfterLesson(popScreen(model), screen.lesson)
       return [popScreen(model), [{ type: 'open-lesson', id: screen.lesson, page: Number(value) }]]
     case 'route-end':
       return onRouteEndChoice(model, screen.route, value)

@@ -3,7 +3,7 @@ import type { SeedSweep } from '../../lab/sweep/lab-runs.ts'
 import type { AtlasSystemScreenState, ComparisonState } from '../atlas/atlas-state.ts'
 import { editState } from '../edit-state.ts'
 import { type ExerciseState, isExerciseReplayPlaying } from '../exercise/exercise-state.ts'
-import type { ExistingSolutionState } from '../existing-solution/existing-solution.ts'
+import type { ExistingSolutionPromptState } from '../existing-solution/existing-solution.ts'
 import type { MenuState, UnderlyingScreen } from '../home/menus.ts'
 import type { IncidentState } from '../incident/incident-state.ts'
 import type { KeyScope } from '../keymap.ts'
@@ -14,7 +14,7 @@ import type { RouteOverviewState } from '../route/route-overview.ts'
 import type { FindingSearchJob } from '../sandbox/finding-search.ts'
 import type { SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
-import { isTooSmall } from '../screen/layout.ts'
+import { isBelowMinTerminalSize } from '../screen/layout.ts'
 import type { StageRun } from '../stage/stage-run.ts'
 import type { WorkshopRole, WorkshopState } from '../workshop/workshop.ts'
 
@@ -25,7 +25,7 @@ export interface StateByScreen {
   readonly incident: IncidentState
   readonly exercise: ExerciseState
   /** Asks whether to continue with a solution that the learner started in another folder. */
-  readonly 'existing-solution': ExistingSolutionState
+  readonly 'existing-solution': ExistingSolutionPromptState
   readonly 'atlas-system': AtlasSystemScreenState
   readonly comparison: ComparisonState
   readonly quiz: TopicQuizState
@@ -193,7 +193,7 @@ export const backgroundWork = (model: AppModel): BackgroundWork | undefined => m
  */
 export const isScreenPlaying = (model: AppModel): boolean => {
   const screen = currentScreen(model)
-  if (isTooSmall(model.size) || model.sharedRunCode !== null || model.workshop.banner !== null) return false
+  if (isBelowMinTerminalSize(model.size) || model.sharedRunCode !== null || model.workshop.banner !== null) return false
   if (screen.kind === 'incident') return screen.state.shownMs < screen.state.simulation.nowMs
   if (screen.kind === 'quiz') return screen.state.predictionPage?.run.playing ?? false
   if (screen.kind === 'exercise') return isExerciseReplayPlaying(screen.state)

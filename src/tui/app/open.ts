@@ -9,7 +9,7 @@ import {
   startOrResumeTopicQuiz,
   type TopicQuizState,
 } from '../quiz/topic-quiz.ts'
-import { REVIEW_TOPIC } from '../review/review.ts'
+import { SPACED_REVIEW_TOPIC } from '../review/review.ts'
 import type { AppUpdateResult } from './app-message.ts'
 import type { AppModel } from './model.ts'
 import { pushScreen, withWorkshopChanges } from './model.ts'
@@ -62,6 +62,6 @@ export const openFullQuiz = (model: AppModel, topic: QuizTopic): AppUpdateResult
 /** Opens a quiz of the questions that are due for review. If there are none, it shows a notice instead. */
 export const openReview = (model: AppModel): AppUpdateResult => {
   const round = pickReviewQuestions(model.schedule, model.nowMs)
-  if (round.length > 0) return openQuiz(model, REVIEW_TOPIC, round)
+  if (round.length > 0) return openQuiz(model, SPACED_REVIEW_TOPIC, round)
   return [{ ...model, notice: describeReviewStatus(model.schedule, model.nowMs) }, []]
 }

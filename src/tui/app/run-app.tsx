@@ -16,7 +16,7 @@ import { App } from './app.tsx'
 import type { AppMessage } from './app-message.ts'
 import { type AppModel, type BackgroundWork, backgroundWork, currentScreen, isScreenPlaying } from './model.ts'
 import { TypeAheadGuard } from './type-ahead-guard.ts'
-import { isMenuVisible, update } from './update.ts'
+import { isMenuVisible, updateApp } from './update.ts'
 
 /**
  * The app's interface to the outside world. If `record`, `saveSettings`, `exportRun` or `perform` throws, the error's
@@ -32,7 +32,7 @@ export interface AppPorts {
    * Writes a run to a file in the requested format. Returns a notice that names the file, or says why it could not be
    * written.
    */
-  exportRun(effect: Extract<AppEffect, { type: 'share' }>): Promise<string>
+  exportRun(effect: Extract<AppEffect, { type: 'export-run' }>): Promise<string>
   /** Repeats a run with many seeds in the background, and repeatedly yields the results so far. */
   sweep(job: SeedSweep, signal: AbortSignal): AsyncIterable<SeedSweepResults>
   /**
@@ -44,7 +44,7 @@ export interface AppPorts {
   judge(judgingSetup: JudgingSetup, signal: AbortSignal, onAttempt: (attempt: ExerciseAttempt) => void): Promise<void>
   /** Performs an effect that has no method above, such as loading a lesson, and returns the resulting message. */
   perform(
-    effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'share' | 'quit' }>,
+    effect: Exclude<AppEffect, { type: 'record' | 'save-settings' | 'copy' | 'export-run' | 'quit' }>,
   ): Promise<AppMessage>
 }
 
@@ -75,7 +75,7 @@ const opensScreen = (effect: AppEffect): boolean =>
  * Whether an effect starts at once instead of waiting for earlier effects. Quitting must not wait for a lesson to load,
  * and other effects should not wait for the clipboard or an export.
  */
-const skipsQueue = ({ type }: AppEffect): boolean => type === 'quit' || type === 'copy' || type === 'share'
+const skipsQueue = ({ type }: AppEffect): boolean => type === 'quit' || type === 'copy' || type === 'export-run'
 
 const currentPageId = (model: AppModel): string | null => {
   const screen = currentScreen(model)
@@ -118,7 +118,7 @@ export const runApp = (
         // Writing to disk blocks the process, so let the frame be drawn first.
         await nextTurn()
         await ports.saveSettings(effect.settings)
-      } else if (effect.type === 'share') {
+      } else if (effect.type === 'export-run') {
         await nextTurn()
         dispatch({ type: 'notice', sentence: await ports.exportRun(effect) })
       } else dispatch(await ports.perform(effect))
@@ -135,7 +135,7 @@ export const runApp = (
   }
   const dispatch = (message: AppMessage): void => {
     model = { ...model, nowMs: Date.now() }
-    const [next, effects] = update(model, message)
+    const [next, effects] = updateApp(model, message)
     const changed = next !== model
     const isNewPage = currentPageId(next) !== currentPageId(model)
     model = next

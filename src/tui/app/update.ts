@@ -5,10 +5,10 @@ import { onExistingSolutionKey } from '../existing-solution/existing-solution.ts
 import { furtherReadingScrollAfterKey } from '../home/further-reading-screen.tsx'
 import { onIncidentKey, tickIncident } from '../incident/incident-keys.ts'
 import { keyActionOf, type PressedKey } from '../keymap.ts'
-import { exerciseKeyHints } from '../lesson/exercise-offer.ts'
+import { keyHintsToOpenExercises } from '../lesson/exercise-offer.ts'
 import { onFullWidthPageKey } from '../lesson/full-width-page.ts'
 import { onLessonKey, tickLesson } from '../lesson/lesson-keys.ts'
-import { currentPageOf, isSameJsonInKeyOrder } from '../lesson/lesson-state.ts'
+import { currentPageOf, isSameJsonIncludingKeyOrder } from '../lesson/lesson-state.ts'
 import { tickQuizPredictionRun } from '../quiz/prediction-run.ts'
 import { onTopicQuizKey } from '../quiz/quiz-keys.ts'
 import { effectsToScheduleReview } from '../review/review.ts'
@@ -16,7 +16,7 @@ import { onTrackRecapKey } from '../review/track-recap.ts'
 import { onSandboxClick, onSandboxKey } from '../sandbox/sandbox-keys.ts'
 import { openFromGallery, openSandbox, tickSandbox } from '../sandbox/sandbox-state.ts'
 import { sanitize } from '../sanitize.ts'
-import { isTooSmall, layoutOf, stageStartColumn } from '../screen/layout.ts'
+import { isBelowMinTerminalSize, layoutOf, stageStartColumn } from '../screen/layout.ts'
 import { paneTopRowAllowingForNotice } from '../screen/screen.tsx'
 import { onShareKey } from '../share/share-keys.ts'
 import { resolveIntendedKey } from '../terminal/intended-key.ts'
@@ -56,7 +56,7 @@ import { changeSpeed } from './speed.ts'
 import { updateFocus } from './update-focus.ts'
 
 /** The app's pure reducer: returns the next model and the effects to perform. */
-export const update = (model: AppModel, message: AppMessage): AppUpdateResult => {
+export const updateApp = (model: AppModel, message: AppMessage): AppUpdateResult => {
   const [next, effects] = dispatchMessage(model, message)
   // A tall screen shows a page's glossary entries below its prose, so they have to be loaded.
   const needsGlossary =
@@ -102,7 +102,7 @@ const dispatchMessage = (model: AppModel, message: AppMessage): AppUpdateResult 
       const saved = model.sandboxes[message.lab.id]
       // Resume the saved sandbox only if the lab's file has not changed since the learner left it.
       const isSame =
-        saved !== undefined && isSameJsonInKeyOrder(saved.run.session.lab.definition, message.lab.definition)
+        saved !== undefined && isSameJsonIncludingKeyOrder(saved.run.session.lab.definition, message.lab.definition)
       const state = isSame ? saved : openSandbox(message.lab, message.run, message.atUs)
       return [{ ...pushScreen(model, { kind: 'sandbox', state }), notice: message.notice ?? model.notice }, []]
     }
@@ -148,9 +148,9 @@ const interpretRawKey = (model: AppModel, key: AppMessageOf<'key'>): AppUpdateRe
 
 const offerKeyToQuitAndOverlays = (model: AppModel, screen: AppScreen, key: TerminalKey): AppUpdateResult => {
   const action = keyActionOf(key.id, keyScopesOf(screen))
-  const closesBanner = key.id === 'q' && model.workshop.banner !== null && !isTooSmall(model.size)
+  const closesBanner = key.id === 'q' && model.workshop.banner !== null && !isBelowMinTerminalSize(model.size)
   if (action === 'quit' && !closesBanner) return [model, [{ type: 'quit' }]]
-  if (isTooSmall(model.size)) return [model, []]
+  if (isBelowMinTerminalSize(model.size)) return [model, []]
   if (model.sharedRunCode !== null) {
     const showList = screen.kind === 'lesson' ? currentPageOf(screen.state).showList : []
     const {
@@ -179,12 +179,12 @@ const offerKeyToGlobalActions = (model: AppModel, screen: AppScreen, key: Presse
       pushScreen(model, { kind: 'search', query: '', highlighted: '' }),
       [{ type: 'load-glossary' }, { type: 'load-atlas' }],
     ]
-  const tabbed = action === 'next-view' ? onTabKey(model, screen) : null
+  const tabbed = action === 'next-mode' ? onTabKey(model, screen) : null
   if (tabbed !== null) return [tabbed, []]
   if (action === 'faster' || action === 'slower') return changeSpeed(model, action)
   if (action === 'leave' && !handlesEscape(screen)) return [goBack(model), []]
   const offer =
-    screen.kind === 'lesson' && exerciseKeyHints(screen.state, model).find(candidate => candidate.key === key.id)
+    screen.kind === 'lesson' && keyHintsToOpenExercises(screen.state, model).find(candidate => candidate.key === key.id)
   if (offer) return [model, [{ type: 'open-exercise', id: offer.id }]]
   return passKeyToScreen(model, screen, key)
 }

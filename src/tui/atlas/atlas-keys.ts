@@ -1,5 +1,5 @@
 import { keyActionOf, type PressedKey } from '../keymap.ts'
-import { openDemo, type SandboxState } from '../sandbox/sandbox-state.ts'
+import { openSandboxDemo, type SandboxState } from '../sandbox/sandbox-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import type { AtlasSystemScreenState, ComparisonMenuState, ComparisonState } from './atlas-state.ts'
@@ -23,7 +23,7 @@ const moveIndex = (from: number, count: number, { id }: PressedKey): number =>
 
 /** Opens a sandbox that plays this preset's partition experiment. */
 const openExperiment = ({ preset, partitioned: { session } }: PresetExperiments): SandboxState =>
-  openDemo(
+  openSandboxDemo(
     {
       title: 'The experiment',
       about: `Alice and n1 are cut off, and later the network heals. ${preset.says}`,

@@ -10,9 +10,10 @@ import {
   currentExerciseTips,
   type ExerciseState,
   hasPassedExercise,
-  isTextMode,
+  showsFullWidthText,
   startReplay,
 } from './exercise-state.ts'
+import { fullWidthExerciseLines } from './full-width-text.ts'
 import {
   isAtReplayEnd,
   jumpToReplayEnd,
@@ -20,7 +21,6 @@ import {
   type ReplayCursor,
   replayPlaybackDriver,
 } from './replay-cursor.ts'
-import { textModeLines } from './text-modes.ts'
 
 /** The exercise screen's `ScreenTransition`, which can also move on in a workshop's plan. */
 export interface ExerciseTransition extends ScreenTransition<ExerciseState> {
@@ -53,7 +53,7 @@ const onFullWidthTextKey = (
   context: ScreenContext,
 ): ExerciseTransition => {
   const { rows } = layoutOf(context.size)
-  const maxScroll = Math.max(0, textModeLines(state, context).length - rows)
+  const maxScroll = Math.max(0, fullWidthExerciseLines(state, context).length - rows)
   const leave: ExerciseTransition = { ...switchMode(state, 'run'), focus: state.mode === 'step' ? 'stage' : 'prose' }
   const scrollBy = (by: number): ExerciseTransition => ({
     state: { ...state, scrolledRows: Math.max(0, Math.min(maxScroll, state.scrolledRows + by)) },
@@ -127,10 +127,10 @@ export const onExerciseKey = (before: ExerciseState, key: PressedKey, context: S
     case 'restart':
       if (before.awaitsResetConfirmation) return { state, effects: [{ type: 'reset-exercise', judgingSetup }] }
       return { state: { ...state, awaitsResetConfirmation: true }, notice: resetNotice(state) }
-    case 'next-part':
+    case 'next-exercise-or-activity':
       return openNextExerciseOfProject(state, context) ?? { state, advancesInPlan: true }
   }
-  if (isTextMode(state)) return onFullWidthTextKey(state, key, context)
+  if (showsFullWidthText(state)) return onFullWidthTextKey(state, key, context)
   if (key.action === 'next' && attempt.verdict.status === 'passed') return switchMode(state, 'solution')
   return playback === null ? { state } : onReplayKey(state, playback, key)
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { nextExerciseInProject } from '../../course/exercises/exercise.ts'
-import { nextActivityAfter } from '../home/going-deeper.ts'
+import { nextActivityAfter } from '../home/optional-pages.ts'
 import { StyledText } from '../prose/styled-text.tsx'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
@@ -9,8 +9,8 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { lessonBeforeExercise, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
 import { drawExerciseStage, tabKeyDestinationInExercise } from './exercise-stage.ts'
-import { type ExerciseState, hasPassedExercise, isTextMode } from './exercise-state.ts'
-import { textModeLines } from './text-modes.ts'
+import { type ExerciseState, hasPassedExercise, showsFullWidthText } from './exercise-state.ts'
+import { fullWidthExerciseLines } from './full-width-text.ts'
 import { VerdictProse } from './verdict-prose.tsx'
 
 const hint = (key: string, label: string, applies = true): KeyHint[] => (applies ? [{ key, label }] : [])
@@ -51,8 +51,8 @@ export const ExerciseScreen = ({ context, state }: ScreenComponentProps<Exercise
   // offered even without a pass, because the class moves on together.
   const canAdvance = continuesProject ? hasPassedExercise(state, context.progress) : nextLabel !== null
   const advanceHints = hint('>', nextLabel ?? '', canAdvance).map(withPriority)
-  if (isTextMode(state)) {
-    const lines = textModeLines(state, context)
+  if (showsFullWidthText(state)) {
+    const lines = fullWidthExerciseLines(state, context)
     const next =
       scrolledRows + rows < lines.length
         ? 'read on'

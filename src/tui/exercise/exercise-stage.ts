@@ -1,5 +1,5 @@
 import type { Exercise } from '../../course/exercises/exercise.ts'
-import type { Replay } from '../../exercise/judge/verdict.ts'
+import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
 import { type Line, line, plainText, truncateLine } from '../line.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf, type Pane } from '../screen/layout.ts'
@@ -12,12 +12,12 @@ import type { Playback } from '../stage/playback.ts'
 import { drawPanelStack, panelStackHeightRange } from '../stage/stack.ts'
 import type { Theme } from '../theme.ts'
 import { codePanel } from './code-panel.ts'
-import { type ExerciseState, isTextMode } from './exercise-state.ts'
+import { type ExerciseState, showsFullWidthText } from './exercise-state.ts'
 import { inspectedListPanel } from './list-panel.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 import { storyPanelOfReplay } from './replay-story.ts'
 import { buildMapViewOfReplay, sequenceDiagramOfReplay } from './replay-views.ts'
-import { hasStateToShow, machineStatePanel } from './state-panel.ts'
+import { hasMachineStateToShow, machineStatePanel } from './state-panel.ts'
 
 const MIN_STORY_ROWS = 4
 /** The rows that the story leaves for the code on a wide screen. */
@@ -79,10 +79,10 @@ type StatePanelKind = 'list' | 'map' | 'variables'
  */
 const statePanelGroupsOf = (
   { panel }: Exercise,
-  replay: Replay,
+  replay: ExerciseReplay,
   { rows }: Layout,
 ): readonly (readonly StatePanelKind[])[] => {
-  if (!hasStateToShow(replay)) return [['map']]
+  if (!hasMachineStateToShow(replay)) return [['map']]
   const others: readonly StatePanelKind[] = ['variables', 'map']
   if (rows >= MIN_ROWS_FOR_TWO_STATE_PANELS)
     return panel ? others.map(other => ['list', other]) : [['map', 'variables']]
@@ -103,7 +103,7 @@ export const tabKeyDestinationInExercise = (
   state: ExerciseState,
   { size, focus }: Pick<ScreenContext, 'size' | 'focus'>,
 ): ExerciseTabDestination | null => {
-  if (state.playback === null || isTextMode(state)) return null
+  if (state.playback === null || showsFullWidthText(state)) return null
   const { exercise } = state.judgingSetup
   const layout = layoutOf(size)
   const groups = statePanelGroupsOf(exercise, state.playback.replay, layout)

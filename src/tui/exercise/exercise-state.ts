@@ -1,7 +1,7 @@
 import { CODE_ERROR_PSEUDO_RULE, exerciseTipsFor } from '../../course/exercises/exercise.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
-import { PENDING_VERDICT, type Replay } from '../../exercise/judge/verdict.ts'
+import { type ExerciseReplay, PENDING_VERDICT } from '../../exercise/judge/verdict.ts'
 import type { ExerciseAttempt, JudgingSetup } from '../../exercise/judging-setup.ts'
 import { type Playback, tickPlayback } from '../stage/playback.ts'
 import { jumpToReplayEnd, playReplayFrom, type ReplayCursor, replayPlaybackDriver } from './replay-cursor.ts'
@@ -43,7 +43,7 @@ export interface ExerciseState {
 }
 
 /** The screen's state when an exercise opens. It shows the instructions, and has no verdict yet. */
-export const startExercise = (judgingSetup: JudgingSetup, inheritsPreviousFile: boolean): ExerciseState => ({
+export const initialExerciseState = (judgingSetup: JudgingSetup, inheritsPreviousFile: boolean): ExerciseState => ({
   judgingSetup,
   attempt: { version: 0, text: '', isStarter: true, verdict: PENDING_VERDICT },
   mode: 'task',
@@ -69,21 +69,21 @@ const isUnedited = ({ attempt, inheritsPreviousFile }: ExerciseState): boolean =
 export const currentExerciseTips = (state: ExerciseState): readonly string[] =>
   exerciseTipsFor(state.judgingSetup.exercise, isUnedited(state) ? null : (state.playback?.replay.rule ?? null))
 
-export const isTextMode = ({ mode }: ExerciseState): boolean =>
+export const showsFullWidthText = ({ mode }: ExerciseState): boolean =>
   mode === 'task' || mode === 'step' || mode === 'solution'
 
 export const isExerciseReplayPlaying = (state: ExerciseState): boolean =>
-  !isTextMode(state) && state.playback?.playing === true
+  !showsFullWidthText(state) && state.playback?.playing === true
 
 /** False if the `--runs` flag makes the judge try fewer runs, and so perhaps miss every run that breaks the code. */
-export const hasEnoughRuns = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
+export const triesAllRequiredRuns = ({ exercise, runs }: JudgingSetup): boolean => runs >= exercise.runs
 
 /**
  * Whether the learner has passed the exercise, either earlier or with the current file. The current file counts only if
  * it was judged on at least `Exercise.runs` runs.
  */
 export const hasPassedExercise = ({ judgingSetup, attempt }: ExerciseState, { exercises }: Progress): boolean =>
-  (attempt.verdict.status === 'passed' && hasEnoughRuns(judgingSetup)) ||
+  (attempt.verdict.status === 'passed' && triesAllRequiredRuns(judgingSetup)) ||
   exercises.get(judgingSetup.exercise.id)?.passed === true
 
 export const tickExercise = (state: ExerciseState, elapsedMs: number): ExerciseState => ({
@@ -126,7 +126,11 @@ export const withJudgedVersion = (state: ExerciseState, attempt: ExerciseAttempt
  * fault. `sourceCode` is the code from which the replay was recorded. If the learner's file has changed since, the
  * replay is ignored.
  */
-export const playReplayWithAddedFault = (state: ExerciseState, sourceCode: string, replay: Replay): ExerciseState => {
+export const playReplayWithAddedFault = (
+  state: ExerciseState,
+  sourceCode: string,
+  replay: ExerciseReplay,
+): ExerciseState => {
   if (sourceCode !== state.attempt.text || state.playback === null) return state
   const faultUs = (replay.scenario.faults.at(-1)?.atMs ?? 0) * 1000
   const stepBeforeFault = replay.steps.findLastIndex(({ atUs }) => atUs < faultUs)
@@ -149,6 +153,6 @@ export const progressEventsOfAttempt = (
   const recorded = progress.exercises.get(exercise.id)
   if (verdict.status === 'judging' || verdict.status === 'unusable' || isStarter || recorded?.passed) return []
   const rule = verdict.status === 'passed' ? null : (verdict.replays[0]?.rule ?? CODE_ERROR_PSEUDO_RULE)
-  const shouldRecord = rule === null ? hasEnoughRuns(judgingSetup) : rule !== recorded?.stoppedBy
+  const shouldRecord = rule === null ? triesAllRequiredRuns(judgingSetup) : rule !== recorded?.stoppedBy
   return shouldRecord ? [{ kind: 'exercise-judged', exercise: exercise.id, rule }] : []
 }

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../course/exercises/exercise.ts'
 import { formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
-import { entriesOfSnapshot, type InspectedVariables, isSnapshotContainer } from '../../exercise/replay/snapshot.ts'
+import { entriesOfSnapshot, type InspectedVariables, isContainerValue } from '../../exercise/replay/snapshot.ts'
 import { EMPTY_RECORDED_MACHINE_STATE, type RecordedClusterState } from '../../exercise/run/recording.ts'
 import { CATEGORICAL_COLOURS } from '../../lab/panels/label.ts'
 import type { GridCell, GridRow, GridShape } from '../../lab/panels/shapes/grid.ts'
@@ -18,7 +18,7 @@ const MAX_LIST_ITEMS = 30
 
 /** Finds the field with this name at any depth, because the learner's code decides how its data is nested. */
 const findField = (value: unknown, name: string): unknown => {
-  if (!isSnapshotContainer(value)) return undefined
+  if (!isContainerValue(value)) return undefined
   const pairs = entriesOfSnapshot(value)
   return (
     pairs.find(([key]) => key === name)?.[1] ??

@@ -1,14 +1,14 @@
-import type { Replay } from '../../exercise/judge/verdict.ts'
+import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
 import type { RecordedClusterState, RecordedMessage, ReplayStep } from '../../exercise/run/recording.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { type Playback, type PlaybackDriver, pausePlayback, startPlayback } from '../stage/playback.ts'
 
 /**
- * A position in a `Replay`, with the flags that affect how the story up to that position is told. A replay is a list of
- * steps, each of which is an event with one sentence in the story.
+ * A position in a `ExerciseReplay`, with the flags that affect how the story up to that position is told. A replay is a
+ * list of steps, each of which is an event with one sentence in the story.
  */
 export interface ReplayCursor {
-  readonly replay: Replay
+  readonly replay: ExerciseReplay
   /**
    * The index of the latest step that has happened, even if the story hides that step. Several steps can have the same
    * time.
@@ -33,7 +33,7 @@ const IDLE_EDGE_US = 1e6
 /**
  * A step is visible unless the summary hides it. The story shows only visible steps, and the cursor stops only there.
  */
-export const visibleStepIndexesOf = memoizeLast(({ steps }: Replay, showsSummary: boolean): readonly number[] =>
+export const visibleStepIndexesOf = memoizeLast(({ steps }: ExerciseReplay, showsSummary: boolean): readonly number[] =>
   steps.flatMap(({ summaryText }, index) => (showsSummary && summaryText === null ? [] : index)),
 )
 
@@ -68,13 +68,18 @@ export const recordedMessagesInFlight = ({ replay, nowUs, showsSummary }: Replay
  * state can change between two steps, and several steps can have the same time.
  */
 export const clusterStateAt = (
-  replay: Replay,
+  replay: ExerciseReplay,
   step: number,
   nowUs = replay.steps[step]?.atUs ?? 0,
 ): RecordedClusterState =>
   replay.clusterStates.findLast(({ atUs, stepCount }) => atUs <= nowUs && stepCount <= step + 1)!
 
-const cursorAt = (replay: Replay, showsSummary: boolean, position: number, hasSteppedBack = false): ReplayCursor => {
+const cursorAt = (
+  replay: ExerciseReplay,
+  showsSummary: boolean,
+  position: number,
+  hasSteppedBack = false,
+): ReplayCursor => {
   const stepIndexes = visibleStepIndexesOf(replay, showsSummary)
   const step = stepIndexes[Math.max(0, Math.min(position, stepIndexes.length - 1))] ?? 0
   return { replay, step, nowUs: replay.steps[step]?.atUs ?? 0, showsSummary, hasSteppedBack }
@@ -97,15 +102,14 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
   fixedPaceUsPerS: () => 0,
   latenciesUs: cursor =>
     recordedMessagesInFlight(cursor).map(({ sentUs, arrivesUs }) => (arrivesUs ?? sentUs) - sentUs),
-  advance: (cursor, { us, speedup }) => {
+  advance: (cursor, { us, maxStoryLines }) => {
     const { replay, nowUs, showsSummary } = cursor
     const position = positionAmongVisibleSteps(cursor)
     const at = (offset: number): ReplayCursor => cursorAt(replay, showsSummary, position + offset)
     const isIdle = nowUs - at(0).nowUs >= IDLE_EDGE_US
     const targetUs = Math.max(nowUs + us, isIdle ? at(1).nowUs - IDLE_EDGE_US : 0)
-    // Limit how many story lines one tick adds, so that the code panel has time to show the source line behind each of
-    // them. The limit is one at first, and grows as playback speeds up.
-    const limit = at(Math.floor(speedup))
+    // Keep to `maxStoryLines`, so that the code panel has time to show the source line behind each story line.
+    const limit = at(maxStoryLines)
     const run =
       limit.nowUs <= targetUs
         ? limit
@@ -118,7 +122,7 @@ export const replayPlaybackDriver: PlaybackDriver<ReplayCursor> = {
 }
 
 /** Starts playback at the last visible step at or before `step`. At the end of the replay, it stays paused. */
-export const playReplayFrom = (replay: Replay, step: number, showsSummary: boolean): Playback<ReplayCursor> => {
+export const playReplayFrom = (replay: ExerciseReplay, step: number, showsSummary: boolean): Playback<ReplayCursor> => {
   const position = visibleStepIndexesOf(replay, showsSummary).findLastIndex(stepIndex => stepIndex <= step)
   const cursor = cursorAt(replay, showsSummary, position)
   return isAtReplayEnd(cursor)
@@ -127,5 +131,5 @@ export const playReplayFrom = (replay: Replay, step: number, showsSummary: boole
 }
 
 /** A playback that is paused at the last visible step. */
-export const jumpToReplayEnd = (replay: Replay, showsSummary: boolean): Playback<ReplayCursor> =>
+export const jumpToReplayEnd = (replay: ExerciseReplay, showsSummary: boolean): Playback<ReplayCursor> =>
   playReplayFrom(replay, replay.steps.length - 1, showsSummary)

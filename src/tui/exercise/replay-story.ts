@@ -1,4 +1,4 @@
-import type { Replay } from '../../exercise/judge/verdict.ts'
+import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
 import { type SummaryRow, summaryRowsOf } from '../../exercise/replay/summary-rows.ts'
 import { formatReplayStep, type RecordedClusterState, type RecordedMessage } from '../../exercise/run/recording.ts'
 import { messageId, nodeId } from '../../kernel/ids.ts'
@@ -12,7 +12,7 @@ import type { Panel } from '../stage/panel.ts'
 import type { Playback } from '../stage/playback.ts'
 import type { SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { storyPanel } from '../stage/story-panel.ts'
-import { describeStory, type StoryView } from '../stage/story-rows.ts'
+import { describeStoryForScreenReader, type StoryView } from '../stage/story-rows.ts'
 import { wrapText } from '../wrap-text.ts'
 import type { ExerciseState } from './exercise-state.ts'
 import { clusterStateAt, isAtReplayEnd, type ReplayCursor } from './replay-cursor.ts'
@@ -68,7 +68,7 @@ const STORY_KIND_BY_STEP_KIND = {
  * step.
  */
 const storyLinesOf = memoizeLast(
-  (replay: Replay, showsSummary: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
+  (replay: ExerciseReplay, showsSummary: boolean, showsCodeLineNumbers: boolean): readonly StoryLine[] => {
     const narrated: readonly SummaryRow[] = showsSummary
       ? summaryRowsOf(replay)
       : replay.steps.map((entry, stepIndex) => ({ ...entry, stepIndex }))
@@ -200,7 +200,10 @@ export const storyPanelOfReplay = (
     describe: theme => {
       const { lines, current, ...rest } = viewOf(storyLinesOf(replay, showsSummary, true))
       const first = Math.max(0, Math.floor(current / SCREEN_READER_BLOCK_LINES) - 1) * SCREEN_READER_BLOCK_LINES
-      const spoken = describeStory({ ...rest, lines: lines.slice(first, current + 1), current: current - first }, theme)
+      const spoken = describeStoryForScreenReader(
+        { ...rest, lines: lines.slice(first, current + 1), current: current - first },
+        theme,
+      )
       return hasSteppedBack ? [...spoken, [...line('back at '), ...spoken.at(-1)!]] : spoken
     },
   }

@@ -1,11 +1,11 @@
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
-import type { Replay } from '../../exercise/judge/verdict.ts'
+import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
 import { takeColumns } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import type { MapCut, MapMessage, MapView } from '../stage/map-view.ts'
+import type { CutLinkDirection, MapMessage, MapView } from '../stage/map-view.ts'
 import { formatLinkDelay } from '../stage/network-of-run.ts'
-import { computeLaneCuts, type SequenceDiagramView } from '../stage/sequence-diagram.ts'
+import { computeCutMarkers, type SequenceDiagramView } from '../stage/sequence-diagram.ts'
 import { exerciseCardLines } from './list-panel.ts'
 import { clusterStateAt, latestVisibleStep, type ReplayCursor, recordedMessagesInFlight } from './replay-cursor.ts'
 
@@ -13,7 +13,7 @@ import { clusterStateAt, latestVisibleStep, type ReplayCursor, recordedMessagesI
 const NOT_SELECTABLE = { selected: false, letter: null }
 
 /** The machines that take part in a run: every server, and each client that sends or receives a message. */
-const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: Replay) => {
+const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: ExerciseReplay) => {
   const active = new Set(
     [...messages, ...steps.flatMap(({ arrow: message }) => message ?? [])].flatMap(({ from, to }) => [from, to]),
   )
@@ -22,17 +22,17 @@ const participantsOf = memoizeLast((exercise: Exercise, { messages, steps }: Rep
     .map(([id, machine]) => ({
       ...machine,
       id,
-      name: machine.client ? toDisplayName(id) : id,
+      name: machine.client ? formatNodeId(id) : id,
       spot: exercise.mapPositions[id]!,
     }))
 })
 
-const connects = ({ from, to }: MapCut, a: string, b: string): boolean =>
+const connects = ({ from, to }: CutLinkDirection, a: string, b: string): boolean =>
   (from === a && to === b) || (from === b && to === a)
 
 /** The links to draw on the map: one for each pair of machines that exchange a message in the run. */
 const usedLinksOf = memoizeLast(
-  ({ machines, links, latencyMs }: Exercise, { messages }: Replay): MapView['uncutLinks'] => {
+  ({ machines, links, latencyMs }: Exercise, { messages }: ExerciseReplay): MapView['uncutLinks'] => {
     // Clients come first, because the map expects a client to be the `from` end of its link.
     const ids = Object.keys(machines).sort((a, b) => Number(machines[b]?.client) - Number(machines[a]?.client))
     return ids.flatMap((from, index) =>
@@ -47,11 +47,16 @@ const usedLinksOf = memoizeLast(
 )
 
 /** A replay's sequence diagram, with a lane for each machine that takes part, from left to right as on the map. */
-export const sequenceDiagramOfReplay = memoizeLast((exercise: Exercise, replay: Replay): SequenceDiagramView => {
-  const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
-  const servers = lanes.filter(({ client }) => !client).map(({ id }) => id)
-  return { lanes, laneCutsOf: cuts => computeLaneCuts(cuts, lanes, servers, id => exercise.machines[id]?.at ?? id) }
-})
+export const sequenceDiagramOfReplay = memoizeLast(
+  (exercise: Exercise, replay: ExerciseReplay): SequenceDiagramView => {
+    const lanes = participantsOf(exercise, replay).toSorted((a, b) => a.spot.x - b.spot.x)
+    const servers = lanes.filter(({ client }) => !client).map(({ id }) => id)
+    return {
+      lanes,
+      cutMarkersOf: cuts => computeCutMarkers(cuts, lanes, servers, id => exercise.machines[id]?.at ?? id),
+    }
+  },
+)
 
 /**
  * The messages to draw on the map. These are the messages in flight and, if it was lost, the current step's message. A

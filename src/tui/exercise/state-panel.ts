@@ -1,6 +1,6 @@
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import { type Exercise, LEARNER_CODE_KEYWORD } from '../../course/exercises/exercise.ts'
-import type { Replay } from '../../exercise/judge/verdict.ts'
+import type { ExerciseReplay } from '../../exercise/judge/verdict.ts'
 import { formatValueSnapshot, formatValueSnapshotToFit } from '../../exercise/replay/format-snapshot.ts'
 import type { RecordedClusterState } from '../../exercise/run/recording.ts'
 import type { Shape } from '../../lab/panels/picture.ts'
@@ -44,7 +44,7 @@ export const machinesRunningLearnerCode = ({ machines }: Exercise): readonly str
 
 /** A client's id formatted as a person's name, or a server's id as it is. */
 export const machineDisplayName = ({ machines }: Exercise, id: string): string =>
-  machines[id]?.client ? toDisplayName(id) : id
+  machines[id]?.client ? formatNodeId(id) : id
 
 /** The machines' states at the cursor, and at the previous visible step. At the first step the two are the same. */
 export const currentAndPreviousMachineStates = (cursor: ReplayCursor): readonly [MachineStates, MachineStates] => {
@@ -143,7 +143,7 @@ const fitsCellWidth = (rows: readonly MachineStateRow[], width: number): boolean
  * Chooses one layout of the panel for all steps of a replay. The machines are shown side by side if there is room. The
  * height is estimated from a few evenly spaced states.
  */
-const layoutOf = memoizeLast((exercise: Exercise, replay: Replay, width: number, maxRows: number) => {
+const layoutOf = memoizeLast((exercise: Exercise, replay: ExerciseReplay, width: number, maxRows: number) => {
   const all = machinesRunningLearnerCode(exercise)
   const snapshots = [...new Set(replay.clusterStates.map(({ machineStates }) => machineStates))]
   const samples = snapshots.filter(
@@ -168,7 +168,7 @@ const layoutOf = memoizeLast((exercise: Exercise, replay: Replay, width: number,
 const fittedPicture = memoizeLast(
   (
     exercise: Exercise,
-    replay: Replay,
+    replay: ExerciseReplay,
     activeMachine: string,
     [width, maxRows]: readonly [number, number],
     now: MachineStates,
@@ -188,8 +188,8 @@ const fittedPicture = memoizeLast(
  * Whether the panel of variables and disks has anything to show at any point of the replay: a variable, a disk key, or
  * a problem with `machine.inspect`.
  */
-export const hasStateToShow = memoizeLast(
-  ({ clusterStates, inspectProblem }: Replay): boolean =>
+export const hasMachineStateToShow = memoizeLast(
+  ({ clusterStates, inspectProblem }: ExerciseReplay): boolean =>
     inspectProblem !== null ||
     clusterStates.some(({ machineStates }) =>
       Object.values(machineStates).some(({ variables, disk }) => Object.keys(variables).length + disk.length > 0),

@@ -1,5 +1,5 @@
 import { replaceUnprintable } from '../../check/format.ts'
-import { CLASS_NAME_KEY, containerKindOf, isSnapshotContainer } from '../../exercise/replay/snapshot.ts'
+import { CLASS_NAME_KEY, containerKindOf, isContainerValue } from '../../exercise/replay/snapshot.ts'
 import {
   type DiskEntry,
   EMPTY_RECORDED_MACHINE_STATE,
@@ -34,10 +34,10 @@ const MAX_FIELD_NAME = 12
 
 /** Whether a value has only a few scalar fields with short names, and so is easier to compare field by field. */
 const isSmallFlatObject = (value: unknown): value is Readonly<Record<string, unknown>> => {
-  if (!isSnapshotContainer(value) || containerKindOf(value) !== 'object') return false
+  if (!isContainerValue(value) || containerKindOf(value) !== 'object') return false
   const fields = Object.entries(value)
   const isSimple = ([name, fieldValue]: [string, unknown]): boolean =>
-    name !== CLASS_NAME_KEY && name.length <= MAX_FIELD_NAME && !isSnapshotContainer(fieldValue)
+    name !== CLASS_NAME_KEY && name.length <= MAX_FIELD_NAME && !isContainerValue(fieldValue)
   return fields.length > 0 && fields.length <= MAX_FIELDS && fields.every(isSimple)
 }
 

@@ -8,7 +8,7 @@ import { formatUsAsSeconds } from '../../kernel/time.ts'
 import { blankLine, type Line, line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { spanOfLabel } from '../stage/shapes/label.ts'
-import { wrapAfterMarker, wrapText } from '../wrap-text.ts'
+import { wrapText, wrapWithHangingMarker } from '../wrap-text.ts'
 import { latestVisibleStep, type ReplayCursor } from './replay-cursor.ts'
 import { currentAndPreviousMachineStates, machineDisplayName, machinesRunningLearnerCode } from './state-panel.ts'
 import { machineStateRows, stateCellLabels } from './state-rows.ts'
@@ -23,7 +23,7 @@ const bodyLines = ({ title, json, fullLength }: RecordedMessageBody, columns: nu
     line(title, 'title'),
     ...text.split('\n').flatMap(row => {
       const indent = ' '.repeat(2 + Math.min(20, row.length - row.trimStart().length))
-      return wrapAfterMarker(indent, line(replaceUnprintable(row.trim()), 'accent'), columns)
+      return wrapWithHangingMarker(indent, line(replaceUnprintable(row.trim()), 'accent'), columns)
     }),
     ...(isComplete ? [] : wrapText(line(truncationNotice, 'dim'), columns)),
   ]
@@ -41,7 +41,7 @@ const stateLines = (exercise: Exercise, cursor: ReplayCursor, columns: number): 
       const [value, remark] = stateCellLabels(cell, formatValueSnapshot)
       const aside = value.text && remark.text ? ` (${remark.text})` : remark.text
       const text = [spanOfLabel(value), spanOfLabel({ ...remark, text: aside })]
-      return wrapAfterMarker(`  ${machineDisplayName(exercise, machines[index]!)}  `, text, columns)
+      return wrapWithHangingMarker(`  ${machineDisplayName(exercise, machines[index]!)}  `, text, columns)
     }),
   ])
 }
@@ -55,7 +55,7 @@ export const stepDetailLines = memoizeLast((exercise: Exercise, cursor: ReplayCu
   const text = formatReplayStep({ ...step, text: (cursor.showsSummary && step.summaryText) || step.text })
   const { inspectProblem } = cursor.replay
   const parts = [
-    wrapAfterMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),
+    wrapWithHangingMarker(`${formatUsAsSeconds(step.atUs)} `, line(text, 'strong'), columns),
     step.messageBody === null ? [] : bodyLines(step.messageBody, columns),
     inspectProblem === null ? [] : wrapText(line(inspectProblem, 'bad'), columns, columns),
     stateLines(exercise, cursor, columns),

@@ -4,7 +4,7 @@ import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps } from '../screen/context.ts'
 import { Screen } from '../screen/screen.tsx'
 import { wrapText } from '../wrap-text.ts'
-import type { ExistingSolutionState } from './existing-solution.ts'
+import type { ExistingSolutionPromptState } from './existing-solution.ts'
 
 /**
  * Draws a numbered option, with its file's path on the rows below. The path may use the full width, so that it rarely
@@ -17,7 +17,10 @@ const optionLines = (digit: number, label: string, file: string, columns: number
 ]
 
 /** Asks whether to continue a solution that the learner started in another folder, or to start again here. */
-export const ExistingSolutionScreen = ({ context, state }: ScreenComponentProps<ExistingSolutionState>): ReactNode => {
+export const ExistingSolutionScreen = ({
+  context,
+  state,
+}: ScreenComponentProps<ExistingSolutionPromptState>): ReactNode => {
   const columns = context.size.columns - 2
   return (
     <Screen

@@ -3,7 +3,7 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 
 /** The state of the screen that asks whether to continue an exercise that was started in another folder. */
-export interface ExistingSolutionState {
+export interface ExistingSolutionPromptState {
   readonly id: string
   readonly title: string
   /** The solution file that the learner has already worked on, in another folder. */
@@ -17,9 +17,9 @@ export interface ExistingSolutionState {
  * exercise afresh.
  */
 export const onExistingSolutionKey = (
-  state: ExistingSolutionState,
+  state: ExistingSolutionPromptState,
   { id }: PressedKey,
-): ScreenTransition<ExistingSolutionState> => {
+): ScreenTransition<ExistingSolutionPromptState> => {
   const file = [state.existingPath, state.freshPath][Number(id) - 1]
   if (file === undefined) return { state, notice: id === 'enter' ? 'Press 1 or 2 to choose.' : null }
   const location = { folder: dirname(file), ...(file === state.existingPath && { existingPath: file }) }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { paragraphBlock } from '../../course/lesson/prose.ts'
-import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
+import { takesWholeWidth } from '../../course/lesson/to-remember-page.ts'
 import type { PressedKey } from '../keymap.ts'
 import { drawPageRun } from '../lesson/lesson-stage.ts'
 import { currentPageOf, type LessonState } from '../lesson/lesson-state.ts'
@@ -69,7 +69,9 @@ export const FurtherReadingScreen = ({
       notice={null}
       prose={<PaintedRows rows={paintLines(lines, theme)} width={columns} height={lines.length} />}
       proseColumns={columns}
-      stage={hasStage(state) ? drawPageRun({ ...state, stageMode: 'page' }, pageWithMore, layoutOf(size), theme) : []}
+      stage={
+        hasStage(state) ? drawPageRun({ ...state, stageMode: 'default' }, pageWithMore, layoutOf(size), theme) : []
+      }
       keys={keys}
       commonKeyHints={[{ key: 'esc', label: 'back' }]}
     />

@@ -4,7 +4,7 @@ import { lessonProgress } from '../../course/learner/progress.ts'
 import { routeToContinue } from '../../course/route/route-progress.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { sum } from '../../kernel/sum.ts'
-import { savedIncidentResult } from '../incident/incident-state.ts'
+import { savedIncidentShareText } from '../incident/incident-state.ts'
 import { reviewHomeEntries } from '../review/review.ts'
 import { recapHomeEntries } from '../review/track-recap.ts'
 import { describeRoute, menuEntriesOfRoutes } from '../route/route-entries.ts'
@@ -105,7 +105,7 @@ const trackEntry = ({ course, progress, theme, size }: ScreenContext, track: Tra
 }
 
 const todayEntry = ({ progress, nowMs, theme }: ScreenContext): DescribedMenuEntries[number] => {
-  const isSolved = savedIncidentResult(progress, localDateOf(nowMs)) !== undefined
+  const isSolved = savedIncidentShareText(progress, localDateOf(nowMs)) !== undefined
   return {
     value: 'today',
     label: `Today's incident${isSolved ? ` ${theme.glyph.ok}` : ''}`,

@@ -69,7 +69,7 @@ const drawMenuPreview = (
       title,
       blankLine,
       ...drawPageRun(
-        { ...lastLesson, stageMode: 'page' },
+        { ...lastLesson, stageMode: 'default' },
         currentPageOf(lastLesson),
         previewLayout,
         theme,

@@ -1,9 +1,9 @@
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
-import { quizTopics } from '../../course/quiz/quiz-topic.ts'
+import { quizMenuTopics } from '../../course/quiz/quiz-topic.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { ComparisonMenuState } from '../atlas/atlas-state.ts'
 import { glossaryRows } from '../glossary/glossary-rows.ts'
-import { formatKey, type KeyScope, keymap } from '../keymap.ts'
+import { formatKeyboardKey, type KeyScope, keymap } from '../keymap.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import { currentPageOf } from '../lesson/lesson-state.ts'
 import { menuEntriesAtRouteEnd } from '../route/route-entries.ts'
@@ -11,8 +11,8 @@ import type { ScreenContext } from '../screen/context.ts'
 import { layoutOf } from '../screen/layout.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { exerciseMenuEntries } from './exercises.ts'
-import { goingDeeperEntries } from './going-deeper.ts'
 import { homeEntries } from './home-entries.ts'
+import { optionalPageMenuEntries } from './optional-pages.ts'
 import { puzzleMenuEntries } from './puzzles.ts'
 import { createSearchIndex, findSearchHits, menuValueOfSearchItem, type SearchItem } from './search.ts'
 
@@ -145,7 +145,7 @@ export const keyHelpRows = (
   const rows = new Map<string, readonly string[]>()
   for (const { keys, scope, description } of keymap)
     if (scopes.includes(scope))
-      rows.set(description, [...(rows.get(description) ?? []), ...keys.slice(0, 1).map(formatKey)])
+      rows.set(description, [...(rows.get(description) ?? []), ...keys.slice(0, 1).map(formatKeyboardKey)])
   return [...rows].map(([description, keys]) => ({ keys: keys.join(' '), description }))
 }
 
@@ -164,7 +164,7 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying
     case 'puzzles':
       return { title: 'Puzzles', entries: puzzleMenuEntries(context) }
     case 'optional-pages':
-      return { title: 'Going deeper', entries: goingDeeperEntries(context, screen.lesson) }
+      return { title: 'Going deeper', entries: optionalPageMenuEntries(context, screen.lesson) }
     case 'route-end':
       return { title: 'Where to go next', entries: menuEntriesAtRouteEnd(context, screen.route) }
     case 'gallery':
@@ -181,7 +181,7 @@ export const menuViewOf = (context: ScreenContext, screen: MenuState, underlying
     case 'topics':
       return {
         title: 'Quiz',
-        entries: quizTopics(context.course).map(({ id, title, about }) => ({ value: id, label: title, about })),
+        entries: quizMenuTopics(context.course).map(({ id, title, about }) => ({ value: id, label: title, about })),
       }
     case 'glossary':
       return {

@@ -1,7 +1,7 @@
 import type { AtlasSystem } from '../../course/atlas/system.ts'
 import { allLessons, type CourseIndex } from '../../course/catalogue/course.ts'
 import type { GlossaryRow } from '../glossary/glossary-rows.ts'
-import { formatKey, keymap } from '../keymap.ts'
+import { formatKeyboardKey, keymap } from '../keymap.ts'
 
 /** Something that the `/` search can find. A `system` is in the atlas, and a `page` is a lesson's optional page. */
 export type SearchItem = { readonly title: string; readonly description: string } & (
@@ -23,7 +23,7 @@ export const menuValueOfSearchItem = (item: SearchItem): string => `${item.kind}
 const keyBindingItems = (): readonly SearchItem[] => {
   const meanings = new Map<string, Set<string>>()
   for (const { keys, description } of keymap) {
-    const title = keys.map(formatKey).join(' ')
+    const title = keys.map(formatKeyboardKey).join(' ')
     meanings.set(title, (meanings.get(title) ?? new Set<string>()).add(description))
   }
   return [...meanings].map(([title, descriptions]) => ({

@@ -14,15 +14,15 @@ import type { PressedKey } from '../keymap.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
 import {
-  EVIDENCE_PHASE_OPTIONS,
+  EVIDENCE_MENU_CHOICES,
   type EvidenceKind,
-  formatIncidentResult,
+  formatIncidentShareText,
   INCIDENTS_LESSON_ID,
   type IncidentPhase,
   type IncidentState,
   isFullyRecovered,
   isIncidentSolved,
-  savedIncidentResult,
+  savedIncidentShareText,
 } from './incident-state.ts'
 
 type IncidentTransition = ScreenTransition<IncidentState>
@@ -48,7 +48,7 @@ const showEffectOfAction = (
     kind: 'incident-solved',
     lesson: INCIDENTS_LESSON_ID,
     incident: simulation.incident.id,
-    result: formatIncidentResult(state),
+    result: formatIncidentShareText(state),
   } as const
   return { state, focus: 'stage', events: isFullyRecovered(simulation) ? [solved] : [] }
 }
@@ -82,7 +82,7 @@ const choose = (state: IncidentState, index: number): IncidentTransition => {
   const mitigation = availableMitigations(state.simulation)[index]
   if (phase.kind === 'mitigation' && mitigation !== undefined)
     return showEffectOfAction(state, applyMitigation(state.simulation, mitigation), [])
-  const option = EVIDENCE_PHASE_OPTIONS[index]
+  const option = EVIDENCE_MENU_CHOICES[index]
   if (phase.kind === 'evidence' && option !== undefined)
     return option === 'mitigation' ? toPhase(state, { kind: 'mitigation' }) : showEvidence(state, option)
   if (phase.kind === 'cause' && guess !== undefined) return toPhase(state, { kind: 'remedy', guess })
@@ -108,8 +108,8 @@ export const tickIncident = (state: IncidentState, elapsedMs: number): IncidentT
 
 const copyResult = (state: IncidentState, progress: Progress): IncidentTransition => {
   const text =
-    savedIncidentResult(progress, state.simulation.incident.id) ??
-    (isIncidentSolved(state) ? formatIncidentResult(state) : null)
+    savedIncidentShareText(progress, state.simulation.incident.id) ??
+    (isIncidentSolved(state) ? formatIncidentShareText(state) : null)
   if (text === null) return { state, notice: 'There is a result to copy once the shop has recovered.' }
   return { state, effects: [{ type: 'copy', text }] }
 }

@@ -12,7 +12,7 @@ import {
   INCIDENT_ROUND_MS,
   type IncidentSimulation,
 } from '../../course/incidents/incident-simulation.ts'
-import { REMEDIES, REMEDY_NAMES, substituteDb } from '../../course/incidents/shop.ts'
+import { fillDbPlaceholders, REMEDIES, REMEDY_NAMES } from '../../course/incidents/shop.ts'
 import { line } from '../line.ts'
 import { Choices } from '../prose/choices.tsx'
 import { WrappedText } from '../prose/prose.tsx'
@@ -25,13 +25,13 @@ import { Screen } from '../screen/screen.tsx'
 import type { Panel } from '../stage/panel.ts'
 import { rowsPanel } from '../stage/rows-panel.ts'
 import { drawPanelStack } from '../stage/stack.ts'
-import { drawDashboard, drawEvidence, drawShopArchitecture } from './incident-stage.ts'
+import { drawEvidence, drawIncidentDashboard, drawShopArchitecture } from './incident-stage.ts'
 import {
-  EVIDENCE_PHASE_OPTIONS,
-  formatIncidentResult,
+  EVIDENCE_MENU_CHOICES,
+  formatIncidentShareText,
   type IncidentState,
   isIncidentSolved,
-  savedIncidentResult,
+  savedIncidentShareText,
 } from './incident-state.ts'
 
 interface IncidentProse {
@@ -73,7 +73,7 @@ const debriefProse = (
   const verdict = guessedCauses.at(-1) === cause ? '✓ You were right' : '✗ It had another cause'
   return {
     heading: '✓ The shop has recovered',
-    paragraphs: [`${verdict}: ${cause.label}.`, substituteDb(cause.explanation, affectedDb)],
+    paragraphs: [`${verdict}: ${cause.label}.`, fillDbPlaceholders(cause.explanation, affectedDb)],
     keys,
   }
 }
@@ -125,20 +125,22 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
     case 'cause':
       return { heading: 'What is the cause?', paragraphs: [], options: candidateCauses.map(({ label }) => label), keys }
     case 'remedy': {
-      const options = REMEDY_NAMES.map(name => substituteDb(actionForRemedy(simulation, name).description, 'a db'))
+      const options = REMEDY_NAMES.map(name =>
+        fillDbPlaceholders(actionForRemedy(simulation, name).description, 'a db'),
+      )
       return { heading: 'What do you do?', paragraphs: [`You say: ${phase.guess.label}.`], options, keys }
     }
     case 'db':
       return {
         heading: 'Which db?',
         paragraphs: [],
-        options: dbs.map(db => substituteDb(REMEDIES[phase.remedy].description, db)),
+        options: dbs.map(db => fillDbPlaceholders(REMEDIES[phase.remedy].description, db)),
         keys,
       }
     default:
       return {
         ...describeSituation(simulation),
-        options: EVIDENCE_PHASE_OPTIONS.map(option =>
+        options: EVIDENCE_MENU_CHOICES.map(option =>
           typeof option === 'string' ? OPTION_LABELS[option] : option.label,
         ),
         keys: [{ key: 'enter', label: 'name the cause' }, TIP_KEY, { key: 'esc', label: 'leave' }],
@@ -149,10 +151,10 @@ const proseOf = (context: ScreenContext, state: IncidentState): IncidentProse =>
 const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState): readonly Panel[] => {
   const { simulation, shownEvidence, evidenceRepeatCount, shownMs } = state
   const layout = layoutOf(size)
-  const dashboard = rowsPanel(drawDashboard(simulation, shownMs, theme))
+  const dashboard = rowsPanel(drawIncidentDashboard(simulation, shownMs, theme))
   if (isIncidentSolved(state)) {
-    const result = savedIncidentResult(progress, simulation.incident.id) ?? formatIncidentResult(state)
-    const title = result === formatIncidentResult(state) ? 'Your result, to share' : 'Your first result, to share'
+    const result = savedIncidentShareText(progress, simulation.incident.id) ?? formatIncidentShareText(state)
+    const title = result === formatIncidentShareText(state) ? 'Your result, to share' : 'Your first result, to share'
     return [
       dashboard,
       rowsPanel([line(title, 'title'), ...result.split('\n', 3).map(row => line(sanitizeLine(row), 'accent'))]),
@@ -169,7 +171,7 @@ const panelsOf = ({ size, theme, progress }: ScreenContext, state: IncidentState
 export const IncidentScreen = ({ context, state }: ScreenComponentProps<IncidentState>): ReactNode => {
   const { heading, paragraphs, options = [], keys } = proseOf(context, state)
   const { id } = state.simulation.incident
-  const saved = savedIncidentResult(context.progress, id)
+  const saved = savedIncidentShareText(context.progress, id)
   const { stageColumns, rows } = layoutOf(context.size)
   const isViewingEvidence = state.phase.kind === 'evidence' && state.shownEvidence !== 'dashboard'
   return (
@@ -191,7 +193,7 @@ export const IncidentScreen = ({ context, state }: ScreenComponentProps<Incident
           ))}
           <Choices
             options={options}
-            chosen={isViewingEvidence ? [EVIDENCE_PHASE_OPTIONS.indexOf(state.shownEvidence)] : []}
+            chosen={isViewingEvidence ? [EVIDENCE_MENU_CHOICES.indexOf(state.shownEvidence)] : []}
             compact
           />
         </Box>

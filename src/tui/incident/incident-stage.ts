@@ -19,7 +19,7 @@ const MIN_BAR_EIGHTHS = 4
  * simulated time (`INCIDENT_ROUND_MS`) that passes after each remedy or mitigation. The chart shows the last two rounds
  * with a divider between them, or the first round alone with its columns spaced out to fill the width.
  */
-export const drawDashboard = (
+export const drawIncidentDashboard = (
   { requests, nowMs }: IncidentSimulation,
   shownMs: number,
   { screenReader, unicode }: Theme,

@@ -25,7 +25,7 @@ export type IncidentPhase =
 export type EvidenceKind = (typeof EVIDENCE_KINDS)[number]
 
 /** The menu of the `evidence` phase, whose choices are numbered from 1. The last leads to the `mitigation` phase. */
-export const EVIDENCE_PHASE_OPTIONS = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
+export const EVIDENCE_MENU_CHOICES = ['dashboard', ...EVIDENCE_KINDS, 'mitigation'] as const
 
 /** The state of the screen on which the learner diagnoses an outage of the simulated shop. */
 export interface IncidentState {
@@ -60,8 +60,8 @@ export interface IncidentState {
  */
 export const INCIDENTS_LESSON_ID = 'incidents'
 
-/** What `formatIncidentResult` returned when the learner first solved this incident. */
-export const savedIncidentResult = (progress: Progress, id: string): string | undefined =>
+/** What `formatIncidentShareText` returned when the learner first solved this incident. */
+export const savedIncidentShareText = (progress: Progress, id: string): string | undefined =>
   lessonProgress(progress, INCIDENTS_LESSON_ID).incidents.get(id)
 
 /** Whether the shop has recovered without relying on a database being kept out of rotation. */
@@ -93,7 +93,7 @@ export const initialIncidentState = (id: string): IncidentState => {
  * without revealing what they were. The text is stored, and `class report` parses it (task-reports.ts), so a new
  * wording needs new patterns there.
  */
-export const formatIncidentResult = ({
+export const formatIncidentShareText = ({
   simulation: { incident },
   seenEvidence,
   tipsShown,

@@ -93,7 +93,9 @@ const isStageLinkTarget = (name: string, run: StageRun, { showList }: Page): boo
  *
  * Each problem comes with the `line` of the lesson's file at which to report it.
  */
-export const pageStageErrors = (state: LessonState): readonly { readonly problem: string; readonly line: number }[] => {
+export const findStageProblems = (
+  state: LessonState,
+): readonly { readonly problem: string; readonly line: number }[] => {
   const page = currentPageOf(state)
   const hasPanel = namesInShowList(page.showList, 'panel').length > 0
   const stageLinks = proseLinkTargetsOf([...page.blocks, ...page.more], 'highlight')

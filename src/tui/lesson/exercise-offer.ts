@@ -13,7 +13,7 @@ type ExerciseKeyHint = KeyHint & { readonly id: string }
  *
  * Each hint has the `id` of the exercise that its key opens.
  */
-export const exerciseKeyHints = (
+export const keyHintsToOpenExercises = (
   state: LessonState,
   { course, progress, hasExplicitExerciseFolder }: ScreenContext,
 ): readonly ExerciseKeyHint[] => {

@@ -21,9 +21,9 @@ export const sessionWithGoalSolved = (lab: Lab, goal: Goal): Session => {
  * Rebuilds the run that the page at index `page` would inherit if the learner had solved the goals of the earlier
  * pages. Null if the page starts its own run.
  */
-export const runWithEarlierGoalsSolved = (lesson: Lesson, lab: Lab, page: number): StageRun | null => {
+export const inheritedRunWithGoalsSolved = (lesson: Lesson, lab: Lab, page: number): StageRun | null => {
   if (!inheritsRun(lesson, page)) return null
-  const before = openPage(lesson, lab, page - 1, foldProgress([]), runWithEarlierGoalsSolved(lesson, lab, page - 1))
+  const before = openPage(lesson, lab, page - 1, foldProgress([]), inheritedRunWithGoalsSolved(lesson, lab, page - 1))
   const goal = before.task.kind === 'goal' ? before.task.goals.at(-1) : undefined
   return goal === undefined ? before.run : withSession({ ...before.run, story: [] }, sessionWithGoalSolved(lab, goal))
 }

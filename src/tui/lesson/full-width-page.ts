@@ -1,6 +1,6 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { paragraphBlock } from '../../course/lesson/prose.ts'
-import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
+import { takesWholeWidth } from '../../course/lesson/to-remember-page.ts'
 import type { KeyAction, PressedKey } from '../keymap.ts'
 import type { Line } from '../line.ts'
 import { proseLines } from '../prose/prose-lines.ts'
@@ -23,7 +23,7 @@ const linesOf = ({ title, blocks }: Page, columns: number, screenReader = false)
   proseLines([paragraphBlock({ text: title, style: 'strong' }), ...blocks], columns, screenReader)
 
 /** The part of a full-width page that is visible at its scroll position. */
-export const fullWidthPageWindow = (state: LessonState, context: ScreenContext): ScrollWindow => {
+export const scrollWindowOfFullWidthPage = (state: LessonState, context: ScreenContext): ScrollWindow => {
   const lines = linesOf(
     currentPageOf(state),
     Math.min(context.size.columns - 2, FULL_WIDTH_COLUMNS),
@@ -48,7 +48,7 @@ export const onFullWidthPageKey = (
 ): ScreenTransition<LessonState> | null => {
   if (!takesWholeWidth(currentPageOf(state)) || LESSON_ACTIONS.includes(action)) return null
   if (action !== 'up' && action !== 'down') return { state }
-  return { state: { ...state, scrolledRows: fullWidthPageWindow(state, context).topAfter(action) } }
+  return { state: { ...state, scrolledRows: scrollWindowOfFullWidthPage(state, context).topAfter(action) } }
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { inlinesOfBlock } from '../../course/lesson/prose.ts'
-import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
+import { takesWholeWidth } from '../../course/lesson/to-remember-page.ts'
 import { findRoute } from '../../course/route/route.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
@@ -9,7 +9,7 @@ import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import type { ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf } from '../screen/layout.ts'
-import { showsRun } from '../stage/requested-sections.ts'
+import { dependsOnRun } from '../stage/requested-sections.ts'
 import { nextTabDestination, type TabDestination, tabHints } from '../stage/tab-cycle.ts'
 import { type NextActivity, shortLabelOfNextActivity } from '../workshop/plan-order.ts'
 import { currentPageOf, isFirstPage, isOnLastMainOrOptionalPage, type LessonState } from './lesson-state.ts'
@@ -138,7 +138,7 @@ export const lessonCommonKeyHints = (
     page.offeredKeys.length > 0 ||
     (page.jumpToCondition === null && (page.startScript !== null || state.page === 0)) ||
     mentionsSpace(page)
-  const plays = task.kind === 'goal' || (invitesPlaying && showsRun(page.showList, state.lab))
+  const plays = task.kind === 'goal' || (invitesPlaying && dependsOnRun(page.showList, state.lab))
   const canRestart = plays && run.session.commands.length > 0
   // The long label "more about this" fits only if the footer has no hints for the restart key (`!`) and the tip key
   // (`t`).
@@ -168,7 +168,7 @@ export const lessonCommonKeyHints = (
     ...(plays && !run.session.ended ? [{ key: 'space', priority: 3, label: run.playing ? 'stop' : 'run' }] : []),
     ...(run.playing
       ? [{ key: '+', label: 'faster' }]
-      : showsRun(page.showList, state.lab) && task.kind !== 'questions'
+      : dependsOnRun(page.showList, state.lab) && task.kind !== 'questions'
         ? [{ key: '← →', label: 'step' }]
         : []),
     ...(plays ? [{ key: 'u', label: 'undo' }] : []),

@@ -9,7 +9,7 @@ import { whyGoalIsUnreachable } from '../../lab/tasks/unreachable-goal.ts'
 import type { PressedKey } from '../keymap.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { isAnswerInputEmpty } from '../quiz/answer-input.ts'
-import { onQuizKey } from '../quiz/quiz-keys.ts'
+import { onCurrentQuestionKey } from '../quiz/quiz-keys.ts'
 import { advanceQuiz, confirmsAnswerSaved, startQuiz, withGradedAnswer } from '../quiz/quiz-state.ts'
 import { wronglyAnsweredQuestions } from '../quiz/result.tsx'
 import { applyRunControlAction, type LabKeyResult, onLabKey } from '../stage/lab-keys.ts'
@@ -25,10 +25,10 @@ import type { WorkshopState } from '../workshop/workshop.ts'
 import { createPredictionRun, currentPageOf, type LessonState, withTaskChanges } from './lesson-state.ts'
 import { onPuzzleKeyAction, onPuzzlePageKey, tickPuzzle } from './puzzle-keys.ts'
 import { goalTipText, unreachedGoalNotice } from './tips.ts'
-import { type PageTransition, turnPage } from './turn-page.ts'
+import { type PageTurnResult, turnPage } from './turn-page.ts'
 
 /** The lesson screen's response to a key press or a timer tick. */
-export interface LessonTransition extends PageTransition {
+export interface LessonTransition extends PageTurnResult {
   /** Changes to apply to the app's workshop state. */
   readonly workshop?: Partial<WorkshopState>
   /** The id of an incident for the app to open. */
@@ -198,7 +198,7 @@ export const answerPrediction = (state: LessonState, digit: number, voteRound?: 
 const answerQuestion = (state: LessonState, key: string, progress: Progress): LessonTransition => {
   const { task, lesson } = state
   if (task.kind !== 'questions' || task.quiz === null) return { state }
-  const { quiz, events } = onQuizKey(task.quiz, key, lesson.id, progress)
+  const { quiz, events } = onCurrentQuestionKey(task.quiz, key, lesson.id, progress)
   const isMissing = key === 'enter' && quiz.input.phase === 'answer'
   return {
     state: withTaskChanges(state, task, { quiz }),
@@ -264,11 +264,11 @@ export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progr
   if (task.kind === 'questions') return onQuestionsPageKey(state, key, progress)
   if (action === 'next') return advanceLesson(state, progress)
   if (action === 'previous') return turnPage(state, -1, progress)
-  if (task.kind === 'puzzle' && action !== undefined && action !== 'next-view' && action !== 'share')
+  if (task.kind === 'puzzle' && action !== undefined && action !== 'next-mode' && action !== 'share')
     return onPuzzleKeyAction({ ...withoutSkipWarning(state), task }, action)
   if (action === 'tip') return showNextTip(state)
   if (task.kind === 'incidents' && task.incidents.includes(key.id)) return { state, incident: key.id }
-  if (action === 'next-view') return { state }
+  if (action === 'next-mode') return { state }
   if (task.kind === 'predict') return /^[1-9]$/.test(key.id) ? answerPrediction(state, Number(key.id)) : { state }
   if (action === 'share') return { state, runCodeToShare: state.run.session.runCode() }
   if (action !== undefined) return applyLabKeyResult(state, applyRunControlAction(state.run, action))

@@ -5,12 +5,12 @@ import { lessonProgress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import { pagePosition } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
+import { takesWholeWidth } from '../../course/lesson/to-remember-page.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { displayedPageNumber, pagesCountedForNumbering } from '../../course/workshop/counted-pages.ts'
 import { selfStudyMinutes } from '../../course/workshop/page-times.ts'
 import { formatCount } from '../../kernel/plural.ts'
-import { goingDeeperPages, nextActivityAfter } from '../home/going-deeper.ts'
+import { nextActivityAfter, offeredOptionalPages } from '../home/optional-pages.ts'
 import type { Line } from '../line.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { Prose, WrappedText } from '../prose/prose.tsx'
@@ -26,15 +26,15 @@ import { type Layout, layoutOf, type Size } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramOfRun } from '../stage/diagrams-of-run.ts'
 import { storyViewOf } from '../stage/stage.ts'
-import { drawTimeline } from '../stage/story-panel.ts'
+import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { Theme } from '../theme.ts'
 import type { NextActivity } from '../workshop/plan-order.ts'
 import { instructorNotice, optionExplanationHints } from '../workshop/projector.ts'
-import { voteHints } from '../workshop/vote.ts'
+import { hintsDuringVote } from '../workshop/vote.ts'
 import { wrapText } from '../wrap-text.ts'
-import { exerciseKeyHints } from './exercise-offer.ts'
+import { keyHintsToOpenExercises } from './exercise-offer.ts'
 import { authorFeedbackOf, describeRightAnswer } from './explanation.ts'
-import { fullWidthPageWindow } from './full-width-page.ts'
+import { scrollWindowOfFullWidthPage } from './full-width-page.ts'
 import { lessonCommonKeyHints, pageKeyHints } from './lesson-footer.ts'
 import { drawPageRun } from './lesson-stage.ts'
 import { currentPageOf, type LessonState } from './lesson-state.ts'
@@ -174,7 +174,7 @@ const activityAfterLastPage = (
     return { label: hasRouteSummary(route) ? 'a summary' : enterKeyLabelAtRouteEnd(route, context) }
   }
   if (optional && lessonProgress(context.progress, id).status !== 'finished') return { label: 'the main lesson' }
-  return !optional && goingDeeperPages(context, id).length > 0
+  return !optional && offeredOptionalPages(context, id).length > 0
     ? { label: 'going deeper' }
     : nextActivityAfter(context, id)
 }
@@ -202,12 +202,12 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
   const tipText = tipTextOf(task)
   const tip = tipText ? `Tip: ${tipText}` : null
   const indicator = <LessonProgressIndicator context={context} state={state} />
-  const workshopHints = voteHints(task, role) ?? (role === 'instructor' ? optionExplanationHints(task) : null)
+  const workshopHints = hintsDuringVote(task, role) ?? (role === 'instructor' ? optionExplanationHints(task) : null)
   const [rightAnswer, explanation] = [describeRightAnswer(state), authorFeedbackOf(state)]
   // On a tall screen the footer is too far from the prose to be noticed. So a prediction's right answer and the
   // explanation, which normally go in the footer, go directly below the prose.
   const below = layout.isTall ? [rightAnswer, explanation].filter(text => text !== null) : []
-  const exerciseHints = exerciseKeyHints(state, context)
+  const exerciseHints = keyHintsToOpenExercises(state, context)
   const common = {
     context,
     title: role === 'alone' ? lesson.title : `${number}. ${lesson.title}`,
@@ -223,11 +223,17 @@ export const LessonScreen = ({ context, state }: ScreenComponentProps<LessonStat
     commonKeyHints: lessonCommonKeyHints(state, context, activityAfterLastPage(context, lesson, page)),
   }
   if (takesWholeWidth(page)) {
-    const { lines, keys } = fullWidthPageWindow(state, context)
+    const { lines, keys } = scrollWindowOfFullWidthPage(state, context)
     return <Screen {...common} fullWidth={lines} keys={keys.concat(exerciseHints)} />
   }
   if (state.stageMode === 'timeline' && (layout.isSideBySide || focus === 'stage') && !theme.screenReader) {
-    const rows = drawTimeline(storyViewOf(run), sequenceDiagramOfRun(run), size.columns - 2, layout.rows, theme)
+    const rows = drawStoryWithSequenceDiagram(
+      storyViewOf(run),
+      sequenceDiagramOfRun(run),
+      size.columns - 2,
+      layout.rows,
+      theme,
+    )
     return <Screen {...common} fullWidth={rows} />
   }
   const prose = (

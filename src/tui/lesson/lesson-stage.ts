@@ -1,7 +1,7 @@
 import type { Page } from '../../course/lesson/page.ts'
 import { proseLinkTargetsOf } from '../../course/lesson/prose.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
-import { previewStoryLines } from '../../lab/story/narrate-run.ts'
+import { storyLinesOfScheduledCommands } from '../../lab/story/narrate-run.ts'
 import type { Line } from '../line.ts'
 import type { Layout } from '../screen/layout.ts'
 import { storyForShowList } from '../stage/logs.ts'
@@ -32,7 +32,7 @@ export const drawPageRun = (
     return drawStage(run, layout, theme, { story, showList, highlightedNames: highlighted })
   }
   // The prediction's run has not started yet. The story lists what the clients will do, without revealing the outcome.
-  const lines = previewStoryLines(lab, predictionCommandsAfterSetup(lab, task.prediction))
+  const lines = storyLinesOfScheduledCommands(lab, predictionCommandsAfterSetup(lab, task.prediction))
   const canUseShowList =
     lines.length === 0 || showList.includes('lanes') || namesInShowList(showList, 'panel').length > 0
   const story = {

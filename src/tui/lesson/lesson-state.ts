@@ -1,6 +1,6 @@
 import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
-import { questionsOn } from '../../course/lesson/main-path.ts'
+import { questionsOnPage } from '../../course/lesson/main-path.ts'
 import type { Page } from '../../course/lesson/page.ts'
 import { toRunnableLab } from '../../course/loading/lab-validator.ts'
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
@@ -14,7 +14,7 @@ import { conditionHolds } from '../../lab/run/condition-holds.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { trueOptionIndex } from '../../lab/tasks/prediction.ts'
 import { editState } from '../edit-state.ts'
-import { savedIncidentResult } from '../incident/incident-state.ts'
+import { savedIncidentShareText } from '../incident/incident-state.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import { toGradableQuestions } from '../quiz/gradable-question.ts'
 import { type AnswerResult, type QuizState, startQuiz } from '../quiz/quiz-state.ts'
@@ -137,8 +137,8 @@ const predictionOf = (lab: Lab, id: string): Prediction => {
   return found
 }
 
-export const previousAnswerIndex = (prediction: Prediction, lesson: string, progress: Progress): number | null => {
-  const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.latestChoice
+export const lastChosenOptionIndex = (prediction: Prediction, lesson: string, progress: Progress): number | null => {
+  const latest = lessonProgress(progress, lesson).predictions.get(prediction.id)?.option
   const index = indexOfStoredId(prediction.options, latest)
   return index < 0 ? null : index
 }
@@ -151,7 +151,7 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
     case 'puzzle':
       return startPuzzle(toRunnableLab(lesson.puzzle ?? lesson.lab), lessonProgress(progress, lesson.id))
     case 'incidents':
-      return { ...task, solved: task.incidents.filter(id => savedIncidentResult(progress, id) !== undefined) }
+      return { ...task, solved: task.incidents.filter(id => savedIncidentShareText(progress, id) !== undefined) }
     case 'goal': {
       const reachedBefore = lessonProgress(progress, lesson.id).goals
       const goals = task.goals.flatMap(id => lab.goals.find(goal => goal.id === id) ?? [])
@@ -172,13 +172,13 @@ const initialTaskState = (page: Page, lesson: Lesson, lab: Lab, progress: Progre
     }
     case 'answer': {
       const prediction = predictionOf(lab, task.prediction)
-      const chosenIndex = previousAnswerIndex(prediction, lesson.id, progress)
+      const chosenIndex = lastChosenOptionIndex(prediction, lesson.id, progress)
       return { kind: 'answer', prediction, chosenIndex, correctIndex: trueOptionIndex(lab, prediction) }
     }
     case 'questions':
       return {
         ...task,
-        quiz: startQuiz(toGradableQuestions(lesson, lab, questionsOn(page, lesson.quiz))) ?? null,
+        quiz: startQuiz(toGradableQuestions(lesson, lab, questionsOnPage(page, lesson.quiz))) ?? null,
         results: [],
       }
   }
@@ -318,7 +318,7 @@ export const openPage = (
     task,
     run,
     openingSettings: run.session.settings,
-    stageMode: 'page',
+    stageMode: 'default',
     hasWarnedAboutSkipping: false,
     savedQuestions: null,
   }
@@ -342,7 +342,7 @@ export const resumePageIndex = (lesson: Lesson, progress: Progress): number => {
 }
 
 /** The order of keys matters in a lab's file, where it gives the order of the knobs and of their values. */
-export const isSameJsonInKeyOrder = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
+export const isSameJsonIncludingKeyOrder = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /**
  * Updates the state after the lesson's files have changed. The learner stays on the page with the same id or, if that
@@ -359,9 +359,9 @@ export const withReloadedLesson = (state: LessonState, lesson: Lesson, lab: Lab,
     jumpToCondition,
     showsBackgroundTraffic,
   ]
-  const isSameLab = isSameJsonInKeyOrder([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])
-  const isSamePage = isSameJsonInKeyOrder(setup(pageAt(lesson, index)), setup(before))
-  if (isSameLab && isSamePage && isSameJsonInKeyOrder(lesson.quiz, state.lesson.quiz))
+  const isSameLab = isSameJsonIncludingKeyOrder([lesson.lab, lesson.puzzle], [state.lesson.lab, state.lesson.puzzle])
+  const isSamePage = isSameJsonIncludingKeyOrder(setup(pageAt(lesson, index)), setup(before))
+  if (isSameLab && isSamePage && isSameJsonIncludingKeyOrder(lesson.quiz, state.lesson.quiz))
     return { ...state, lesson, page: index }
   return isSameLab
     ? openPage(lesson, state.lab, index, progress, state.run)

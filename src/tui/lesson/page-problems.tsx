@@ -2,7 +2,7 @@ import { renderToString } from 'ink'
 import { foldProgress, type Progress } from '../../course/learner/progress.ts'
 import type { Lesson } from '../../course/lesson/lesson.ts'
 import type { Page } from '../../course/lesson/page.ts'
-import { takesWholeWidth } from '../../course/lesson/summary-page.ts'
+import { takesWholeWidth } from '../../course/lesson/to-remember-page.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { ProseColumnsContext } from '../prose/prose.tsx'
 import { ThemeContext } from '../prose/styled-text.tsx'
@@ -11,7 +11,7 @@ import { layoutOf } from '../screen/layout.ts'
 import { cardsWithOverlongText } from '../stage/stage.ts'
 import type { StageRun } from '../stage/stage-run.ts'
 import { createTheme } from '../theme.ts'
-import { pageStageErrors } from './check-stage.ts'
+import { findStageProblems } from './check-stage.ts'
 import { fullWidthPageFitErrors } from './full-width-page.ts'
 import { PageProse } from './lesson-screen.tsx'
 import { type LessonState, openPage } from './lesson-state.ts'
@@ -60,7 +60,7 @@ export const findPageProblems = (lesson: Lesson, lab: Lab): readonly PageProblem
         page,
         problem,
       }))
-      .concat(pageStageErrors(state).map(error => ({ page, ...error })))
+      .concat(findStageProblems(state).map(error => ({ page, ...error })))
   })
 }
 

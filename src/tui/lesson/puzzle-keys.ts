@@ -32,7 +32,7 @@ import {
   type PuzzleTaskState,
   withScenarioResults,
 } from './puzzle-state.ts'
-import { explainMissingWait } from './tips.ts'
+import { explainKeysPressedTooSoon } from './tips.ts'
 
 /** The state of a lesson while it shows its puzzle. */
 export type PuzzleLessonState = LessonState & { readonly task: PuzzleTaskState }
@@ -113,7 +113,8 @@ const checkBreakAttempt = (state: PuzzleLessonState): PuzzleTransition => {
   const { task, run } = state
   const { session } = run
   const mistake =
-    explainMissingWait(task.puzzle, session) ?? explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
+    explainKeysPressedTooSoon(task.puzzle, session) ??
+    explainKnownMistake(task.lab, task.puzzle, currentPuzzleMoves(state))
   if (!isAttemptOver(task, session)) {
     if (!isAutoPaused(run) || task.isShowingExplanation) return { state }
     const next = mistake === null ? 'Make a move, or press t for a tip.' : 'Go on, or press ! to start again.'

@@ -1,7 +1,7 @@
 import type { LessonProgress } from '../../course/learner/progress.ts'
 import type { KnobSettings, Lab, Puzzle } from '../../lab/definition/lab.ts'
 import type { Condition } from '../../lab/language/condition.ts'
-import { declaredRunOfScenario, puzzleTimeLimitUs } from '../../lab/tasks/puzzle.ts'
+import { puzzleTimeLimitUs, scenarioRunWithSettings } from '../../lab/tasks/puzzle.ts'
 import { attemptGoal, type GoalAttemptResult } from '../../lab/tasks/unreachable-goal.ts'
 import { createStageRun, type StageRun } from '../stage/stage-run.ts'
 
@@ -63,7 +63,7 @@ export const createPuzzleRun = (
   const scenario = puzzle.scenarios[scenarioIndex]
   return createStageRun(
     lab,
-    scenario ? declaredRunOfScenario(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
+    scenario ? scenarioRunWithSettings(scenario, settings) : { settings, untilUs: puzzleTimeLimitUs(lab) },
     showBackgroundTraffic,
   )
 }
@@ -74,7 +74,7 @@ export const createPuzzleRun = (
  */
 export const withScenarioResults = (task: PuzzleTaskState, settings: KnobSettings): PuzzleTaskState => {
   const scenarioResults = task.puzzle.scenarios.map(scenario =>
-    attemptGoal(task.lab, scenario.goal, declaredRunOfScenario(scenario, settings)),
+    attemptGoal(task.lab, scenario.goal, scenarioRunWithSettings(scenario, settings)),
   )
   const failedIndex = scenarioResults.findIndex(({ isReached }) => !isReached)
   return {

@@ -1,5 +1,5 @@
 import type { Goal, KnobSettings } from '../../lab/definition/lab.ts'
-import { completeKnobSettings } from '../../lab/definition/lab-spec.ts'
+import { settingsForEveryKnob } from '../../lab/definition/lab-spec.ts'
 import { restartsRunWhenPressed } from '../../lab/definition/restarts-run.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
 import type { RunView } from '../../lab/run/run-view.ts'
@@ -23,7 +23,7 @@ const mentionsKey = (text: string, key: string): boolean =>
  * value.
  */
 const hasUsedKeyFromTip = (tip: string, goal: Goal, { lab, settings, commandLog }: Session): boolean => {
-  const wanted = completeKnobSettings(lab, goal.solution.settings)
+  const wanted = settingsForEveryKnob(lab, goal.solution.settings)
   return (
     lab.knobs.some(
       ({ key, name, initial }) =>
@@ -75,7 +75,7 @@ const serialiseCommands = (commands: readonly ScheduledCommand[]): string =>
 const explainWrongAttempt = (goal: Goal, session: Session): string | null => {
   const { lab, initialSettings: settings, commands } = session
   const [knownMistake, ...others] = goal.wrongAttempts.filter(attempt => {
-    const attemptSettings = completeKnobSettings(lab, attempt.settings)
+    const attemptSettings = settingsForEveryKnob(lab, attempt.settings)
     return (
       serialiseCommands(attempt.commands) === serialiseCommands(commands) &&
       lab.knobs.every(({ name }) => attemptSettings[name] === settings[name])
@@ -101,7 +101,7 @@ const SAME_MOMENT_US = 100
  * pressed the solution's keys in order, but pressed two keys at once where the solution lets time pass. Null in any
  * other case.
  */
-export const explainMissingWait = ({ solution }: Goal, { commands, settings }: Session): string | null => {
+export const explainKeysPressedTooSoon = ({ solution }: Goal, { commands, settings }: Session): string | null => {
   if (Object.entries(solution.settings).some(([knob, value]) => settings[knob] !== value)) return null
   const wanted = timedKeyPressesIn(solution.commands)
   const pressed = timedKeyPressesIn(commands).slice(-wanted.length)
@@ -119,7 +119,7 @@ export const explainMissingWait = ({ solution }: Goal, { commands, settings }: S
  */
 export const unreachedGoalNotice = (goal: Goal, session: Session, offeredKeys: readonly string[]): string => {
   const whyUnreachable = whyGoalIsUnreachable(goal, session)
-  const reason = explainWrongAttempt(goal, session) ?? explainMissingWait(goal, session) ?? whyUnreachable
+  const reason = explainWrongAttempt(goal, session) ?? explainKeysPressedTooSoon(goal, session) ?? whyUnreachable
   const advice = adviceForGoal(goal, session, offeredKeys)
   const goalNeedsNoKeyPress = timedKeyPressesIn(goal.solution.commands).length === 0
   const hasTried = reason !== null || session.commands.length > 0 || goalNeedsNoKeyPress
@@ -146,7 +146,7 @@ export const goalTipText = (
   openingSettings: KnobSettings,
 ): string => {
   const tip = goal.tips[tipNumber - 1] ?? ''
-  const wanted = completeKnobSettings(session.lab, goal.solution.settings)
+  const wanted = settingsForEveryKnob(session.lab, goal.solution.settings)
   const knobsToChange = session.lab.knobs.filter(
     ({ key, name }) => offeredKeys.includes(key ?? '') && openingSettings[name] !== wanted[name],
   )

@@ -2,11 +2,11 @@ import { lessonProgress, type Progress } from '../../course/learner/progress.ts'
 import type { NewProgressEvent } from '../../course/learner/progress-event.ts'
 import { areInSameOptionalGroup, mainPath } from '../../course/lesson/main-path.ts'
 import type { ScreenTransition } from '../screen/transition.ts'
-import { runWithEarlierGoalsSolved } from './expected-run.ts'
+import { inheritedRunWithGoalsSolved } from './expected-run.ts'
 import { currentPageOf, isOnLastMainOrOptionalPage, type LessonState, openPage } from './lesson-state.ts'
 
 /** The result of turning a lesson's page, which may lead out of the lesson at either end. */
-export interface PageTransition extends ScreenTransition<LessonState> {
+export interface PageTurnResult extends ScreenTransition<LessonState> {
   /** Set if the learner turned forward from the last page of the main path or of the optional pages. */
   readonly goesForwardFromLastPage?: boolean
   /**
@@ -60,7 +60,7 @@ export const currentPositionEvent = (state: LessonState): NewProgressEvent => ({
  * workshop, are passed over. At either end of the lesson, and at the end of its main path, the page does not change,
  * and `goesForwardFromLastPage` or `goesBackFromFirstPage` is set.
  */
-export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTransition => {
+export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progress): PageTurnResult => {
   const { lesson, lab } = state
   const read: NewProgressEvent = { kind: 'page-read', lesson: lesson.id, page: currentPageOf(state).id }
   const jumpTarget = exitPageOfOptionalGroup(state, direction, progress)
@@ -73,7 +73,7 @@ export const turnPage = (state: LessonState, direction: 1 | -1, progress: Progre
   const bypassesPreviousPage = jumpTarget !== null || lesson.pages[to - 1]?.skipped
   // An earlier page cannot continue the current run, which shows a later page's events.
   const currentRun = direction === 1 ? state.run : null
-  const runToContinue = bypassesPreviousPage ? runWithEarlierGoalsSolved(lesson, lab, to) : currentRun
+  const runToContinue = bypassesPreviousPage ? inheritedRunWithGoalsSolved(lesson, lab, to) : currentRun
   const turned = openPage(lesson, lab, to, progress, runToContinue)
   const savedQuestions = state.task.kind === 'questions' ? state.task : state.savedQuestions
   const next: LessonState = {

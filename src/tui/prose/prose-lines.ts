@@ -4,7 +4,7 @@ import type { Line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { wrapAfterMarker, wrapText } from '../wrap-text.ts'
+import { wrapText, wrapWithHangingMarker } from '../wrap-text.ts'
 import { drawTable } from './table.ts'
 
 const STYLES: { readonly [style in NonNullable<InlineText['style']>]: Style } = {
@@ -49,7 +49,7 @@ const codeLines = (line: string, columns: number): Line[] => {
   const [, code = line, comment = ''] = CODE_AND_COMMENT.exec(line) ?? []
   if (stringWidth(line) <= columns) return [[{ text: code }, { text: comment, style: 'accent' }]]
   const indent = ' '.repeat(Math.min(line.length - line.trimStart().length, columns >> 1))
-  if (comment === '') return wrapAfterMarker(indent, [{ text: code }], columns, indent.length + 4)
+  if (comment === '') return wrapWithHangingMarker(indent, [{ text: code }], columns, indent.length + 4)
   return [
     ...wrapText([{ text: comment.slice(2), style: 'accent' }], columns - indent.length - 3).map(
       (part): Line => [{ text: `${indent}// `, style: 'accent' }, ...part],
@@ -62,10 +62,10 @@ const blockLines = (block: ProseBlock, columns: number, screenReader: boolean): 
   const { margin = '' } = block
   switch (block.kind) {
     case 'paragraph':
-      return wrapAfterMarker(margin, inlinesToSpans(block.text), columns)
+      return wrapWithHangingMarker(margin, inlinesToSpans(block.text), columns)
     case 'list':
       return block.items.flatMap((item, index) =>
-        wrapAfterMarker(listMarkerOf(block, index), inlinesToSpans(item), columns),
+        wrapWithHangingMarker(listMarkerOf(block, index), inlinesToSpans(item), columns),
       )
     case 'code':
       return block.lines.flatMap(line => codeLines(margin + sanitizeLine(line), columns))

@@ -2,11 +2,11 @@ import type { Certainty, QuizAnswer } from '../../course/quiz/grade.ts'
 import { CERTAINTY_FAIRLY_SURE, CERTAINTY_GUESSED, CERTAINTY_SURE } from '../../course/quiz/grade.ts'
 
 /** How a question is answered: choose one option, mark several, put steps in order, or type a number. */
-export type QuestionForm = 'single' | 'multiple' | 'order' | 'number'
+export type AnswerFormat = 'single' | 'multiple' | 'order' | 'number'
 
 /** The learner's input for one question. No option is preselected. */
 export interface AnswerInput {
-  readonly format: QuestionForm
+  readonly format: AnswerFormat
   /** The options in display order, as indexes into the question's options. */
   readonly displayOrder: readonly number[]
   /** The options chosen so far, as indexes into the question's options, in the order in which they were chosen. */
@@ -25,7 +25,7 @@ export interface AnswerInputUpdate {
   readonly answered: { readonly answer: QuizAnswer; readonly certainty: Certainty } | null
 }
 
-export const createAnswerInput = (format: QuestionForm, displayOrder: readonly number[]): AnswerInput => ({
+export const createAnswerInput = (format: AnswerFormat, displayOrder: readonly number[]): AnswerInput => ({
   format,
   displayOrder,
   picked: [],

@@ -1,4 +1,4 @@
-import { describeOperation, toDisplayName } from '../../check/format.ts'
+import { describeOperation, formatNodeId } from '../../check/format.ts'
 import type { QuestionFigure } from '../../course/generated/generated-question.ts'
 import type { History, Operation } from '../../kernel/operation.ts'
 import type { SpanBar } from '../../lab/panels/shapes/spans.ts'
@@ -12,7 +12,7 @@ import { stringWidth } from '../width.ts'
 const describeTimedOperation = (op: Operation): Line => {
   const [from, to] = [op.invokedUs, op.returnedUs].map(us => (us === null ? '' : `${Math.round(us / 1000)} ms`))
   return line(
-    `${toDisplayName(op.client)} ${describeOperation(op)}: asked at ${from}, ${to ? `answered at ${to}` : 'no answer'}`,
+    `${formatNodeId(op.client)} ${describeOperation(op)}: asked at ${from}, ${to ? `answered at ${to}` : 'no answer'}`,
   )
 }
 
@@ -30,7 +30,7 @@ const historyPanel = (history: History): Panel => {
     isOpen: op.returnedUs === null,
   })
   const rows = [...new Set(history.map(op => op.client))].map(client => ({
-    label: { text: toDisplayName(client) },
+    label: { text: formatNodeId(client) },
     bars: history.filter(op => op.client === client).map(barOf),
   }))
   // The answer depends on which operations overlap in time, so a screen reader gets the exact times.

@@ -31,7 +31,7 @@ import { paginateWeakLessons } from './topic-result.ts'
  * Passes a key press to the current question's input. If the key submits the answer, `events` has the progress event
  * that saves it under the lesson id `lesson`. Keys are ignored while an answer is being saved.
  */
-export const onQuizKey = (
+export const onCurrentQuestionKey = (
   quiz: QuizState,
   key: string,
   lesson: string,
@@ -98,7 +98,12 @@ export const onTopicQuizKey = (
   }
   if (state.currentQuestion === null) return { state }
   if (state.currentQuestion.feedback === null) {
-    const { quiz, events } = onQuizKey(state.currentQuestion, id, lessonIdToSaveAnswerUnder(state.currentRef), progress)
+    const { quiz, events } = onCurrentQuestionKey(
+      state.currentQuestion,
+      id,
+      lessonIdToSaveAnswerUnder(state.currentRef),
+      progress,
+    )
     return { state: { ...state, currentQuestion: quiz }, events }
   }
   if (id === 'space') return { state: playQuizPredictionRun(state) }

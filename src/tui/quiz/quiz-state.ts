@@ -5,7 +5,7 @@ import { type AnswerGrade, type Certainty, gradeAnswer, optionTexts, type QuizAn
 import { shuffledOrder } from '../../course/quiz/shuffle.ts'
 import { predictionQuestionId } from '../../course/review/question-history.ts'
 import { areShallowEqual } from '../memoize-last.ts'
-import { type AnswerInput, createAnswerInput, type QuestionForm } from './answer-input.ts'
+import { type AnswerFormat, type AnswerInput, createAnswerInput } from './answer-input.ts'
 import type { GradableQuestion } from './gradable-question.ts'
 
 /** The part of a `QuizState` that carries over from one question to the next. */
@@ -49,7 +49,7 @@ export interface AnswerResult {
   readonly certainty: Certainty
 }
 
-const answerFormatOf = (question: GradableQuestion): QuestionForm => {
+const answerFormatOf = (question: GradableQuestion): AnswerFormat => {
   if (question.kind === 'order') return 'order'
   if (question.kind === 'estimate') return 'number'
   return question.kind === 'multiple' ? 'multiple' : 'single'

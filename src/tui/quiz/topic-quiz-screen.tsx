@@ -5,7 +5,7 @@ import { describeReviewStatus } from '../../course/review/due.ts'
 import { drawLessonStage } from '../lesson/lesson-screen.tsx'
 import { currentPageOf } from '../lesson/lesson-state.ts'
 import { StyledText } from '../prose/styled-text.tsx'
-import { REVIEW_TOPIC } from '../review/review.ts'
+import { SPACED_REVIEW_TOPIC } from '../review/review.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { ScreenComponentProps, ScreenContext } from '../screen/context.ts'
 import type { KeyHint } from '../screen/keys.tsx'
@@ -85,7 +85,8 @@ export const TopicQuizScreen = ({ context, state }: ScreenComponentProps<TopicQu
       <Screen
         {...common}
         notice={
-          context.notice ?? (topic === REVIEW_TOPIC ? describeReviewStatus(context.schedule, context.nowMs) : null)
+          context.notice ??
+          (topic === SPACED_REVIEW_TOPIC ? describeReviewStatus(context.schedule, context.nowMs) : null)
         }
         fullWidth={drawTopicQuizResult(state, context)}
         keys={resultKeyHints(state, context)}

@@ -2,13 +2,13 @@ import type { CourseIndex } from '../../course/catalogue/course.ts'
 import type { Progress } from '../../course/learner/progress.ts'
 import { type AnswerEvent, answersOfLatestSitting, answersTo } from '../../course/quiz/answer-history.ts'
 import {
-  generatedQuestionAt,
+  generatedQuestionRefAt,
   pseudoLessonIdFor,
   type QuestionRef,
   type QuizTopic,
   remainingTopicQuestions,
 } from '../../course/quiz/quiz-topic.ts'
-import { currentRound, roundNumberOf } from '../../course/quiz/round.ts'
+import { currentOrNextQuizRound, roundNumberOf } from '../../course/quiz/round.ts'
 import { RETRY_QUIZ_ID, type ScorableAnswer, toScorableAnswer } from '../../course/quiz/scores.ts'
 import type { LessonState } from '../lesson/lesson-state.ts'
 import type { AppEffect } from '../screen/effect.ts'
@@ -73,7 +73,7 @@ const questionRefAt = (
   index: number,
   progress: Progress,
 ): QuestionRef | null =>
-  (questionRefs.length > 0 ? questionRefs[index] : generatedQuestionAt(topic, index, progress)) ?? null
+  (questionRefs.length > 0 ? questionRefs[index] : generatedQuestionRefAt(topic, index, progress)) ?? null
 
 /**
  * The initial state of a quiz of the questions that `questionRefs` identifies or, if there are none, of an endless quiz
@@ -120,7 +120,7 @@ export const startOrResumeFullQuiz = (topic: QuizTopic, progress: Progress): Top
 
 /** Starts or resumes a round: a short quiz of `QUESTIONS_PER_ROUND` of a large topic's questions. */
 export const startOrResumeQuizRound = (topic: QuizTopic, course: CourseIndex, progress: Progress): TopicQuizState => {
-  const { id, givenAnswers, remainingQuestions } = currentRound(course, topic, progress)
+  const { id, givenAnswers, remainingQuestions } = currentOrNextQuizRound(course, topic, progress)
   return { ...resumeWithAnswers(topic, progress, givenAnswers, remainingQuestions), id }
 }
 

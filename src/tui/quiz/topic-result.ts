@@ -5,7 +5,7 @@ import {
   MIN_RIGHT_ANSWERS_TO_SKIP_LESSON,
   type ScorableAnswer,
   unstartedLessonsWithPerfectScore,
-  weakLessons,
+  weakLessonScores,
 } from '../../course/quiz/scores.ts'
 import { findRoute } from '../../course/route/route.ts'
 import { pageToResume, statusOfRoute } from '../../course/route/route-progress.ts'
@@ -29,7 +29,7 @@ export const paginateWeakLessons = (
   state: TopicQuizState,
   { course, size }: ScreenContext,
 ): { readonly pages: readonly (readonly LessonScore[])[]; readonly current: number } => {
-  const weak = weakLessons(lessonScores(course, firstTryResults(state)))
+  const weak = weakLessonScores(lessonScores(course, firstTryResults(state)))
   const pageSize = size.columns >= 80 && size.rows >= 23 ? 9 : 3
   const pages = weak.flatMap((_, index) => (index % pageSize === 0 ? [weak.slice(index, index + pageSize)] : []))
   return { pages, current: Math.min(state.weakLessonsPage, Math.max(0, pages.length - 1)) }

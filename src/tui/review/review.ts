@@ -7,7 +7,7 @@ import type { AppEffect } from '../screen/effect.ts'
 import type { DescribedMenuEntries } from '../screen/menu.tsx'
 
 /** The topic of the spaced-repetition review. It lists no lessons, because its questions come from the schedule. */
-export const REVIEW_TOPIC: QuizTopic = {
+export const SPACED_REVIEW_TOPIC: QuizTopic = {
   id: 'review',
   title: 'Review',
   about: `What you got wrong or only guessed comes back here, at most ${QUESTIONS_PER_REVIEW} questions at a time. That takes about two minutes. The surer you are of a right answer, the longer it stays away.`,
@@ -33,10 +33,10 @@ export const effectsToScheduleReview = (context: ScreenContext): readonly AppEff
 export const reviewHomeEntries = (context: ScreenContext): DescribedMenuEntries => {
   const { schedule, nowMs } = context
   if (!hasAnythingToReview(context)) return []
-  const entry = { value: 'review', label: 'Review', about: REVIEW_TOPIC.about }
+  const entry = { value: 'review', label: 'Review', about: SPACED_REVIEW_TOPIC.about }
   if (schedule.length === 0) return [entry]
   const due = dueQuestions(schedule, nowMs).length
-  const about = `${describeReviewStatus(schedule, nowMs)} ${REVIEW_TOPIC.about}`
+  const about = `${describeReviewStatus(schedule, nowMs)} ${SPACED_REVIEW_TOPIC.about}`
   if (due === 0) return [{ ...entry, suffix: '(nothing due)', about }]
   const count = due > QUESTIONS_PER_REVIEW ? `${QUESTIONS_PER_REVIEW} of ${due}` : due
   return [{ ...entry, label: `Review ${count} ${due === 1 ? 'question' : 'questions'}`, about }]

@@ -1,4 +1,4 @@
-import type { LabKey } from '../../lab/definition/lab.ts'
+import type { LabKeyBinding } from '../../lab/definition/lab.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { describeCommandInLab } from '../../lab/story/describe-command.ts'
 import { labKeyHints } from '../lesson/lesson-footer.ts'
@@ -35,7 +35,7 @@ const keyLines = (key: string, text: Line, columns: number): readonly Line[] =>
  * Draws a list of lab keys with their labels. On a small screen, where the pane spans the full width, it uses two
  * columns.
  */
-const drawLabKeys = (keys: readonly LabKey[], layout: Layout, theme: Theme): readonly Line[] => {
+const drawLabKeys = (keys: readonly LabKeyBinding[], layout: Layout, theme: Theme): readonly Line[] => {
   const half = Math.ceil(keys.length / 2)
   const draw = (columnKeys: typeof keys, width: number) => ({
     width,

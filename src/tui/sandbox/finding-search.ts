@@ -60,7 +60,7 @@ const findingsOnMenuPage = (page: number): readonly FindingName[] => {
 }
 
 /** Pages count from 0 and wrap around. */
-export const labelsOfFindingsOnPage = (page: number): readonly string[] =>
+export const labelsOnFindingMenuPage = (page: number): readonly string[] =>
   findingsOnMenuPage(page).map(name => FINDING_PHRASES[name])
 
 /**

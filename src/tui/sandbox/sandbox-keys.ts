@@ -1,8 +1,8 @@
 import { formatUsAsSeconds } from '../../kernel/time.ts'
-import { labKeyOf } from '../../lab/definition/key-press.ts'
+import { keyBindingOf } from '../../lab/definition/key-press.ts'
 import type { ScheduledCommand } from '../../lab/language/command.ts'
+import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { runWithoutCommand } from '../../lab/session/counterfactual.ts'
-import type { SelectableMapItem } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { describeCommandInLab } from '../../lab/story/describe-command.ts'
 import type { PressedKey } from '../keymap.ts'
@@ -17,7 +17,7 @@ import type { SandboxSearchMode } from './finding-search.ts'
 import { onFindingMenuDigit, seekToFinding } from './finding-search.ts'
 import { sandboxStageOptions } from './sandbox-stage.ts'
 import {
-  countPendingKeyCommands,
+  countWaitingCommandsFromKeyPresses,
   currentCommandMenuPage,
   isSameSelection,
   NORMAL_SANDBOX_MODE,
@@ -48,7 +48,7 @@ const validSelection = (selection: SelectableMapItem | null, run: StageRun): Sel
 /** Presses one of the lab's keyboard keys. A key that schedules several commands in sequence also starts playback. */
 export const pressSandboxLabKey = (state: SandboxState, letter: string): SandboxTransition => {
   const transition = onLabKey(state.run, letter)
-  const plays = countPendingKeyCommands(transition.run) > countPendingKeyCommands(state.run)
+  const plays = countWaitingCommandsFromKeyPresses(transition.run) > countWaitingCommandsFromKeyPresses(state.run)
   return applyLabKeyResult(state, plays ? { ...transition, run: playStageRun(transition.run, true) } : transition)
 }
 
@@ -84,7 +84,7 @@ const runChoice = (state: SandboxState, digit: number): SandboxTransition => {
  */
 const defaultCommandToLeaveOut = ({ lab, commands }: Session): number => {
   const isNonRequest = ({ do: command }: ScheduledCommand): boolean => {
-    const first = command.verb === 'key' ? labKeyOf(lab, command)?.commands[0]?.do : command
+    const first = command.verb === 'key' ? keyBindingOf(lab, command)?.commands[0]?.do : command
     return first?.verb !== 'request'
   }
   const index = commands.findLastIndex(isNonRequest)
@@ -153,7 +153,7 @@ export const onSandboxKey = (
   const transition = isHidden && hasMenu(state) && /^[0-9]$/.test(key.id) ? { state } : onModeKey(state, key)
   if (transition.state.mode.kind === 'letters') return { ...transition, focus: 'stage' }
   // The timeline would cover the menu, so return to the sandbox's usual panels.
-  const stageMode = transition.state.stageMode === 'timeline' ? 'page' : transition.state.stageMode
+  const stageMode = transition.state.stageMode === 'timeline' ? 'default' : transition.state.stageMode
   return hasMenu(transition.state)
     ? { ...transition, state: { ...transition.state, stageMode }, focus: 'prose' }
     : transition
@@ -189,9 +189,10 @@ const onRunKey = (state: SandboxState, { id, action }: PressedKey): SandboxTrans
   if (action === 'sweep') return change(paused, { mode: createSweepMode(state.run.session) })
   if (action === 'search-for-finding')
     return change(paused, { selection: null, mode: { kind: 'finding-menu', page: 0 } })
-  if (action === 'leave' && state.selection === null && state.stageMode === 'page')
+  if (action === 'leave' && state.selection === null && state.stageMode === 'default')
     return { state: paused, leaves: 'back' }
-  if (action === 'leave') return change(state, state.selection === null ? { stageMode: 'page' } : { selection: null })
+  if (action === 'leave')
+    return change(state, state.selection === null ? { stageMode: 'default' } : { selection: null })
   const run = state.replacedRuns.at(-1)
   if (action === 'undo' && run !== undefined && !state.run.session.canUndo) {
     const replacedRuns = state.replacedRuns.slice(0, -1)

@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
+import { commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { lightCone } from '../../lab/session/light-cone.ts'
-import { possibleCommands, type SelectableMapItem } from '../../lab/session/possible-commands.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { FINDING_PHRASES } from '../../lab/story/default-sentences.ts'
 import { paintLines } from '../line.ts'
@@ -16,13 +16,13 @@ import { layoutOf } from '../screen/layout.ts'
 import { Screen } from '../screen/screen.tsx'
 import { sequenceDiagramOfRun } from '../stage/diagrams-of-run.ts'
 import { drawStage, storyViewOf, useDrawableRun } from '../stage/stage.ts'
-import { drawTimeline } from '../stage/story-panel.ts'
+import { drawStoryWithSequenceDiagram } from '../stage/story-panel.ts'
 import type { StoryView } from '../stage/story-rows.ts'
 import { tabHints } from '../stage/tab-cycle.ts'
 import { PaintedRows } from '../terminal/rows.tsx'
 import { drawSandboxControls, sandboxFooterKeyHints } from './controls.ts'
 import { DemoProse } from './demo-prose.tsx'
-import { labelsOfFindingsOnPage, type SandboxSearchMode } from './finding-search.ts'
+import { labelsOnFindingMenuPage, type SandboxSearchMode } from './finding-search.ts'
 import { sandboxStageOptions, tabKeyDestinationInSandbox } from './sandbox-stage.ts'
 import { COMMANDS_PER_MENU_PAGE, currentCommandMenuPage, type SandboxState } from './sandbox-state.ts'
 import { drawSweep } from './sweep.ts'
@@ -64,7 +64,7 @@ const SelectionMenu = ({
   const { session } = state.run
   const { choices, pageCount } = currentCommandMenuPage(state)
   const facts = describeNodeState(session, selection).map(sanitizeLine).join(', ')
-  const all = possibleCommands(session, selection)
+  const all = commandMenuItemsFor(session, selection)
   // The keys 1 to 9 choose a command on the current page, and 0 turns the page. If there is room, the menu lists all
   // pages at once. The second page's commands are then labelled with the keys to press: `0 1`, `0 2` and so on.
   const showsAllPages = pageCount > 1 && state.menuPage === 0 && all.length + ROWS_ABOVE_COMMANDS <= rows
@@ -148,7 +148,7 @@ const FindingSearchPane = ({ search }: { readonly search: SandboxSearchMode }): 
       <>
         <StyledText style="strong">The nearest run in which</StyledText>
         <Box flexDirection="column">
-          <Choices options={labelsOfFindingsOnPage(search.page)} chosen={[]} compact />
+          <Choices options={labelsOnFindingMenuPage(search.page)} chosen={[]} compact />
           <HangingIndent marker={<StyledText style="key">{'0 '}</StyledText>}>
             <StyledText>more</StyledText>
           </HangingIndent>
@@ -182,7 +182,8 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
       : []),
     {
       key: 'esc',
-      label: hasNoMenu && mode.kind === 'normal' && counterfactual === null && stageMode === 'page' ? 'leave' : 'close',
+      label:
+        hasNoMenu && mode.kind === 'normal' && counterfactual === null && stageMode === 'default' ? 'leave' : 'close',
     },
     ...(hasNoMenu && counterfactual === null ? toolKeyHints(state) : []),
     ...tabHints(tabKeyDestinationInSandbox(state, context), stageMode, layout.isSideBySide),
@@ -198,7 +199,8 @@ export const SandboxScreen = ({ context, state }: ScreenComponentProps<SandboxSt
     if (mode.kind === 'sweep') return drawSweep(mode, layout, theme)
     const fullStory = storyViewOf(visible)
     const story = isStoryCausallyFiltered ? filterByCausality(fullStory, session) : fullStory
-    if (isFullWidth) return drawTimeline(story, sequenceDiagramOfRun(visible), size.columns - 2, layout.rows, theme)
+    if (isFullWidth)
+      return drawStoryWithSequenceDiagram(story, sequenceDiagramOfRun(visible), size.columns - 2, layout.rows, theme)
     return drawStage(visible, layout, theme, {
       story,
       ...sandboxStageOptions(visible, { stageMode, selection, mode, isStoryCausallyFiltered }, layout),

@@ -4,7 +4,7 @@ import type { Lab } from '../../lab/definition/lab.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import { type Layout, layoutOf } from '../screen/layout.ts'
 import { isStillPanel } from '../stage/requested-sections.ts'
-import { mapHeightOf, type StageOptions } from '../stage/stage.ts'
+import { heightOfMapPanel, type StageOptions } from '../stage/stage.ts'
 import type { DrawableRun } from '../stage/stage-run.ts'
 import { nextTabDestination, showListInStageMode, type TabDestination } from '../stage/tab-cycle.ts'
 import { type SandboxState, selectableItemsByLetter } from './sandbox-state.ts'
@@ -44,7 +44,7 @@ export const sandboxStageOptions = (
   }
   const isSelecting = selection !== null || mode.kind === 'letters'
   const storyNeedsRoom = isStoryCausallyFiltered && !layout.isWide
-  const mapNeedsRoom = isSelecting && mapHeightOf(run, layout, options) === 0
+  const mapNeedsRoom = isSelecting && heightOfMapPanel(run, layout, options) === 0
   const omitsLabPanel = storyNeedsRoom || mapNeedsRoom
   const selectionState = { selection, letters: mode.kind === 'letters' ? selectableItemsByLetter(run) : new Map() }
   return omitsLabPanel ? { selectionState } : { ...options, selectionState }

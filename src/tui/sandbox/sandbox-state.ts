@@ -1,7 +1,7 @@
 import type { GalleryDemo } from '../../course/catalogue/course.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { RunInputs } from '../../lab/run/run-state.ts'
-import { type CommandMenuItem, possibleCommands, type SelectableMapItem } from '../../lab/session/possible-commands.ts'
+import { type CommandMenuItem, commandMenuItemsFor, type SelectableMapItem } from '../../lab/session/command-menu.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { keyActionOf } from '../keymap.ts'
 import {
@@ -16,7 +16,7 @@ import {
 } from '../stage/stage-run.ts'
 import type { StageMode } from '../stage/tab-cycle.ts'
 import type { SandboxSearchMode } from './finding-search.ts'
-import type { SweepMode } from './sweep.ts'
+import type { SandboxSweepMode } from './sweep.ts'
 
 /** Describes a demo: a ready-made run from the atlas or `netsplit gallery` that plays by itself in the sandbox. */
 export interface SandboxDemo {
@@ -32,7 +32,11 @@ export interface SandboxDemo {
  * The sandbox's mode, which decides what a key press does. In `letters`, everything on the map is labelled with a
  * letter that selects it.
  */
-export type SandboxMode = { readonly kind: 'normal' } | { readonly kind: 'letters' } | SweepMode | SandboxSearchMode
+export type SandboxMode =
+  | { readonly kind: 'normal' }
+  | { readonly kind: 'letters' }
+  | SandboxSweepMode
+  | SandboxSearchMode
 
 /** The mode in which keys act on the run. */
 export const NORMAL_SANDBOX_MODE: SandboxMode = { kind: 'normal' }
@@ -49,7 +53,6 @@ export interface SandboxState {
   readonly counterfactual: { readonly index: number; readonly original: StageRun } | null
   /** Whether the story shows only its current line and that line's possible causes and effects, by happened-before. */
   readonly isStoryCausallyFiltered: boolean
-  /** What the stage shows. In a sandbox, the mode `'page'` means the default panels (see `sandboxStageOptions`). */
   readonly stageMode: StageMode
   /** The runs that were on the stage before a search showed its result, oldest first. Undo restores them. */
   readonly replacedRuns: readonly StageRun[]
@@ -71,24 +74,24 @@ export const openSandbox = (lab: Lab, inputs: RunInputs, atUs: number | null = n
   mode: NORMAL_SANDBOX_MODE,
   counterfactual: null,
   isStoryCausallyFiltered: false,
-  stageMode: 'page',
+  stageMode: 'default',
   replacedRuns: [],
 })
 
 /** Opens a sandbox that plays the run `inputs` at once, with the texts and the stopping point of `demo`. */
-export const openDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
+export const openSandboxDemo = (demo: SandboxDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const state = openSandbox(lab, inputs)
   return { ...state, demo, run: playStageRun(state.run) }
 }
 
 /** Counts the commands that were scheduled by a lab key and have not run yet. One key press can schedule several. */
-export const countPendingKeyCommands = ({ session }: StageRun): number =>
+export const countWaitingCommandsFromKeyPresses = ({ session }: StageRun): number =>
   session.commandLog.filter(({ isScheduledByKeyPress, state }) => isScheduledByKeyPress && state === 'waiting').length
 
 /** Opens one of the classic failures that `netsplit gallery` lists. Restarting (`!`) replays the same commands. */
 export const openFromGallery = (demo: GalleryDemo, lab: Lab, inputs: RunInputs): SandboxState => {
   const hint = `Press ! to start again. The lesson ${demo.lesson} explains this run.`
-  const state = openDemo({ title: demo.title, about: demo.about, hint, stopAtGoal: demo.goal }, lab, inputs)
+  const state = openSandboxDemo({ title: demo.title, about: demo.about, hint, stopAtGoal: demo.goal }, lab, inputs)
   return { ...state, run: { ...state.run, script: inputs.commands ?? [] } }
 }
 
@@ -104,7 +107,7 @@ const tickDemo = ({ stopAtGoal }: SandboxDemo, before: StageRun, elapsedMs: numb
   if (!before.playing) return run
   if (stopAtGoal === undefined) {
     // A demo's script may press a lab key, and playback must not stop until that key's delayed commands have run.
-    if (countPendingKeyCommands(run) === 0 || run.session.ended) return run
+    if (countWaitingCommandsFromKeyPresses(run) === 0 || run.session.ended) return run
     return withoutSpeedup(run.playing ? run : tickStageRunWithoutAutoPause(before, elapsedMs))
   }
   const hasLearnerActed = before.session.canUndo
@@ -163,7 +166,7 @@ export const currentCommandMenuPage = ({
   selection,
   menuPage,
 }: SandboxState): { choices: readonly CommandMenuItem[]; pageCount: number } => {
-  const all = selection === null ? [] : possibleCommands(run.session, selection)
+  const all = selection === null ? [] : commandMenuItemsFor(run.session, selection)
   const pageCount = Math.ceil(all.length / COMMANDS_PER_MENU_PAGE)
   const from = pageCount === 0 ? 0 : (menuPage % pageCount) * COMMANDS_PER_MENU_PAGE
   return { choices: all.slice(from, from + COMMANDS_PER_MENU_PAGE), pageCount }

@@ -18,7 +18,7 @@ import type { Theme } from '../theme.ts'
 import { wrapText } from '../wrap-text.ts'
 
 /** The sandbox's state while its stage shows the charts of a sweep: the same run repeated with many seeds. */
-export interface SweepMode {
+export interface SandboxSweepMode {
   readonly kind: 'sweep'
   readonly sweep: SeedSweep
   /** The combined results of the seeds that have been run so far; null until the first batch is done. */
@@ -32,7 +32,13 @@ const SWEEP_RUN_COUNT = 1000
  * seeds. The runs are done later, in the background. Each ends at the lab's end time, or at the session's current time
  * if that is later.
  */
-export const createSweepMode = ({ lab, seed, initialSettings: settings, commands, nowUs }: Session): SweepMode => ({
+export const createSweepMode = ({
+  lab,
+  seed,
+  initialSettings: settings,
+  commands,
+  nowUs,
+}: Session): SandboxSweepMode => ({
   kind: 'sweep',
   sweep: { lab, inputs: { seed, settings, commands, untilUs: Math.max(nowUs, lab.untilUs) }, count: SWEEP_RUN_COUNT },
   results: null,
@@ -99,7 +105,7 @@ const fitCharts = (charts: readonly ChartView[], rows: number): readonly ChartVi
  * and the request latencies. The charts update while the sweep runs.
  */
 export const drawSweep = (
-  { sweep, results }: SweepMode,
+  { sweep, results }: SandboxSweepMode,
   { rows, stageColumns }: Layout,
   theme: Theme,
 ): readonly Line[] => {

@@ -10,8 +10,8 @@ import type { UserSettings } from '../../progress/settings.ts'
 import type { ShareFormat } from '../share/share-run.ts'
 
 /**
- * A side effect that `update` asks the runtime to perform. Most effects report back with an `AppMessage`. `quit` never
- * does, and `save-settings` does so only if it fails.
+ * A side effect that `updateApp` asks the runtime to perform. Most effects report back with an `AppMessage`. `quit`
+ * never does, and `save-settings` does so only if it fails.
  */
 export type AppEffect =
   | { readonly type: 'record'; readonly events: readonly NewProgressEvent[] }
@@ -48,7 +48,7 @@ export type AppEffect =
   | { readonly type: 'copy'; readonly text: string }
   /** Exports a run for sharing. `showList` says what the stage shows in a screencast. */
   | {
-      readonly type: 'share'
+      readonly type: 'export-run'
       readonly lab: Lab
       readonly code: string
       readonly format: ShareFormat

@@ -19,7 +19,7 @@ export type Pane = 'prose' | 'stage'
 /** In a smaller terminal, the app shows only a request for more room. */
 export const MIN_TERMINAL_SIZE: Size = { columns: 60, rows: 18 }
 
-export const isTooSmall = (size: Size): boolean =>
+export const isBelowMinTerminalSize = (size: Size): boolean =>
   size.columns < MIN_TERMINAL_SIZE.columns || size.rows < MIN_TERMINAL_SIZE.rows
 
 /** How the screen is divided: prose on the left, the stage on the right, key hints at the bottom. */

@@ -1,4 +1,4 @@
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import { formatCount } from '../../kernel/plural.ts'
 import { formatUsAsSeconds } from '../../kernel/time.ts'
@@ -38,7 +38,7 @@ export const toMermaid = ({ trace, story, clients, servers }: RunView): string =
   const lines = [
     ...nodes.map(
       node =>
-        `${clients.includes(node) ? 'actor' : 'participant'} ${idOf(node)} as ${clients.includes(node) ? toDisplayName(node) : node}`,
+        `${clients.includes(node) ? 'actor' : 'participant'} ${idOf(node)} as ${clients.includes(node) ? formatNodeId(node) : node}`,
     ),
     ...[...arrows, ...notes].sort((a, b) => a.index - b.index).map(({ text }) => text),
   ]

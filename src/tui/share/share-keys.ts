@@ -28,6 +28,6 @@ export const onShareKey = (
   return {
     state: runCode,
     notice: `Making the ${label}.`,
-    effects: [{ type: 'share', lab, code: runCode, format, showList }],
+    effects: [{ type: 'export-run', lab, code: runCode, format, showList }],
   }
 }

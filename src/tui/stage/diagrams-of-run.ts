@@ -1,10 +1,10 @@
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import type { NodeId } from '../../kernel/ids.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import { spaceTimeEventsOf } from '../../lab/story/space-time-events.ts'
-import type { CutLinks } from '../../lab/story/story.ts'
+import type { CutLinkSet } from '../../lab/story/story.ts'
 import { memoizeLast } from '../memoize-last.ts'
-import { computeLaneCuts, type Lane, type SequenceDiagramView } from './sequence-diagram.ts'
+import { computeCutMarkers, type Lane, type SequenceDiagramView } from './sequence-diagram.ts'
 import type { SpaceTimeView } from './space-time-diagram.ts'
 import type { DrawableRun } from './stage-run.ts'
 
@@ -26,13 +26,13 @@ const laneOrderOf = (lab: Lab, servers: readonly NodeId[], clients: readonly Nod
 const sequenceDiagramOf = memoizeLast(
   (lab: Lab, servers: readonly NodeId[], clients: readonly NodeId[]): SequenceDiagramView => {
     const lanes = laneOrderOf(lab, servers, clients).map(
-      (id): Lane => ({ id, name: clients.includes(id) ? toDisplayName(id) : id }),
+      (id): Lane => ({ id, name: clients.includes(id) ? formatNodeId(id) : id }),
     )
     const homeServerOf = (id: string): string => lab.nodes.find(node => node.id === id)?.homeServer ?? id
     return {
       lanes,
       arrowLabelOverrides: lab.valueLabels,
-      laneCutsOf: memoizeLast((cuts: CutLinks) => computeLaneCuts(cuts, lanes, servers, homeServerOf)),
+      cutMarkersOf: memoizeLast((cuts: CutLinkSet) => computeCutMarkers(cuts, lanes, servers, homeServerOf)),
     }
   },
 )

@@ -11,19 +11,19 @@ export interface BoxSize {
 }
 
 /** A rectangle of terminal cells, whose upper left cell is at `x` and `y`. */
-export type Box = Point & BoxSize
+export type CellBox = Point & BoxSize
 
-export const oneRowBox = ({ x, y }: Point, width = 1): Box => ({ x, y, width, height: 1 })
+export const oneRowBox = ({ x, y }: Point, width = 1): CellBox => ({ x, y, width, height: 1 })
 
 /** Grows a box by `columns` on both its left and right, and by `rows` both above and below. */
-export const expandBox = ({ x, y, width, height }: Box, columns: number, rows: number): Box => ({
+export const expandBox = ({ x, y, width, height }: CellBox, columns: number, rows: number): CellBox => ({
   x: x - columns,
   y: y - rows,
   width: width + 2 * columns,
   height: height + 2 * rows,
 })
 
-export const boxesOverlap = (a: Box, b: Box): boolean =>
+export const boxesOverlap = (a: CellBox, b: CellBox): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 const offsetsWithin = (radius: number): readonly number[] =>
@@ -37,27 +37,27 @@ const NEARBY_OFFSETS = offsetsWithin(4)
 /** Finds room on a canvas for labels and other boxes, and remembers which areas it has given away. */
 export class FreeSpace {
   readonly #size: BoxSize
-  readonly #taken: Box[]
+  readonly #taken: CellBox[]
 
-  constructor(size: BoxSize, taken: Iterable<Box>) {
+  constructor(size: BoxSize, taken: Iterable<CellBox>) {
     this.#size = size
     this.#taken = [...taken]
   }
 
   /** Whether the box lies inside the canvas and overlaps nothing that is taken. */
-  isFree(box: Box): boolean {
+  isFree(box: CellBox): boolean {
     const { width, height } = this.#size
     const isInside = box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height
     return isInside && !this.#taken.some(taken => boxesOverlap(box, taken))
   }
 
   /** Marks the box as occupied, whether or not it was free, and returns it. */
-  take(box: Box): Box {
+  take(box: CellBox): CellBox {
     this.#taken.push(box)
     return box
   }
 
-  takeFirst(places: readonly Box[], isSuitable: (box: Box) => boolean = () => true): Box | undefined {
+  takeFirst(places: readonly CellBox[], isSuitable: (box: CellBox) => boolean = () => true): CellBox | undefined {
     const place = places.find(box => this.isFree(box) && isSuitable(box))
     return place && this.take(place)
   }
@@ -66,7 +66,7 @@ export class FreeSpace {
    * Takes this place if it is free and suitable, or else the nearest one that is, up to 9 columns and 4 rows away.
    * Undefined if there is none.
    */
-  takeNear({ x, y, width, height }: Box, isSuitable: (box: Box) => boolean = () => true): Box | undefined {
+  takeNear({ x, y, width, height }: CellBox, isSuitable: (box: CellBox) => boolean = () => true): CellBox | undefined {
     for (const offset of NEARBY_OFFSETS) {
       const place = { x: x + offset.x, y: y + offset.y, width, height }
       if (this.isFree(place) && isSuitable(place)) return this.take(place)

@@ -63,7 +63,7 @@ const RESTART_NOTICE = 'The run starts again with this setting.'
 
 /**
  * Sets a knob to its next value and restarts the run. This is needed for knobs that cannot change mid-run, such as
- * those that add nodes, and for knobs that the lab marks with `restartsOnKeyPress`.
+ * those that add nodes, and for knobs that the lab marks with `forcesRestartOnKeyPress`.
  */
 const cycleKnobAndRestart = (run: StageRun, name: string): LabKeyResult => {
   const { session } = run
@@ -77,7 +77,7 @@ const cycleKnobAndRestart = (run: StageRun, name: string): LabKeyResult => {
 
 /**
  * Handles a letter that the lab binds to a knob or to commands. A knob that cannot change mid-run, or that has
- * `restartsOnKeyPress`, restarts the run.
+ * `forcesRestartOnKeyPress`, restarts the run.
  *
  * Every other bound letter acts on the current run. Playback resumes if it had paused by itself, but stays paused if
  * the learner paused it. The clock first advances by 1 µs, because the checkers would otherwise treat the letter's

@@ -1,5 +1,5 @@
 import { directionMaskAt, HORIZONTAL_MASK, maskOf, VERTICAL_MASK } from './directions.ts'
-import type { Box, BoxSize, Point } from './free-space.ts'
+import type { BoxSize, CellBox, Point } from './free-space.ts'
 
 /** One step's change of column and row, indexed by direction. */
 const DX = [0, 1, 0, -1]
@@ -65,7 +65,7 @@ export class LineRouter {
    */
   readonly conflictCostByBundle: Map<string, number> = new Map()
 
-  constructor(size: BoxSize, obstacles: readonly Box[]) {
+  constructor(size: BoxSize, obstacles: readonly CellBox[]) {
     const cells = size.width * size.height
     this.#size = size
     this.#blocked = new Uint8Array(cells)
@@ -81,7 +81,7 @@ export class LineRouter {
     return x < 0 || y < 0 || x >= width || y >= height ? -1 : y * width + x
   }
 
-  #cellsOf({ x, y, width, height }: Box): readonly number[] {
+  #cellsOf({ x, y, width, height }: CellBox): readonly number[] {
     const cells: number[] = []
     for (let row = y; row < y + height; row++)
       for (let column = x; column < x + width; column++) cells.push(this.#cellAt(column, row))
@@ -89,7 +89,7 @@ export class LineRouter {
   }
 
   /** Discourages lines from passing through a box, by adding a cost for entering any of its cells. */
-  addPenalty(box: Box, verticalCost: number, horizontalCost: number): void {
+  addPenalty(box: CellBox, verticalCost: number, horizontalCost: number): void {
     for (const cell of this.#cellsOf(box)) {
       this.#penalties[2 * cell]! += verticalCost
       this.#penalties[2 * cell + 1]! += horizontalCost

@@ -1,7 +1,7 @@
 import { createKeyedCache, type KeyedCache } from '../keyed-cache.ts'
 import { stringWidth } from '../width.ts'
 import { DOWN, LEFT, RIGHT, UP } from './directions.ts'
-import { type Box, expandBox, type Point } from './free-space.ts'
+import { type CellBox, expandBox, type Point } from './free-space.ts'
 import { LINE_ROUTING_COSTS, type LineAnchor, LineRouter } from './line-router.ts'
 import { bundleLinks, linkIdOf, linksOnMap, type MapLink } from './link-bundles.ts'
 import type { MapView } from './map-view.ts'
@@ -24,7 +24,7 @@ export type PlacedLinks = ReadonlyMap<string, PlacedLink>
  * are beside the first line of text, and in the middle of the top and bottom borders. The part of the top border that
  * shows the name costs extra.
  */
-const cardAnchors = ({ x, y, width, height }: Box, name: string): readonly LineAnchor[] => {
+const cardAnchors = ({ x, y, width, height }: CellBox, name: string): readonly LineAnchor[] => {
   const anchors: LineAnchor[] = []
   for (let row = 1; row < height - 1; row++)
     anchors.push(
@@ -41,7 +41,7 @@ const cardAnchors = ({ x, y, width, height }: Box, name: string): readonly LineA
   return anchors
 }
 
-const clientAnchors = ({ x, y, width }: Box): readonly LineAnchor[] => [
+const clientAnchors = ({ x, y, width }: CellBox): readonly LineAnchor[] => [
   { x: x - 1, y, outward: LEFT, cost: 0 },
   { x: x + width, y, outward: RIGHT, cost: 0 },
   { x: x + 1, y, outward: UP, cost: 8 },
@@ -49,7 +49,11 @@ const clientAnchors = ({ x, y, width }: Box): readonly LineAnchor[] => [
   { x: x + 1, y: y + 1, outward: DOWN, cost: 0 },
 ]
 
-const createRouter = (placement: MapPlacement, wall: PartitionWall | null, textBoxes: readonly Box[]): LineRouter => {
+const createRouter = (
+  placement: MapPlacement,
+  wall: PartitionWall | null,
+  textBoxes: readonly CellBox[],
+): LineRouter => {
   const names = [...placement.clients.values()].map(box => expandBox(box, 1, 0))
   const router = new LineRouter(placement.size, [...placement.cards.values(), ...names, ...textBoxes])
   for (const box of placement.cards.values()) {
@@ -147,7 +151,7 @@ export const layOutLinks = (
   view: MapView,
   placement: MapPlacement,
   wall: PartitionWall | null,
-  textBoxes: readonly Box[],
+  textBoxes: readonly CellBox[],
 ): PlacedLinks => {
   const links = linksOnMap(view, wall)
   const key = JSON.stringify([links, wall?.box, textBoxes])

@@ -3,7 +3,7 @@ import type { Style, Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { wrapText } from '../wrap-text.ts'
 import { directionOf } from './directions.ts'
-import type { Box, Point } from './free-space.ts'
+import type { CellBox, Point } from './free-space.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
 import type { MapCard, MapClient, MapView } from './map-view.ts'
 import { cardTextWidth } from './place-cards.ts'
@@ -12,7 +12,7 @@ import { cardTextWidth } from './place-cards.ts'
  * The lines that fit in a machine's card. A line that is too wide is skipped. If no line fits, the first one is
  * shortened.
  */
-const fitCardLines = (lines: readonly string[], { width, height }: Box, { glyph }: Theme): readonly string[] => {
+const fitCardLines = (lines: readonly string[], { width, height }: CellBox, { glyph }: Theme): readonly string[] => {
   const room = width - 2
   const fitting = lines.filter(line => stringWidth(line) <= room).slice(0, height - 2)
   if (fitting.length > 0) return fitting
@@ -33,7 +33,7 @@ const FIRST_JOINT_INDEX = 6
 /** Draws a border in the outermost cells of the box, for a machine's card or for the frame around a group of nodes. */
 export const drawBoxBorder = (
   { canvas }: MapDrawContext,
-  { x, y, width, height }: Box,
+  { x, y, width, height }: CellBox,
   kind: keyof typeof BORDERS,
   style: Style,
 ): void => {
@@ -66,7 +66,7 @@ const borderStyle = ({ id, selected, fault, isLeader }: MapCard, { highlightedId
  * Draws a machine's card on the map: its border, its name and status, and as much of its text as fits. The border gets
  * a junction such as `├` wherever a link meets it.
  */
-export const drawMapCard = (context: MapDrawContext, card: MapCard, box: Box): void => {
+export const drawMapCard = (context: MapDrawContext, card: MapCard, box: CellBox): void => {
   const { canvas, theme, view, placedLinks, placement } = context
   const { x, y } = box
   const statusGlyph = statusGlyphOf(card, theme)

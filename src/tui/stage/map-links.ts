@@ -9,7 +9,7 @@ import {
   SOLID_LINE_GLYPHS,
   VERTICAL_MASK,
 } from './directions.ts'
-import { type Box, expandBox, oneRowBox, type Point } from './free-space.ts'
+import { type CellBox, expandBox, oneRowBox, type Point } from './free-space.ts'
 import { linkIdOf } from './link-bundles.ts'
 import type { PlacedLink, PlacedLinks } from './link-paths.ts'
 import type { MapDrawContext } from './map-draw-context.ts'
@@ -79,7 +79,7 @@ const innerPathIndexesFromMiddle = (path: readonly Point[]): readonly number[] =
  * Whether text can go in the box's first row without hiding a link. The text may cover a horizontal stretch of
  * `ownLink`, the link that it labels, or of any link that is merged with `ownLink`.
  */
-export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ownLink?: PlacedLink): boolean => {
+export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: CellBox, ownLink?: PlacedLink): boolean => {
   for (let column = x; column < x + width; column++)
     if (
       linksThroughCell(context, { x: column, y }).some(
@@ -94,7 +94,7 @@ export const isClearOfLinks = (context: MapDrawContext, { x, y, width }: Box, ow
  * Candidate boxes for a label of `width` columns near a cell, best first: right, left, above and below. A larger
  * `distance` tries rows that are further from the cell.
  */
-export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): readonly Box[] => {
+export const placesForLabel = ({ x, y }: Point, width: number, distance = 1): readonly CellBox[] => {
   const half = Math.floor(width / 2)
   const shifts = Array.from({ length: width }, (_, shift) => shift).sort(
     (a, b) => Math.abs(a - half) - Math.abs(b - half),
@@ -119,13 +119,13 @@ const drawLinkCaption = (context: MapDrawContext, { path, from }: PlacedLink, te
   const { canvas, space, placement } = context
   const { x, y } = path[path.length >> 1] ?? placement.cards.get(from) ?? { x: 0, y: 0 }
   const wanted = oneRowBox({ x: x - (stringWidth(text) >> 1), y }, stringWidth(text) + 1)
-  const everywhere = (): readonly Box[] =>
+  const everywhere = (): readonly CellBox[] =>
     Array.from({ length: canvas.width * canvas.height }, (_, cell) => ({
       ...wanted,
       x: cell % canvas.width,
       y: Math.floor(cell / canvas.width),
     }))
-  const isClear = (box: Box): boolean => isClearOfLinks(context, box)
+  const isClear = (box: CellBox): boolean => isClearOfLinks(context, box)
   const place =
     space.takeNear(wanted, isClear) ?? space.takeFirst(everywhere(), isClear) ?? space.takeFirst(everywhere())
   if (place) canvas.text(place.x, place.y, text, style)
@@ -208,7 +208,7 @@ export const labelLinkDelays = (context: MapDrawContext): void => {
     const points = innerPathIndexesFromMiddle(placedLink.path)
       .map(index => placedLink.path[index]!)
       .filter(hasOnlyThisDelay)
-    const centred = (rows: number): readonly Box[] =>
+    const centred = (rows: number): readonly CellBox[] =>
       points.map(({ x, y }) => oneRowBox({ x: x - (width >> 1), y: y + rows }, width))
     const beside = points.flatMap(({ x, y }) => [x + 2, x - width - 1].map(left => oneRowBox({ x: left, y }, width)))
     const place =

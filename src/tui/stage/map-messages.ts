@@ -1,7 +1,7 @@
 import type { Style } from '../theme.ts'
 import { stringWidth } from '../width.ts'
 import { directionOf } from './directions.ts'
-import { type Box, boxesOverlap, expandBox, oneRowBox, type Point } from './free-space.ts'
+import { boxesOverlap, type CellBox, expandBox, oneRowBox, type Point } from './free-space.ts'
 import { linkIdOf } from './link-bundles.ts'
 import type { PlacedLink } from './link-paths.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
@@ -63,12 +63,12 @@ const drawArrowhead = (context: MapDrawContext, message: MapMessage, placedLink:
 const placeLabel = (
   context: MapDrawContext,
   { message, head, placedLink }: DrawnMessage,
-  labels: readonly Box[],
-): Box | undefined => {
+  labels: readonly CellBox[],
+): CellBox | undefined => {
   const { space } = context
   const width = stringWidth(message.label)
-  const isApart = (box: Box): boolean => !labels.some(label => boxesOverlap(expandBox(label, 1, 0), box))
-  const isClear = (box: Box): boolean => isApart(box) && isClearOfLinks(context, box)
+  const isApart = (box: CellBox): boolean => !labels.some(label => boxesOverlap(expandBox(label, 1, 0), box))
+  const isClear = (box: CellBox): boolean => isApart(box) && isClearOfLinks(context, box)
   const inline = [head.x - width, head.x + 1].map(x => oneRowBox({ x, y: head.y }, width))
   const around = placesForLabel(head, width)
   return (
@@ -90,8 +90,8 @@ export const drawMapMessages = (context: MapDrawContext): readonly DrawnMessage[
     const head = placedLink && drawArrowhead(context, message, placedLink)
     return placedLink && head ? [{ message, placedLink, head }] : []
   })
-  const written = new Map<string, Box>()
-  const labels: Box[] = []
+  const written = new Map<string, CellBox>()
+  const labels: CellBox[] = []
   for (const drawnMessage of drawn.slice(0, MAX_LABELLED_MESSAGES)) {
     const { label, state } = drawnMessage.message
     const key = `${drawnMessage.placedLink.bundle} ${state} ${label}`

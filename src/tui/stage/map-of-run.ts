@@ -1,4 +1,4 @@
-import { toDisplayName } from '../../check/format.ts'
+import { formatNodeId } from '../../check/format.ts'
 import type { ShowEntry } from '../../course/lesson/page.ts'
 import { namesInShowList } from '../../course/lesson/show-list.ts'
 import { numberFact } from '../../kernel/facts.ts'
@@ -10,7 +10,7 @@ import { FACT_LABELS } from '../../kernel/trace-texts.ts'
 import type { Fact, NodeView } from '../../kernel/view.ts'
 import type { Lab, Zone } from '../../lab/definition/lab.ts'
 import { formatStoredValue } from '../../lab/panels/value-text.ts'
-import type { SelectableMapItem } from '../../lab/session/possible-commands.ts'
+import type { SelectableMapItem } from '../../lab/session/command-menu.ts'
 import type { Session } from '../../lab/session/session.ts'
 import { isBackgroundTraffic } from '../../lab/story/background-traffic.ts'
 import { outcomeNameOf } from '../../lab/story/default-sentences.ts'
@@ -146,7 +146,7 @@ const mapClientOf = (
   const customText = template === undefined ? undefined : fillCardTemplate(template, session.view(id), labelOf)
   return {
     id,
-    name: toDisplayName(id),
+    name: formatNodeId(id),
     spot: lab.map[id] ?? { x: 0, y: 0.5 },
     homeServer: node?.homeServer ?? null,
     statusText:

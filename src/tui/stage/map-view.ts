@@ -64,7 +64,7 @@ export interface LinkEnds {
 }
 
 /** Says that a link is cut from `from` to `to`. A link that is cut both ways has two of these. */
-export interface MapCut extends LinkEnds {
+export interface CutLinkDirection extends LinkEnds {
   /**
    * Whether the two nodes neither usually talk to each other nor have recent traffic. The map omits such a cut, unless
    * it has no other cut or partition to show.
@@ -95,7 +95,7 @@ export interface MapView {
   readonly cards: readonly MapCard[]
   readonly clients: readonly MapClient[]
   readonly messages: readonly MapMessage[]
-  readonly cuts: readonly MapCut[]
+  readonly cuts: readonly CutLinkDirection[]
   readonly uncutLinks: readonly UncutLink[]
   readonly selectableLinks: readonly SelectableLink[]
   /** Geographical labels, such as cities, spread along the upper edge from left to right. */

@@ -2,7 +2,7 @@ import { Canvas } from '../canvas.ts'
 import type { Line } from '../line.ts'
 import { createTheme, type Theme } from '../theme.ts'
 import { stringWidth } from '../width.ts'
-import { type Box, type BoxSize, boxesOverlap, expandBox, FreeSpace, oneRowBox } from './free-space.ts'
+import { type BoxSize, boxesOverlap, type CellBox, expandBox, FreeSpace, oneRowBox } from './free-space.ts'
 import { layOutLinks } from './link-paths.ts'
 import { drawBoxBorder, drawMapCard, drawMapClient } from './map-cards.ts'
 import { drawMapText, type MapDrawContext } from './map-draw-context.ts'
@@ -34,14 +34,14 @@ const withSelectionMark = (client: MapClient, { glyph }: Theme): MapClient =>
  * Places a client's `statusText` below its name, or as near as possible. A short text reserves extra width, so that
  * links are not rerouted when it changes.
  */
-const placeStatus = ({ statusText }: MapClient, name: Box, space: FreeSpace): Box | undefined => {
+const placeStatus = ({ statusText }: MapClient, name: CellBox, space: FreeSpace): CellBox | undefined => {
   const wanted = oneRowBox({ x: name.x, y: name.y + 1 }, stringWidth(statusText))
   return (
     space.takeFirst([oneRowBox(wanted, Math.max(wanted.width, CLIENT_BOX_SIZE.width - 1))]) ?? space.takeNear(wanted)
   )
 }
 
-const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, height }: Box): void => {
+const drawWall = ({ canvas, theme: { glyph } }: MapDrawContext, { x, y, width, height }: CellBox): void => {
   for (let row = y; row < y + height; row++)
     canvas.text(x, row, width > 1 ? glyph.double.repeat(width) : glyph.doubleVertical, 'bad')
 }

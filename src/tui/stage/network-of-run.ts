@@ -9,7 +9,7 @@ import { distributionQuantileMs } from '../../sim/distribution.ts'
 import type { DurationDistributionMs } from '../../sim/spec.ts'
 import { memoizeLast } from '../memoize-last.ts'
 import { linkIdOf } from './link-bundles.ts'
-import type { MapCut, MapView, UncutLink } from './map-view.ts'
+import type { CutLinkDirection, MapView, UncutLink } from './map-view.ts'
 
 type NetworkLinks = Pick<MapView, 'uncutLinks' | 'cuts'>
 
@@ -134,7 +134,7 @@ export const networkLinksOfRun = (session: Session, includesBackgroundTraffic: b
     return hasSent(a, b) || hasSent(b, a)
   }
   const uncutLinks: UncutLink[] = []
-  const cuts: MapCut[] = []
+  const cuts: CutLinkDirection[] = []
   const add = (from: NodeId, to: NodeId, isLinked: boolean): void => {
     const [isForwardCut, isBackwardCut] = [session.isCut(from, to), session.isCut(to, from)]
     const hasRecentTraffic = activePairs.has(linkIdOf({ from, to }))

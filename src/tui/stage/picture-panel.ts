@@ -1,4 +1,4 @@
-import type { Picture, Shape } from '../../lab/panels/picture.ts'
+import type { PanelPicture, Shape } from '../../lab/panels/picture.ts'
 import { line, truncateLine } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
 import type { Panel } from './panel.ts'
@@ -27,8 +27,10 @@ const SHAPE_RENDERERS: { readonly [Kind in Shape['kind']]: (shape: Extract<Shape
 
 const shapePanel = (shape: Shape): Panel => (SHAPE_RENDERERS[shape.kind] as (shape: Shape) => Panel)(shape)
 
-/** Turns a `Picture` (size-independent content) into a panel: a heading above its shapes, such as grids or gauges. */
-export const picturePanel = (picture: Picture): Panel => {
+/**
+ * Turns a `PanelPicture` (size-independent content) into a panel: a heading above its shapes, such as grids or gauges.
+ */
+export const picturePanel = (picture: PanelPicture): Panel => {
   const [title, aside] = [sanitizeLine(picture.title), sanitizeLine(picture.aside ?? '')]
   const shapes = picture.shapes.map(shapePanel)
   return {

@@ -1,25 +1,25 @@
 import type { MapPosition } from '../../lab/definition/lab.ts'
 import { createKeyedCache } from '../keyed-cache.ts'
 import { stringWidth } from '../width.ts'
-import { type Box, type BoxSize, boxesOverlap, expandBox, FreeSpace } from './free-space.ts'
+import { type BoxSize, boxesOverlap, type CellBox, expandBox, FreeSpace } from './free-space.ts'
 import type { MapView } from './map-view.ts'
 
 /** The number of columns for text in a machine's card on the map, inside its borders and padding. */
-export const cardTextWidth = ({ width }: Box): number => width - 4
+export const cardTextWidth = ({ width }: CellBox): number => width - 4
 
 interface ZoneFrame {
   readonly label: string
   readonly nodes: readonly string[]
-  readonly box: Box
+  readonly box: CellBox
 }
 
 /** The positions of the servers' cards, the clients and the zones' frames on the map. */
 export interface MapPlacement {
   /** The part of the stage that the map uses. On a wide screen it is narrower than the stage. */
   readonly size: BoxSize
-  readonly cards: ReadonlyMap<string, Box>
+  readonly cards: ReadonlyMap<string, CellBox>
   /** Each box covers a client's name and the status row below it. */
-  readonly clients: ReadonlyMap<string, Box>
+  readonly clients: ReadonlyMap<string, CellBox>
   /**
    * The frames around zones (named groups of nodes). A frame that would overlap another, or a node outside its zone, is
    * left out.
@@ -39,12 +39,12 @@ const CARD_WIDTH = { min: 10, default: 12, roomy: 14, max: 20 }
  */
 const gapFor = (width: number): number => (width > CARD_WIDTH.roomy ? 14 : width > CARD_WIDTH.default ? 8 : 3)
 
-const areApart = (boxes: readonly Box[], columns: number, rows: number): boolean =>
+const areApart = (boxes: readonly CellBox[], columns: number, rows: number): boolean =>
   boxes.every((box, index) =>
     boxes.slice(index + 1).every(other => !boxesOverlap(expandBox(box, columns, rows), other)),
   )
 
-const boundsOf = (boxes: readonly Box[]): Box => {
+const boundsOf = (boxes: readonly CellBox[]): CellBox => {
   const [x, y] = [Math.min(...boxes.map(box => box.x)), Math.min(...boxes.map(box => box.y))]
   const [right, bottom] = [
     Math.max(...boxes.map(box => box.x + box.width)),
@@ -69,7 +69,7 @@ const arrange = (view: MapView, size: BoxSize, card: BoxSize): MapPlacement => {
   const inset = zones.length > 0 ? 1 : 0
   const padding = size.width < 58 ? inset : 2 * inset
   const top = countMarginRows(view) - inset
-  const boxAt = (spot: MapPosition, extent: BoxSize): Box => ({
+  const boxAt = (spot: MapPosition, extent: BoxSize): CellBox => ({
     x: padding + Math.round(spot.x * Math.max(0, size.width - 2 * padding - extent.width)),
     y: top + Math.round(spot.y * Math.max(0, size.height - countMarginRows(view) - extent.height)),
     ...extent,

@@ -36,13 +36,13 @@ export type PausedPlayback<Run> = Run & {
 export type Playback<Run> = ActivePlayback<Run> | PausedPlayback<Run>
 
 /** How far a run should advance in one tick (one frame of the animation). */
-export interface AdvanceOptions {
+export interface PlaybackTickOptions {
   /** The simulated time to cover, in microseconds. */
   readonly us: number
   /** Whether playback is hurrying through a period with nothing to see, and should halt at the next visible event. */
   readonly isFastForwarding: boolean
   /** The most story lines that a replay may add, at least 1. A live simulation has no such limit. */
-  readonly speedup: number
+  readonly maxStoryLines: number
 }
 
 /** What playback needs from a kind of run: a live simulation, or the replay of an exercise. */
@@ -57,7 +57,7 @@ export interface PlaybackDriver<Run> {
   /** The latencies of the visible messages in flight. */
   latenciesUs(run: Run): readonly number[]
   /** Advances the run by one tick. `isAtVisibleEvent` says that the run reached a new event that is shown. */
-  advance(run: Run, options: AdvanceOptions): { readonly run: Run; readonly isAtVisibleEvent: boolean }
+  advance(run: Run, options: PlaybackTickOptions): { readonly run: Run; readonly isAtVisibleEvent: boolean }
   /** Whether there is nothing more to see. */
   isDone(run: ActivePlayback<Run>): boolean
   /** Steps to the next or previous event that shows on the screen. */
@@ -148,11 +148,11 @@ const advanceAtPace = <Run>(
   const pace = paceUsPerS(driver, run)
   if (pace !== null) {
     const us = Math.max(1, Math.round((pace * elapsedMs) / 1000))
-    const next = driver.advance(run, { us, isFastForwarding: false, speedup: maxStoryLines })
+    const next = driver.advance(run, { us, isFastForwarding: false, maxStoryLines })
     return { ...run, ...next.run, quietMs: 0, sinceStoryLineMs: run.sinceStoryLineMs + elapsedMs }
   }
   const us = Math.round((QUIET_US_PER_S * 2 ** Math.min(6, run.quietMs / 500) * elapsedMs) / 1000)
-  const next = driver.advance(run, { us, isFastForwarding: true, speedup: maxStoryLines })
+  const next = driver.advance(run, { us, isFastForwarding: true, maxStoryLines })
   return { ...run, ...next.run, quietMs: next.isAtVisibleEvent ? 0 : run.quietMs + elapsedMs }
 }
 

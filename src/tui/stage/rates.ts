@@ -1,7 +1,7 @@
 import type { LabChart } from '../../lab/definition/lab.ts'
 import { resolveNodeSetLeniently } from '../../lab/language/node-set.ts'
+import { MAX_CHART_INTERVALS } from '../../lab/run/rate-chart-counts.ts'
 import type { Session } from '../../lab/session/session.ts'
-import { MAX_CHART_INTERVALS } from '../../lab/story/rate-counts.ts'
 import { verticalBarGlyphs } from '../glyphs.ts'
 import { alignLeftAndRight, type Line, line } from '../line.ts'
 import type { Theme } from '../theme.ts'
@@ -31,7 +31,7 @@ export interface RatesView {
 
 /** For each of a chart's `rates`, counts the events in each of the latest `MAX_CHART_INTERVALS` time buckets. */
 export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): RatesView => {
-  const latest = Math.max(0, ...rates.map(rate => session.rateCounts.get(rate)?.at(-1)?.interval ?? 0))
+  const latest = Math.max(0, ...rates.map(rate => session.rateChartCounts.get(rate)?.at(-1)?.interval ?? 0))
   // In a long idle period, stop scrolling once the last event has reached the middle of the chart, so that the event
   // stays in view.
   const endInterval = Math.min(Math.floor(session.nowUs / intervalUs), latest + MAX_CHART_INTERVALS / 2) + 1
@@ -41,7 +41,7 @@ export const ratesOfRun = (session: Session, { rates, intervalUs }: LabChart): R
       ? resolveNodeSetLeniently(rate.measure.of, session)
       : [...session.servers, ...session.clients]
     const counts = new Array<number>(endInterval - first).fill(0)
-    for (const tally of session.rateCounts.get(rate) ?? [])
+    for (const tally of session.rateChartCounts.get(rate) ?? [])
       if (tally.interval >= first)
         counts[tally.interval - first] = nodes.reduce((sum, node) => sum + (tally.counts.get(node) ?? 0), 0)
     const isBad = ['fail', 'unserved', 'lost'].includes(rate.measure.name)

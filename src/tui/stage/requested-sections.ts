@@ -62,6 +62,6 @@ export const isStillPanel = ({ definition }: Lab, panel: string): boolean =>
  * Whether a page's `show:` list includes something that depends on the run. A page with only still panels should not
  * be given a map or story, because those would show a run left over from an earlier page.
  */
-export const showsRun = (showList: readonly ShowEntry[], lab: Lab): boolean =>
+export const dependsOnRun = (showList: readonly ShowEntry[], lab: Lab): boolean =>
   requestedSections(showList).some(name => name !== 'panel') ||
   namesInShowList(showList, 'panel').some(name => !isStillPanel(lab, name))

@@ -1,7 +1,7 @@
 import { lookup } from '../../kernel/lookup.ts'
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { StoryArrow } from '../../lab/story/arrows.ts'
-import { type CutLinks, NO_CUT_LINKS, type StoryLine } from '../../lab/story/story.ts'
+import { type CutLinkSet, NO_CUT_LINKS, type StoryLine } from '../../lab/story/story.ts'
 import { Canvas } from '../canvas.ts'
 import type { Line } from '../line.ts'
 import { sanitizeLine } from '../sanitize.ts'
@@ -41,7 +41,7 @@ export interface SequenceDiagramView {
   readonly lanes: readonly Lane[]
   /** The texts to write on arrows instead of a message's `MessageInfo.word`. They are the lab's `valueLabels`. */
   readonly arrowLabelOverrides?: { readonly [word: string]: string }
-  laneCutsOf(cuts: CutLinks): CutMarkers
+  cutMarkersOf(cuts: CutLinkSet): CutMarkers
 }
 
 /**
@@ -51,8 +51,8 @@ export interface SequenceDiagramView {
  * `homeServerOf` maps a client to the server that it is attached to, and any other node to itself. A client's cut link
  * is left out if its home server has the same cut.
  */
-export const computeLaneCuts = (
-  cuts: CutLinks,
+export const computeCutMarkers = (
+  cuts: CutLinkSet,
   lanes: readonly Lane[],
   servers: readonly string[],
   homeServerOf: (id: string) => string,
@@ -215,7 +215,7 @@ export const drawSequenceDiagram = (
   let cuts = NO_CUT_LINKS
   const cutColumns = rows.map(line => {
     cuts = line?.cuts ?? cuts
-    return cutColumnsOf(view.laneCutsOf(cuts), columns)
+    return cutColumnsOf(view.cutMarkersOf(cuts), columns)
   })
   const taken = cutColumns.flatMap(({ partitions, links }, index) =>
     [...partitions, ...links].map(x => ({ x, y: index + 1, width: 1, height: 1 })),

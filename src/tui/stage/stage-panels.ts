@@ -12,11 +12,11 @@ import type { MapView } from './map-view.ts'
 import type { Panel } from './panel.ts'
 import { picturePanel } from './picture-panel.ts'
 import {
+  dependsOnRun,
   isDiagramOrChart,
   mandatorySections,
   requestedSections,
   type StageSection,
-  showsRun,
 } from './requested-sections.ts'
 import { minSequenceDiagramWidth } from './sequence-diagram.ts'
 import { spaceTimePanel } from './space-time-diagram.ts'
@@ -129,7 +129,7 @@ const SECTIONS_IN_ORDER = Object.keys(SECTION_BUILDERS) as readonly StageSection
  */
 const addedSectionsOf = (context: StageContext, screenReader: boolean): readonly StageSection[] => {
   const { showList, run, layout, fillsSpareRows = layout.isTall } = context
-  if (!showsRun(showList, run.session.lab)) return []
+  if (!dependsOnRun(showList, run.session.lab)) return []
   if (screenReader) return asksFor(context, 'lanes') ? [] : ['story']
   if (!fillsSpareRows) return []
   return hasDiagramOrChart(context) ? ['map', 'story'] : ['story']

@@ -10,11 +10,11 @@ import type { StoryLine } from '../../lab/story/story.ts'
 import { areShallowEqual } from '../memoize-last.ts'
 import {
   type ActivePlayback,
-  type AdvanceOptions,
   hasPlaybackBecomeRepetitive,
   type PausedPlayback,
   type Playback,
   type PlaybackDriver,
+  type PlaybackTickOptions,
   pausePlayback,
   startPlayback,
   tickPlayback,
@@ -191,7 +191,7 @@ type TickEndCondition = (run: RunView) => boolean
 
 const advance = (
   run: StageRunData,
-  { us, isFastForwarding }: AdvanceOptions,
+  { us, isFastForwarding }: PlaybackTickOptions,
   shouldEndTick?: TickEndCondition,
 ): ReturnType<PlaybackDriver<StageRunData>['advance']> => {
   const { session, showsBackgroundTraffic } = run

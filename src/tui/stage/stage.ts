@@ -70,7 +70,7 @@ export const layOutStage = (
   layOutPanelStack(createStagePanels(stageContextOf(run, layout, options), false), layout.stageColumns, layout.rows)
 
 /** The height of the map, which is always the top panel, or 0 if it is not shown. */
-export const mapHeightOf = (run: DrawableRun, layout: Layout, options: StageOptions): number =>
+export const heightOfMapPanel = (run: DrawableRun, layout: Layout, options: StageOptions): number =>
   layOutStage(run, layout, options).find(({ panel }) => panel.section === 'map')?.height ?? 0
 
 /**
@@ -82,7 +82,7 @@ export const cardsWithOverlongText = (
   layout: Layout,
   showList: readonly ShowEntry[],
 ): readonly { readonly id: string; readonly text: string; readonly room: number }[] => {
-  const height = mapHeightOf(run, layout, { showList })
+  const height = heightOfMapPanel(run, layout, { showList })
   if (height === 0) return []
   const view = buildMapViewOfRun(run, undefined, showList)
   const { cards } = layOutMap(view, { width: layout.stageColumns, height })

@@ -3,7 +3,7 @@ import { memoizeLast } from '../memoize-last.ts'
 import type { Theme } from '../theme.ts'
 import type { Panel } from './panel.ts'
 import { drawSequenceDiagram, minSequenceDiagramWidth, type SequenceDiagramView } from './sequence-diagram.ts'
-import { describeStory, drawStory, type StoryView, storyHeading, storyRows } from './story-rows.ts'
+import { describeStoryForScreenReader, drawStory, type StoryView, storyHeading, storyRows } from './story-rows.ts'
 
 /**
  * The maximum width of the story's text. On a wide screen this keeps each line close to its arrow in the sequence
@@ -42,7 +42,7 @@ const drawRowsWithSequenceDiagram = memoizeLast(
 )
 
 /** Each arrow lines up with its story line. The footer calls this the timeline. */
-export const drawTimeline = (
+export const drawStoryWithSequenceDiagram = (
   story: StoryView,
   diagram: SequenceDiagramView,
   width: number,
@@ -65,6 +65,8 @@ export const storyPanel = (
 ): Panel => ({
   heightRange: () => ({ min: minRows, ideal: Math.max(minRows, MIN_STORY_ROWS), max: Number.POSITIVE_INFINITY }),
   draw: (width, height, theme) =>
-    diagram === null ? drawStory(story, width, height, theme) : drawTimeline(story, diagram, width, height, theme),
-  describe: theme => describeStory(story, theme),
+    diagram === null
+      ? drawStory(story, width, height, theme)
+      : drawStoryWithSequenceDiagram(story, diagram, width, height, theme),
+  describe: theme => describeStoryForScreenReader(story, theme),
 })

@@ -110,7 +110,7 @@ export const storyRows = (
  *
  * If no line has happened yet, all are given, because a prediction's page shows the planned commands as such a story.
  */
-export const describeStory = ({ title, lines, current }: StoryView, { glyph }: Theme): Line[] => {
+export const describeStoryForScreenReader = ({ title, lines, current }: StoryView, { glyph }: Theme): Line[] => {
   const sentences = lines.slice(0, current < 0 ? lines.length : current + 1).map(storyLine => {
     const findingMark = storyLine.kind === 'finding' ? `${glyph.note} ` : ''
     return `${formatUsAsSeconds(storyLine.atUs)} ${findingMark}${storyLine.text}`

@@ -3,16 +3,16 @@ import { DEFAULT_SHOW_LIST } from '../../course/lesson/show-list.ts'
 import type { Lab } from '../../lab/definition/lab.ts'
 import type { KeyHint } from '../screen/keys.tsx'
 import { layoutOf, type Pane, type ScreenSize } from '../screen/layout.ts'
-import { isDiagramOrChart, requestedSections, showsRun } from './requested-sections.ts'
+import { dependsOnRun, isDiagramOrChart, requestedSections } from './requested-sections.ts'
 
 /**
  * What the stage shows. The `tab` key cycles through the modes, which the help calls views.
  *
- * - `page`: the panels that the lesson's page, or the sandbox, asks for.
+ * - `default`: the panels that the lesson's page, or the sandbox, asks for.
  * - `map`: the map and the story, instead of a diagram or chart.
  * - `timeline`: the story with a sequence diagram beside it. It is unrelated to a lab's panel of `kind: timeline`.
  */
-export type StageMode = 'page' | 'map' | 'timeline'
+export type StageMode = 'default' | 'map' | 'timeline'
 
 /** Where the next press of `tab` leads, and what the footer calls that place. */
 export interface TabDestination {
@@ -36,13 +36,13 @@ export const nextTabDestination = (
   { size, focus }: { readonly size: ScreenSize; readonly focus: Pane },
 ): TabDestination | null => {
   const { isSideBySide, isWide } = layoutOf(size)
-  const hasRun = showsRun(showList, lab)
+  const hasRun = dependsOnRun(showList, lab)
   if (showList.length === 0 || (isSideBySide && !hasRun)) return null
-  if (!isSideBySide && focus === 'prose') return { stageMode: 'page', focus: 'stage', label: 'picture' }
+  if (!isSideBySide && focus === 'prose') return { stageMode: 'default', focus: 'stage', label: 'picture' }
   if (stageMode === 'timeline' || !hasRun)
-    return { stageMode: 'page', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
+    return { stageMode: 'default', focus: 'prose', label: isSideBySide ? 'page' : 'words' }
   const showsAll = isWide && showList.includes('map') && showList.includes('story')
-  if (stageMode === 'page' && requestedSections(showList).some(isDiagramOrChart) && !showsAll)
+  if (stageMode === 'default' && requestedSections(showList).some(isDiagramOrChart) && !showsAll)
     return {
       stageMode: 'map',
       focus: 'stage',
@@ -61,7 +61,7 @@ export const tabHints = (
 ): readonly KeyHint[] => {
   if (destination === null) return []
   // The hint may be dropped early if prose and panels are already visible, and `tab` only adds the sequence diagram.
-  const isExtra = isSideBySide && stageMode === 'page' && destination.stageMode === 'timeline'
+  const isExtra = isSideBySide && stageMode === 'default' && destination.stageMode === 'timeline'
   return [{ key: 'tab', label: destination.label, priority: TAB_HINT_PRIORITY[isExtra ? 'extra' : 'essential'] }]
 }
 
@@ -72,7 +72,7 @@ export const tabHints = (
  * stage. The `map` mode keeps the page's choice of text for the machines' cards (`cards=NAME`).
  */
 export const showListInStageMode = (stageMode: StageMode, showList: readonly ShowEntry[]): readonly ShowEntry[] => {
-  if (stageMode === 'page') return showList
+  if (stageMode === 'default') return showList
   return stageMode === 'timeline'
     ? ['story']
     : [...DEFAULT_SHOW_LIST, ...showList.filter(entry => entry.startsWith('cards='))]

@@ -1,10 +1,10 @@
-import type { Box } from './free-space.ts'
+import type { CellBox } from './free-space.ts'
 import type { MapView } from './map-view.ts'
 import type { MapPlacement } from './place-cards.ts'
 
 /** A straight line across the map that separates the two sides of a partition. */
 export interface PartitionWall {
-  readonly box: Box
+  readonly box: CellBox
   /**
    * The side of the partition that each node is on, arbitrarily named `true` or `false`. A client is on the side of its
    * `homeServer`. A client without a `homeServer` has no entry.
@@ -32,7 +32,7 @@ export const connectedGroupsOf = (
  * The column (`x`) or row (`y`) midway between two groups of boxes. Null unless every box in `first` comes before every
  * box in `second`, with a gap between the groups.
  */
-const dividingLine = (first: readonly Box[], second: readonly Box[], axis: 'x' | 'y'): number | null => {
+const dividingLine = (first: readonly CellBox[], second: readonly CellBox[], axis: 'x' | 'y'): number | null => {
   const end = Math.max(...first.map(box => box[axis] + (axis === 'x' ? box.width : box.height)))
   const next = Math.min(...second.map(box => box[axis]))
   return next > end ? end + Math.floor((next - end - 1) / 2) : null

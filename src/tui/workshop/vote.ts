@@ -1,7 +1,7 @@
 import { lessonProgress } from '../../course/learner/progress.ts'
 import type { PressedKey } from '../keymap.ts'
 import { answerPrediction, type LessonTransition, startPredictionRun } from '../lesson/lesson-keys.ts'
-import { type LessonState, previousAnswerIndex, type TaskState, withTaskChanges } from '../lesson/lesson-state.ts'
+import { type LessonState, lastChosenOptionIndex, type TaskState, withTaskChanges } from '../lesson/lesson-state.ts'
 import type { ScreenContext } from '../screen/context.ts'
 import type { WorkshopHints, WorkshopRole } from './workshop.ts'
 
@@ -20,7 +20,7 @@ export const withSavedVotes = (state: LessonState, { progress, workshop }: Scree
   const { task, lesson } = state
   if (task.kind !== 'predict' || roundsVoted(task, workshop.role) !== 0) return state
   const lastVoteRound = lessonProgress(progress, lesson.id).predictions.get(task.prediction.id)?.lastVoteRound
-  const chosenIndex = previousAnswerIndex(task.prediction, lesson.id, progress)
+  const chosenIndex = lastChosenOptionIndex(task.prediction, lesson.id, progress)
   return lastVoteRound === undefined || chosenIndex === null
     ? state
     : withTaskChanges(state, task, { isVoting: true, lastVoteRound, chosenIndex })
@@ -56,7 +56,7 @@ export const onVoteKey = (
  * The instruction and the key hints to show while a workshop votes on the answer to a prediction. Null if no vote is in
  * progress.
  */
-export const voteHints = (task: TaskState, role: WorkshopRole): WorkshopHints | null => {
+export const hintsDuringVote = (task: TaskState, role: WorkshopRole): WorkshopHints | null => {
   const rounds = roundsVoted(task, role)
   if (rounds === null || task.kind !== 'predict') return null
   const digits = task.order.map((_, index) => index + 1).join(' ')

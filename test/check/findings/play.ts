@@ -5,7 +5,7 @@ import { messageId, type NodeId, nodeId, type RequestId, requestId } from '../..
 import type { Json } from '../../../src/kernel/json.ts'
 import type { Operation, OperationKind } from '../../../src/kernel/operation.ts'
 import type { NodeStatus, TraceCause, TraceEffect } from '../../../src/kernel/trace.ts'
-import type { KeyCopy, NodeView } from '../../../src/kernel/view.ts'
+import type { NodeView, ReplicaValue } from '../../../src/kernel/view.ts'
 
 const freeze = <T>(value: T): T => {
   if (value !== null && typeof value === 'object' && !Object.isFrozen(value)) {
@@ -162,7 +162,7 @@ export class Play {
   }
 
   /** Changes what a view shows, with no event of its own. */
-  holds(node: string, values: { readonly [key: string]: KeyCopy }): this {
+  holds(node: string, values: { readonly [key: string]: ReplicaValue }): this {
     const view = this.#views.get(nodeId(node)) ?? noView
     this.#views.set(nodeId(node), { ...view, values: { ...view.values, ...values } })
     return this

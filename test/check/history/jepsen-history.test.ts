@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { formatNetsplitHistory } from '../../../src/check/history/read-netsplit.ts'
+import { formatNetsplitHistory } from '../../../src/check/history/netsplit-history.ts'
 import {
   casInput,
   isCasMismatch,

@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, readFileSync } from 'node:fs'
 import { afterEach, expect, test, vi } from 'vitest'
 import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
-import type { NewProgressEvent, StoredEvent } from '../../../src/course/learner/progress-event.ts'
+import type { JournalRecord, NewProgressEvent } from '../../../src/course/learner/progress-event.ts'
 import { answersOfLatestSitting } from '../../../src/course/quiz/answer-history.ts'
 import { dueQuestions } from '../../../src/course/review/due.ts'
 import { reviewScheduleOf } from '../../../src/course/review/schedule.ts'
@@ -16,7 +16,7 @@ const DAY_MS = 86_400_000
 const NOW_MS = Date.UTC(2026, 11, 25, 12)
 const lesson = 'start/one-click'
 
-const journal = (...lines: readonly [days: number, NewProgressEvent][]): StoredEvent[] =>
+const journal = (...lines: readonly [days: number, NewProgressEvent][]): JournalRecord[] =>
   lines.map(([days, what], at) => ({
     id: `e${at}`,
     at: new Date(NOW_MS + days * DAY_MS + 1000 * (at - lines.length)).toISOString(),
@@ -28,7 +28,7 @@ const miss = (item: string): NewProgressEvent => {
   const answer = { kind: 'choices', choices: [0] } as const
   return { kind: 'answered', lesson, item, answer, right: false, certainty: 2, attempt: 1, quiz: 'start' }
 }
-const due = (events: readonly StoredEvent[]) =>
+const due = (events: readonly JournalRecord[]) =>
   dueQuestions(reviewScheduleOf(bundledCourse.index, foldProgress(events, NOW_MS)), NOW_MS).map(
     ({ questionId }) => questionId,
   )
@@ -71,7 +71,7 @@ test('the store believes a clock that is put right while it runs', async () => {
 })
 
 test('answers alone do not begin a lesson', () => {
-  const statusOf = (events: readonly StoredEvent[]) => lessonProgress(foldProgress(events), lesson).status
+  const statusOf = (events: readonly JournalRecord[]) => lessonProgress(foldProgress(events), lesson).status
   expect(statusOf(journal([0, miss('order')]))).toBe('new')
   expect(statusOf(journal([0, miss('order')], [0, open('alice-pays')]))).toBe('started')
 })

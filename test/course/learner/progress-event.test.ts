@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { isSupportedEvent, type StoredEvent } from '../../../src/course/learner/progress-event.ts'
+import { isSupportedEvent, type JournalRecord } from '../../../src/course/learner/progress-event.ts'
 
 describe('understanding a stored event', () => {
   const stamp = { id: 'e', at: '2026-01-31T09:30:00.000Z', v: 1 }
-  const understood: readonly StoredEvent[] = [
+  const understood: readonly JournalRecord[] = [
     { ...stamp, kind: 'lesson-finished', lesson: 'a/b' },
     { ...stamp, kind: 'observed', lesson: 'a/b', prediction: 'p', option: 'o' },
     {
@@ -21,7 +21,7 @@ describe('understanding a stored event', () => {
     expect(isSupportedEvent(event)).toBe(true)
   })
 
-  const kept: readonly [string, StoredEvent][] = [
+  const kept: readonly [string, JournalRecord][] = [
     ['a later version', { ...stamp, v: 2, kind: 'lesson-finished', lesson: 'a/b' }],
     ['an unknown kind', { ...stamp, kind: 'reviewed', lesson: 'a/b' }],
     ['a kind that is a member of every object', { ...stamp, kind: 'constructor' }],

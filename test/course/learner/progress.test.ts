@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { foldProgress, lessonProgress } from '../../../src/course/learner/progress.ts'
-import type { NewProgressEvent, StoredEvent } from '../../../src/course/learner/progress-event.ts'
+import type { JournalRecord, NewProgressEvent } from '../../../src/course/learner/progress-event.ts'
 import { storedEvents } from '../stored-events.ts'
 
 /** Events one second apart, in the order told. */
-const told = (...happenings: readonly NewProgressEvent[]): StoredEvent[] =>
+const told = (...happenings: readonly NewProgressEvent[]): JournalRecord[] =>
   happenings.map((happening, index) => ({
     id: `e${index}`,
     at: new Date(Date.UTC(2026, 0, 31, 9, 30, index)).toISOString(),
@@ -122,7 +122,7 @@ describe('the fold over events', () => {
   })
 
   test('events of a later version are counted and otherwise ignored', () => {
-    const later: StoredEvent = {
+    const later: JournalRecord = {
       id: 'x',
       at: '2030-01-01T00:00:00.000Z',
       v: 9,

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { allLessons, questionSets } from '../../../src/course/catalogue/course.ts'
 import { GENERATED_QUESTION_KINDS } from '../../../src/course/generated/kinds.ts'
 import { foldProgress } from '../../../src/course/learner/progress.ts'
-import type { StoredEvent } from '../../../src/course/learner/progress-event.ts'
+import type { JournalRecord } from '../../../src/course/learner/progress-event.ts'
 import { findTopic, type HandWrittenQuestionRef, remainingTopicQuestions } from '../../../src/course/quiz/quiz-topic.ts'
-import { currentRound, pickQuizRound } from '../../../src/course/quiz/round.ts'
+import { currentOrNextQuizRound, pickQuizRound } from '../../../src/course/quiz/round.ts'
 import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 
@@ -20,9 +20,9 @@ const EIGHT = 'reliable latency bandwidth secure topology administrator transpor
   .map(name => `fallacies/${name}`)
 
 class Learner {
-  readonly events: StoredEvent[] = []
+  readonly events: JournalRecord[] = []
   round(id: string) {
-    return currentRound(index, topic(id), foldProgress(this.events))
+    return currentOrNextQuizRound(index, topic(id), foldProgress(this.events))
   }
   answer({ ownerId, questionId }: HandWrittenQuestionRef, right: boolean, quiz: string) {
     const count = this.events.length

@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs'
 import { transformSync } from 'esbuild'
 import { expect, it, vi } from 'vitest'
 import { parsePages } from '../../../src/course/lesson/page.ts'
-import { isSummaryPage } from '../../../src/course/lesson/summary-page.ts'
+import { isToRememberPage } from '../../../src/course/lesson/to-remember-page.ts'
 
 /** The code on a bundled lesson's "To remember" page. A block marked `text` is a picture, not code. */
 export const takeawayCode = (lesson: string): string => {
   const file = `lessons/${lesson}/lesson.md`
   const text = readFileSync(file, 'utf8')
   return parsePages(text.slice(text.search(/^## /m)), file, 1)
-    .filter(isSummaryPage)
+    .filter(isToRememberPage)
     .flatMap(page => page.blocks)
     .flatMap(block => (block.kind === 'code' && block.language !== 'text' ? block.lines : []))
     .join('\n')

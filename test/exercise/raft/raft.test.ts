@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { Realm } from '../../../src/exercise/code/realm.ts'
 import { checkJudge } from '../../../src/exercise/judge/check-judge.ts'
-import { judge } from '../../../src/exercise/judge/judge.ts'
+import { judgeSolution } from '../../../src/exercise/judge/judge.ts'
 import { runJudgeJob } from '../../../src/exercise/process/run-job.ts'
 import { summaryRowsOf } from '../../../src/exercise/replay/summary-rows.ts'
 import { firstFailure, runnerOf, STAGES, stageOf } from './trial.ts'
@@ -37,7 +37,7 @@ it('every bug applies to our solution, and those that are not caught exist', () 
 it('Figure 8 is told in a short story that ends at the line which makes the leader', async () => {
   const source = withBug('Figure 8')
   const runner = runnerOf('raft-log', source)
-  for await (const { replays } of judge(runner, { seed: 1, runs: 300 })) {
+  for await (const { replays } of judgeSolution(runner, { seed: 1, runs: 300 })) {
     if (replays === undefined) continue
     const story = summaryRowsOf(await runner.inspect(replays[0]))
     expect(story.length).toBeLessThanOrEqual(25)
@@ -109,7 +109,7 @@ it('a run that a scout has found clean is counted, and not made again', async ()
     costOfPassingRun: async index => (index % 2 === 1 ? 1 : null),
   }
   let last = {}
-  for await (const change of judge(
+  for await (const change of judgeSolution(
     runner,
     { seed: 1, runs: 8, lastFailedScenario: runner.generateScenario(1, 0) },
     scouts,

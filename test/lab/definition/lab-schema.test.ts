@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { createLabValidator } from '../../../src/course/loading/lab-validator.ts'
-import { loadLab } from '../../../src/course/loading/load-lab.ts'
+import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { labSchema } from '../../../src/lab/definition/lab-schema.ts'
 import { raftDefinition } from '../mini-labs.ts'
 
@@ -37,7 +37,7 @@ describe('a lab file that has another form', () => {
     // JSON is YAML.
     const text = JSON.stringify({ ...file, ...change }, null, 1)
     try {
-      loadLab({ file: 'lab.yaml', text }, { id: 'x', title: 'x' }, createLabValidator())
+      loadLabDefinition({ file: 'lab.yaml', text }, { id: 'x', title: 'x' }, createLabValidator())
     } catch (error) {
       if (error instanceof Error && error.name === 'ContentError') return error.message
       throw error

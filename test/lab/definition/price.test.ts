@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
-import { loadLab } from '../../../src/course/loading/load-lab.ts'
+import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { parseMeasureSelector } from '../../../src/lab/language/measure-selector.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
@@ -17,7 +17,9 @@ untilMs: 60000
 prices: ${of}
 `
 const lab = (of: string) =>
-  toRunnableLab(loadLab({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabValidator()))
+  toRunnableLab(
+    loadLabDefinition({ file: 'lab.yaml', text: text(of) }, { id: 'price', title: 'Price' }, createLabValidator()),
+  )
 
 const costOf = (of: string, measure = 'cost'): number | null =>
   runLab(lab(of), { seed: 1, commands: parseScript('read(app page)@0') }).measure(parseMeasureSelector(measure))

@@ -3,7 +3,7 @@ import { runToCompletion } from '../../../src/check/interruptible-work.ts'
 import type { Lab } from '../../../src/lab/definition/lab.ts'
 import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
-import { type Exploration, type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
+import { type ExplorationResult, type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../src/lab/explore/requests.ts'
 import { findRunWithoutHeldMessages } from '../../../src/lab/explore/seed-search.ts'
 import { formatScript, parseScript } from '../../../src/lab/language/script-text.ts'
@@ -32,7 +32,7 @@ const search = (lab: Lab, asks: string, request: Partial<ExploreOptions> & Pick<
 /**
  * The commands of the run that was found; the lab shows the finding with them, and does not without any one of them.
  */
-const commandsOf = (lab: Lab, { found }: Exploration, finding: ExploreOptions['finding']): string => {
+const commandsOf = (lab: Lab, { found }: ExplorationResult, finding: ExploreOptions['finding']): string => {
   if (found === null) return 'nothing'
   const { commands = [] } = found
   expect(reproducesFinding(lab, found, finding)).toBe(true)

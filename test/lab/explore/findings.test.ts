@@ -6,7 +6,7 @@ import type { LabDefinition } from '../../../src/lab/definition/lab-schema.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { type ExploreOptions, explore } from '../../../src/lab/explore/explore.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../src/lab/explore/requests.ts'
-import type { InjectableFault } from '../../../src/lab/explore/transitions.ts'
+import type { ModelCheckerFaultKind } from '../../../src/lab/explore/transitions.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { reproducesFinding } from '../../../src/lab/session/shrink-commands.ts'
 import { protocolsByName } from '../../../src/protocols/registry.ts'
@@ -32,7 +32,7 @@ const search = (
   lab: Lab,
   asks: string,
   finding: FindingName,
-  faults: InjectableFault[],
+  faults: ModelCheckerFaultKind[],
   more: Partial<ExploreOptions> = {},
 ) =>
   runToCompletion(
@@ -63,7 +63,7 @@ const quorum = (antiEntropyMs: number): Lab =>
 const server = cluster(1, 'server', {}, { openAtMs: 0 })
 
 describe('a search does not suspect what the cluster repairs by itself', () => {
-  test.each<[string, Lab, string, FindingName, InjectableFault[]]>([
+  test.each<[string, Lab, string, FindingName, ModelCheckerFaultKind[]]>([
     ['a Raft leader that restarts with an empty state machine', raft(), WRITE, 'acked-write-lost', ['crash']],
     ['the same after a read', cluster(1, 'raft'), `${WRITE} read(alice x)`, 'dirty-read', ['crash']],
     ['an OK that is still on its way', server, WRITE, 'unacked-but-kept', []],
@@ -77,7 +77,7 @@ describe('a search does not suspect what the cluster repairs by itself', () => {
 })
 
 describe('a search finds what only time reveals, and the simulator confirms it', () => {
-  test.each<[string, Lab, FindingName, InjectableFault[]]>([
+  test.each<[string, Lab, FindingName, ModelCheckerFaultKind[]]>([
     ['a write that Raft confirms too early', raft({ writes: 'uncommitted' }), 'acked-write-lost', ['cut']],
     ['a write that a lone server loses with its disk', cluster(1, 'raft'), 'acked-write-lost', ['disk']],
     ['a write whose OK is lost, after which nothing happens', server, 'unacked-but-kept', ['drop']],

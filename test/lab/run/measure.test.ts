@@ -4,10 +4,10 @@ import type { Operation } from '../../../src/kernel/operation.ts'
 import type { NodeView } from '../../../src/kernel/view.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import {
-  binValues,
   computeStatistic,
+  countValuesInBins,
   evaluateMeasure,
-  measuredValues,
+  samplesOfMeasure,
   stalenessOfReadsMs,
 } from '../../../src/lab/run/measure.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
@@ -48,11 +48,11 @@ describe('statistics', () => {
   })
 
   it('count every value in a histogram once', () => {
-    expect(binValues([1, 2, 2, 3, 5], 2)).toEqual([
+    expect(countValuesInBins([1, 2, 2, 3, 5], 2)).toEqual([
       { from: 1, to: 3, count: 3 },
       { from: 3, to: 5, count: 2 },
     ])
-    expect(binValues([7, 7], 3).reduce((sum, bin) => sum + bin.count, 0)).toBe(2)
+    expect(countValuesInBins([7, 7], 3).reduce((sum, bin) => sum + bin.count, 0)).toBe(2)
   })
 })
 
@@ -101,7 +101,7 @@ describe('the measures of a run', () => {
   })
 
   it('tell a retry from a first attempt', () => {
-    const values = measuredValues({ name: 'attempts', of: ['alice'] }, result.history, result.counters, result)
+    const values = samplesOfMeasure({ name: 'attempts', of: ['alice'] }, result.history, result.counters, result)
     expect(values.toSorted()).toEqual([1, 2])
   })
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { RunView } from '../../../src/lab/run/run-view.ts'
-import { advanceRun } from '../../../src/lab/run/scheduler.ts'
+import { advanceRunByOneEvent } from '../../../src/lab/run/scheduler.ts'
 import { startRun } from '../../../src/lab/run/start-run.ts'
 import { hasActiveFault } from '../../../src/sim/simulator.ts'
 import { raftLab } from '../mini-labs.ts'
@@ -18,7 +18,11 @@ test.each([
   )
   const { detectors, spec, servers } = run.constants
   let states = detectors.map(({ initial }) => initial)
-  for (let event = advanceRun(run, 3_000_000); event !== undefined; event = advanceRun(run, 3_000_000)) {
+  for (
+    let event = advanceRunByOneEvent(run, 3_000_000);
+    event !== undefined;
+    event = advanceRunByOneEvent(run, 3_000_000)
+  ) {
     const view = new RunView(run)
     states = detectors.map((detector, at) => detector.observe(states[at], event, view))
     expect(run.detectorStates).toEqual(states)

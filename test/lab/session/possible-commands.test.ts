@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import { formatScheduledCommand, parseScript } from '../../../src/lab/language/script-text.ts'
-import { possibleCommands, type SelectableMapItem } from '../../../src/lab/session/possible-commands.ts'
+import { commandMenuItemsFor, type SelectableMapItem } from '../../../src/lab/session/command-menu.ts'
 import { Session } from '../../../src/lab/session/session.ts'
 import { raftLab } from '../mini-labs.ts'
 
@@ -16,9 +16,9 @@ const flight = (session: Session) => {
   return { session: at, message: first.message.id }
 }
 const labels = (session: Session, selection: SelectableMapItem) =>
-  possibleCommands(session, selection).map(choice => choice.label)
+  commandMenuItemsFor(session, selection).map(choice => choice.label)
 const choose = (session: Session, selection: SelectableMapItem, label: string): Session => {
-  const choice = possibleCommands(session, selection).find(one => one.label === label)
+  const choice = commandMenuItemsFor(session, selection).find(one => one.label === label)
   if (choice === undefined) throw new Error(`there is no choice "${label}"`)
   return session.issueCommand(choice.command)
 }
@@ -41,7 +41,7 @@ describe('what can be done to a selection', () => {
   ]
 
   it.each(selections)('to %s is carried out, every single choice, and can be written down', (_, session, selection) => {
-    const choices = possibleCommands(session, selection)
+    const choices = commandMenuItemsFor(session, selection)
     expect(choices.length).toBeGreaterThan(1)
     for (const { command } of choices) {
       expect(session.issueCommand(command).commandLog.at(-1)).toMatchObject({ state: 'done' })

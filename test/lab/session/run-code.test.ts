@@ -5,9 +5,9 @@ import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import {
   formatRunCode,
+  InvalidRunCodeError,
   labChangedNotice,
   parseRunCode,
-  RunCodeError,
   validateRunCodeForLab,
 } from '../../../src/lab/session/run-code.ts'
 import { Session } from '../../../src/lab/session/session.ts'
@@ -22,7 +22,7 @@ const failing = (act: () => unknown): string => {
   try {
     act()
   } catch (error) {
-    if (error instanceof RunCodeError) return error.message
+    if (error instanceof InvalidRunCodeError) return error.message
     throw error
   }
   throw new Error('it did not fail')

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
-import { loadLab } from '../../../src/course/loading/load-lab.ts'
+import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { resolveLab } from '../../../src/lab/definition/resolve-lab.ts'
 import { parseKnobSettings } from '../../../src/lab/language/knob-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
@@ -13,7 +13,7 @@ import { protocolsByName } from '../../../src/protocols/registry.ts'
 /** The story of a run of a lesson's lab. */
 const storyOf = (lesson: string, script: string, knobs = ''): readonly StoryLine[] => {
   const file = join(import.meta.dirname, '..', '..', '..', 'lessons', lesson, 'lab.yaml')
-  const definition = loadLab(
+  const definition = loadLabDefinition(
     { file, text: readFileSync(file, 'utf8') },
     { id: lesson, title: lesson },
     createLabValidator(),

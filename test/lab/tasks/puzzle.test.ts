@@ -1,14 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
-import { loadLab } from '../../../src/course/loading/load-lab.ts'
+import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
 import { parseCondition } from '../../../src/lab/language/condition-text.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { runLab } from '../../../src/lab/run/run-lab.ts'
 import { puzzleErrors } from '../../../src/lab/tasks/check-puzzle.ts'
 import { canNeverHoldAgain } from '../../../src/lab/tasks/unreachable-goal.ts'
 
-const read = file => loadLab({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabValidator())
+const read = file =>
+  loadLabDefinition({ file, text: readFileSync(file, 'utf8') }, { id: 'p', title: 'p' }, createLabValidator())
 const shop = read('lessons/start/one-click/puzzle.yaml')
 const days = read('test/trial-course/trial/again/puzzle.yaml')
 const troubles = (lab, change, letters = lab === shop ? 'w p k d' : 'r o') =>

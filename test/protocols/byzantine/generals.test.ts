@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import { byzantineGenerals, type byzantineGeneralsOptions } from '../../../src/protocols/byzantine/generals.ts'
 import type { ConfigOf } from '../../../src/protocols/options.ts'
-import { genericStrategies } from '../../../src/sim/strategies.ts'
+import { genericByzantineStrategies } from '../../../src/sim/strategies.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
 // The rules of "The Byzantine Generals Problem" (1982), each by name, and its theorems under every generic strategy.
 
-const strategies = genericStrategies.map(({ name }) => name)
+const strategies = genericByzantineStrategies.map(({ name }) => name)
 
 interface Battle {
   readonly n: number

@@ -4,13 +4,13 @@ import { objectModels } from '../../../src/check/model.ts'
 import { checkSequential } from '../../../src/check/sequential.ts'
 import { checkSessionGuarantee, sessionGuarantees } from '../../../src/check/sessions.ts'
 import { canonicalJson } from '../../../src/kernel/json.ts'
-import { causal } from '../../../src/protocols/causal/causal.ts'
+import { causalReplica } from '../../../src/protocols/causal/causal.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 import { failing, playStore, type StoreRun } from '../../support/store-faults.ts'
 
 const lab = (config: object = {}, more: Partial<Setup> = {}) =>
   new Laboratory({
-    protocol: causal,
+    protocol: causalReplica,
     config,
     at: { alice: 'n1', bob: 'n2', carol: 'n3' },
     clients: ['alice', 'bob', 'carol'],
@@ -147,7 +147,7 @@ describe('random runs', () => {
     playStore({
       seed,
       setup: {
-        protocol: causal,
+        protocol: causalReplica,
         config: { resendMs: 80, ...config },
         network: {
           latencyMs: {

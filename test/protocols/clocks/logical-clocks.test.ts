@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CONVERSATION_PARTICIPANTS, pairsOfWritesIn } from '../../../src/course/generated/conversation.ts'
+import { CONVERSATION_NODE_IDS, pairsOfWritesIn } from '../../../src/course/generated/conversation.ts'
 import { runQuestionScript } from '../../../src/course/generated/run-question-script.ts'
 import { SeededRandom } from '../../../src/course/generated/seeded-random.ts'
 import { toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
@@ -41,9 +41,8 @@ describe('when messages are lost, doubled and reordered, and a clock jumps back'
     return Array.from({ length: 20 }, (_, seed) => {
       const chance = new SeededRandom(seed, 'clocks')
       const commands = Array.from({ length: 24 }, (_, at) => {
-        const who = chance.choose(CONVERSATION_PARTICIPANTS)
-        const what =
-          at % 3 === 0 ? 'x' : `to ${chance.choose(CONVERSATION_PARTICIPANTS.filter(other => other !== who))}`
+        const who = chance.choose(CONVERSATION_NODE_IDS)
+        const what = at % 3 === 0 ? 'x' : `to ${chance.choose(CONVERSATION_NODE_IDS.filter(other => other !== who))}`
         return `write(${who} ${what})@${500 * (at + 1)}`
       })
       return pairsOfWritesIn(

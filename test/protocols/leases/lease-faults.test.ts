@@ -9,7 +9,7 @@ type Fault = 'pause' | 'clock' | 'cut' | 'crash' | 'late' | 'copy' | 'drop'
 
 const strike = (run: Laboratory, choices: Choices, kind: Fault): void => {
   const node = nodeId(choices.of(['n1', 'n2', 'locks']))
-  const flying = run.world.queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope.message] : []))
+  const flying = run.world.queue.flatMap(({ event }) => (event.type === 'deliver' ? [event.envelope.record] : []))
   // What clients say to holders is left alone: this is about holders.
   const own = flying.filter(({ from, to }) => !['alice', 'bob'].includes(from) && !['alice', 'bob'].includes(to))
   const message = own.length === 0 ? undefined : choices.of(own).id
@@ -44,7 +44,7 @@ const strike = (run: Laboratory, choices: Choices, kind: Fault): void => {
 
 const releaseSome = (run: Laboratory, all: boolean, choices: Choices): void => {
   for (const { envelope } of [...run.world.held])
-    if (all || choices.chance(0.3)) run.attempt({ act: 'message', message: envelope.message.id, do: 'release' })
+    if (all || choices.chance(0.3)) run.attempt({ act: 'message', message: envelope.record.id, do: 'release' })
 }
 
 /** Alice and Bob add ones under faults; then calm, and the counter is compared with what they were told. */

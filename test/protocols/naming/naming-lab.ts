@@ -1,7 +1,7 @@
 import type { AnyProtocol } from '../../../src/kernel/protocol.ts'
 import { discoveryClient } from '../../../src/protocols/naming/discovery-client.ts'
 import { serviceInstance } from '../../../src/protocols/naming/instance.ts'
-import { nameRegistry } from '../../../src/protocols/naming/name-registry.ts'
+import { nameRegistryServer } from '../../../src/protocols/naming/name-registry.ts'
 import type { LinkSpec } from '../../../src/sim/spec.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 
@@ -29,7 +29,7 @@ export const town = (setup: Town = {}): Laboratory => {
     app: { protocol: discoveryClient, config: app },
     job: { protocol: discoveryClient, config: app },
     names: {
-      protocol: nameRegistry,
+      protocol: nameRegistryServer,
       config: { records: ['cart=a1', 'cart=a2'], ttlMs: 5000, ...setup.registry },
     },
     n1: pod(1),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { serviceInstance } from '../../../src/protocols/naming/instance.ts'
-import { nameRegistry } from '../../../src/protocols/naming/name-registry.ts'
+import { nameRegistryServer } from '../../../src/protocols/naming/name-registry.ts'
 import { Laboratory } from '../../support/laboratory.ts'
 import { calls, lead, served, town } from './naming-lab.ts'
 
@@ -206,7 +206,7 @@ describe('registries that gossip', () => {
   /** Three registries and two instances, which report to the first one. */
   const gossiping = (registry: object = {}) =>
     new Laboratory({
-      protocol: nameRegistry,
+      protocol: nameRegistryServer,
       servers: ['r1', 'r2', 'r3', 'a', 'b'],
       config: { keptBy: 'heartbeats', gossipMs: 1000, ...registry },
       special: {

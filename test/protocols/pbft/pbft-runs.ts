@@ -4,7 +4,7 @@ import { nodeId } from '../../../src/kernel/ids.ts'
 import { pbftClient } from '../../../src/protocols/pbft/client.ts'
 import type { PbftConfig } from '../../../src/protocols/pbft/config.ts'
 import { pbft } from '../../../src/protocols/pbft/pbft.ts'
-import { genericStrategies } from '../../../src/sim/strategies.ts'
+import { genericByzantineStrategies } from '../../../src/sim/strategies.ts'
 import { Choices } from '../../support/choices.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 
@@ -45,7 +45,7 @@ const chosenLiars = (choices: Choices, replicas: number): { [replica: string]: s
   const names = Array.from({ length: replicas }, (_, i) => `n${i + 1}`)
   const liars: { [replica: string]: string } = {}
   for (let i = 0; i < Math.floor((replicas - 1) / 3); i += 1)
-    liars[choices.of(names.filter(name => !Object.hasOwn(liars, name)))] = choices.of(genericStrategies).name
+    liars[choices.of(names.filter(name => !Object.hasOwn(liars, name)))] = choices.of(genericByzantineStrategies).name
   return liars
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { nodeId } from '../../../src/kernel/ids.ts'
 import type { PbftDisk } from '../../../src/protocols/pbft/state.ts'
-import { genericStrategies } from '../../../src/sim/strategies.ts'
+import { genericByzantineStrategies } from '../../../src/sim/strategies.ts'
 import { Laboratory, type Setup } from '../../support/laboratory.ts'
 import { disagreements, lossy, setupOf } from './pbft-runs.ts'
 
@@ -96,7 +96,7 @@ describe('the normal case (section 4.2)', () => {
 })
 
 describe('view changes (section 4.4)', () => {
-  test.each(genericStrategies.map(({ name }) => name))(
+  test.each(genericByzantineStrategies.map(({ name }) => name))(
     'a primary that lies by %s does not stop the others',
     strategy => {
       const run = lie(start(), 'n1', strategy)

@@ -7,7 +7,7 @@ import {
   forwardCalls,
   redirectOrForward,
   relayReply,
-  takeUnsentCalls,
+  takeCallsQueuedForLeader,
 } from '../../../src/protocols/shared/forwarding.ts'
 
 const [alice, n1, n2, n3] = ['alice', 'n1', 'n2', 'n3'].map(nodeId) as [never, never, never, never]
@@ -88,6 +88,6 @@ test('a server that becomes leader takes the calls that it has not passed on', (
   const { server, out } = follower(true)
   redirectOrForward(server, n2, alice, call(1), out)
   redirectOrForward(server, null, alice, call(2), out)
-  expect(takeUnsentCalls(server).map(waiting => waiting.call.op)).toEqual([call(2).op])
+  expect(takeCallsQueuedForLeader(server).map(waiting => waiting.call.op)).toEqual([call(2).op])
   expect(server.forwarded.map(waiting => waiting.call.op)).toEqual([call(1).op])
 })

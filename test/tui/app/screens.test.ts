@@ -4,8 +4,8 @@ import { stripVTControlCharacters } from 'node:util'
 import { describe, expect, it, test } from 'vitest'
 import { allDetectors } from '../../../src/check/findings/detectors.ts'
 import { createLabValidator, toRunnableLab } from '../../../src/course/loading/lab-validator.ts'
-import { loadLab } from '../../../src/course/loading/load-lab.ts'
-import { createLatencyHistogram, recordDurationMs } from '../../../src/lab/staleness/histogram.ts'
+import { loadLabDefinition } from '../../../src/course/loading/load-lab.ts'
+import { addToHistogram, createLatencyHistogram } from '../../../src/lab/staleness/histogram.ts'
 import { openIncident } from '../../../src/tui/app/open.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import type { Size } from '../../../src/tui/screen/layout.ts'
@@ -48,7 +48,7 @@ const question = (trial: Trial, number: number): Trial => {
 const swept = (trial: Trial, from: number): Trial => {
   const findings = allDetectors.slice(from, from + 5).map(({ name }) => [name, { runs: 990, seed: 1 }])
   const requests = createLatencyHistogram()
-  recordDurationMs(requests, 1234)
+  addToHistogram(requests, 1234)
   const runs = {
     count: 1000,
     findings: Object.fromEntries(findings),
@@ -198,7 +198,7 @@ describe.each(Object.keys(SCREENS))('%s', name => {
 test('seven machines stand whole beside the words at 80x24', () => {
   const file = join('test', 'trial-course', 'labs', 'raft.yaml')
   const text = readFileSync(file, 'utf8').replaceAll('n1..n5', 'n1..n7')
-  const lab = toRunnableLab(loadLab({ file, text }, { id: 'seven', title: 'Seven' }, createLabValidator()))
+  const lab = toRunnableLab(loadLabDefinition({ file, text }, { id: 'seven', title: 'Seven' }, createLabValidator()))
   const map = drawMap(buildMapViewOfRun(createStageRun(lab)), 46, 11, plainTheme)
     .map(plainText)
     .join('\n')

@@ -17,7 +17,7 @@ import {
   isScreenPlaying,
 } from '../../../src/tui/app/model.ts'
 import { effectToOpenRoutePage } from '../../../src/tui/app/route-transitions.ts'
-import { update } from '../../../src/tui/app/update.ts'
+import { updateApp } from '../../../src/tui/app/update.ts'
 import type { LessonState } from '../../../src/tui/lesson/lesson-state.ts'
 import type { SandboxState } from '../../../src/tui/sandbox/sandbox-state.ts'
 import type { AppEffect } from '../../../src/tui/screen/effect.ts'
@@ -61,7 +61,7 @@ export class Trial {
   }
 
   send(message: AppMessage): this {
-    const [next, effects] = update(this.model, message)
+    const [next, effects] = updateApp(this.model, message)
     this.model = next
     for (const effect of effects) this.#perform(effect)
     return this

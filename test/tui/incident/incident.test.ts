@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { INCIDENT_CAUSES } from '../../../src/course/incidents/causes.ts'
 import { incidentOf, localDateOf } from '../../../src/course/incidents/incident.ts'
-import { REMEDY_NAMES, remedyTargetsOneDb, substituteDb } from '../../../src/course/incidents/shop.ts'
+import { fillDbPlaceholders, REMEDY_NAMES, remedyTargetsOneDb } from '../../../src/course/incidents/shop.ts'
 import { wrapText } from '../../../src/tui/wrap-text.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -38,6 +38,6 @@ it('the lesson ticks an incident off once the db has been restarted, and not aft
 
 it('every explanation has room at 80x24, below the verdict', () => {
   expect(
-    INCIDENT_CAUSES.filter(({ explanation }) => wrapText(substituteDb(explanation, 'db1'), 30).length > 11),
+    INCIDENT_CAUSES.filter(({ explanation }) => wrapText(fillDbPlaceholders(explanation, 'db1'), 30).length > 11),
   ).toEqual([])
 })

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { expect, test } from 'vitest'
 import { parsePages } from '../../../src/course/lesson/page.ts'
-import { takesWholeWidth } from '../../../src/course/lesson/summary-page.ts'
+import { takesWholeWidth } from '../../../src/course/lesson/to-remember-page.ts'
 import { fullWidthPageFitErrors } from '../../../src/tui/lesson/full-width-page.ts'
 import { plainText } from '../../../src/tui/line.ts'
 import { proseLines } from '../../../src/tui/prose/prose-lines.ts'

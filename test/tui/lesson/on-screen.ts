@@ -1,5 +1,5 @@
 import { inlinesOfBlock, type ProseBlock } from '../../../src/course/lesson/prose.ts'
-import { takesWholeWidth } from '../../../src/course/lesson/summary-page.ts'
+import { takesWholeWidth } from '../../../src/course/lesson/to-remember-page.ts'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { labKeyHints } from '../../../src/tui/lesson/lesson-footer.ts'
 import { currentPageOf } from '../../../src/tui/lesson/lesson-state.ts'

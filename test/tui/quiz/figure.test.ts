@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { generateQuizQuestion } from '../../../src/course/generated/generators.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
-import { REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
+import { SPACED_REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
 
@@ -15,7 +15,7 @@ it.each([
     const questionRef = { kind: 'generated', generatedKind, seed }
     const question = generateQuizQuestion(generatedKind, seed)
     const trial = new Trial(bundledCourse)
-    trial.model = openQuiz(trial.model, REVIEW_TOPIC, [questionRef])[0]
+    trial.model = openQuiz(trial.model, SPACED_REVIEW_TOPIC, [questionRef])[0]
     const before = stageOf(trial.send({ type: 'question-loaded', questionRef, question }))
     const after = stageOf(trial.press(`${1 + (seed % question.options.length)}`))
     expect(after).toContain('✓')

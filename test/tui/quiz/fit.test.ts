@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { optionTexts } from '../../../src/course/quiz/grade.ts'
 import { predictionQuestionId } from '../../../src/course/review/question-history.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
-import { REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
+import { SPACED_REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
 import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
 import { Trial } from '../app/trial.ts'
@@ -20,7 +20,7 @@ test.each(course.index.tracks)('the questions of $id that are on no page fit at 
     const questionRef = { kind: 'hand-written', ...question } as const
     const item = loadQuestion(course, questionRef)
     const trial = new Trial(course)
-    trial.model = openQuiz(trial.model, REVIEW_TOPIC, [questionRef])[0]
+    trial.model = openQuiz(trial.model, SPACED_REVIEW_TOPIC, [questionRef])[0]
     const { rows } = trial.send({ type: 'question-loaded', questionRef, question: item })
     const hasStage = item.predictionPage !== undefined || ('code' in item && item.code !== undefined)
     const words = squeezed(rows.map(row => (hasStage ? row.slice(0, 32) : row)).join(''))

@@ -3,7 +3,7 @@ import { questionSets } from '../../../src/course/catalogue/course.ts'
 import { findTopic, type HandWrittenQuestionRef, type QuizTopic } from '../../../src/course/quiz/quiz-topic.ts'
 import { whereQuestionIsTaught } from '../../../src/course/quiz/scores.ts'
 import { openQuiz } from '../../../src/tui/app/open.ts'
-import { REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
+import { SPACED_REVIEW_TOPIC } from '../../../src/tui/review/review.ts'
 import { createTheme } from '../../../src/tui/theme.ts'
 import { loadQuestion } from '../../../src/tutor/load-question.ts'
 import { bundledCourse as course } from '../../support/bundled-course.ts'
@@ -40,7 +40,7 @@ describe.each(course.index.tracks)('the questions of $id', track => {
 
   test('show nothing but themselves and the keys until they are answered', () => {
     for (const [at, { source, item }] of questions.entries()) {
-      const topics = [findTopic(course.index, track.id)!, findTopic(course.index, source.ownerId)!, REVIEW_TOPIC]
+      const topics = [findTopic(course.index, track.id)!, findTopic(course.index, source.ownerId)!, SPACED_REVIEW_TOPIC]
       const says = (item.options ?? item.steps ?? []).map(({ say }) => say)
       const own = wordsOf([item.stem, item.code, item.unit, ...says].join(' '))
       // The run beside a prediction is part of its question. Here only the frame around it is checked.
@@ -68,7 +68,7 @@ describe.each(course.index.tracks)('the questions of $id', track => {
 
   test('then name their lesson, and give each reason whole, below its option or with its number', () => {
     for (const { source, item } of questions) {
-      const trial = ask(REVIEW_TOPIC, source, { ...item, predictionPage: undefined })
+      const trial = ask(SPACED_REVIEW_TOPIC, source, { ...item, predictionPage: undefined })
       const { rows } = trial.press(keysFor(quizOf(trial)!, false))
       const { feedback, input } = quizOf(trial)!
       expect(rows.join('\n')).toContain(`From the lesson "${whereQuestionIsTaught(course.index, source).title}"`)

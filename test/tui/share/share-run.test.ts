@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 import { findLab } from '../../../src/course/labs/labs.ts'
 import { parseScript } from '../../../src/lab/language/script-text.ts'
 import { formatRunCode, parseRunCode } from '../../../src/lab/session/run-code.ts'
-import { update } from '../../../src/tui/app/update.ts'
+import { updateApp } from '../../../src/tui/app/update.ts'
 import { formatRunForExport } from '../../../src/tui/share/share-run.ts'
 import { exportRunToFile } from '../../../src/tutor/export-run-to-file.ts'
 import { bundledCourse } from '../../support/bundled-course.ts'
@@ -77,8 +77,8 @@ it('the short text has the finding and the code of the run', () => {
 it('after y a digit shares the run that was copied', () => {
   const trial = new Trial(bundledCourse).openLesson('start/one-click').press('w y')
   expect(trial.rows.join()).toContain('2 Save a recording')
-  const [, effects] = update(trial.model, { type: 'key', id: '2' })
-  expect(effects).toMatchObject([{ type: 'share', format: 'cast', code: trial.copied }])
+  const [, effects] = updateApp(trial.model, { type: 'key', id: '2' })
+  expect(effects).toMatchObject([{ type: 'export-run', format: 'cast', code: trial.copied }])
 })
 
 it('saving never replaces a file, and says when it fails', async () => {
@@ -86,7 +86,7 @@ it('saving never replaces a file, and says when it fails', async () => {
   const copied: string[] = []
   const save = (place: string) =>
     exportRunToFile(
-      { type: 'share', lab, code: formatRunCode(lab, run), format: 'summary' },
+      { type: 'export-run', lab, code: formatRunCode(lab, run), format: 'summary' },
       async text => copied.push(text) > 0,
       place,
     )

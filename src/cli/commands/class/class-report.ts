@@ -3,7 +3,7 @@
 import { allLessons } from '../../../course/catalogue/course.ts'
 import { type LessonProgress, lessonProgress, type Progress } from '../../../course/learner/progress.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { mainPath, questionsOn } from '../../../course/lesson/main-path.ts'
+import { mainPath, questionsOnPage } from '../../../course/lesson/main-path.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { gradeAnswer } from '../../../course/quiz/grade.ts'
 import { predictionQuestionId } from '../../../course/review/question-history.ts'
@@ -122,7 +122,7 @@ const lessonReport = (lesson: Lesson, group: readonly PersonWithAnswers[], count
         ),
       ),
       votes: task.kind === 'predict' ? resultOf(lesson.id, predictionQuestionId(task.prediction), group) : null,
-      questions: questionsOn(page, lesson.quiz).flatMap(question => resultOf(lesson.id, question.id, group) ?? []),
+      questions: questionsOnPage(page, lesson.quiz).flatMap(question => resultOf(lesson.id, question.id, group) ?? []),
     }
   })
   return {

@@ -111,7 +111,7 @@ export const classResultsForIncidents = (people: readonly WorkshopParticipant[],
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     .map(id => {
       // The stored format of `incident-solved` has no fields for these figures, only the text of
-      // `formatIncidentResult`. The patterns must therefore match that text as every release has worded it.
+      // `formatIncidentShareText`. The patterns must therefore match that text as every release has worded it.
       const countMatching = (pattern: RegExp) =>
         countPeople(results.filter(({ incidents }) => pattern.test(incidents.get(id) ?? '')))
       return {

@@ -8,7 +8,7 @@ import type { InterleavingCounts } from '../../../lab/explore/count-interleaving
 import { countLabInterleavings, explore, shrinkCounterexample } from '../../../lab/explore/explore.ts'
 import { describeRequestShortage } from '../../../lab/explore/request-shortage.ts'
 import { explorationStartUs, requestsToInterleave } from '../../../lab/explore/requests.ts'
-import { INJECTABLE_FAULTS, type InjectableFault } from '../../../lab/explore/transitions.ts'
+import { MODEL_CHECKER_FAULT_KINDS, type ModelCheckerFaultKind } from '../../../lab/explore/transitions.ts'
 import { formatScript } from '../../../lab/language/script-text.ts'
 import { runLab } from '../../../lab/run/run-lab.ts'
 import type { RunInputs } from '../../../lab/run/run-state.ts'
@@ -143,7 +143,9 @@ export const prepareExploration = (
   const findings = allDetectors.map(({ name }) => name)
   const finding = requireOneOf(options.finding, findings, 'finding')
   const { lab, inputs, requests } = explorationInputOf(resolvedRun, options.isRunCode)
-  const faults = options.faults.map(fault => requireOneOf<InjectableFault>(fault, INJECTABLE_FAULTS, 'kind of fault'))
+  const faults = options.faults.map(fault =>
+    requireOneOf<ModelCheckerFaultKind>(fault, MODEL_CHECKER_FAULT_KINDS, 'kind of fault'),
+  )
   if (requests === null)
     return mapInterruptibleWork(shrinkCounterexample(lab, inputs, finding), ({ found, complete }) => ({
       kind: 'shrunk',

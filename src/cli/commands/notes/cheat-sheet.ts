@@ -1,13 +1,13 @@
 import type { GlossaryEntry } from '../../../course/catalogue/glossary.ts'
 import type { Lesson } from '../../../course/lesson/lesson.ts'
 import { type InlineText, type ProseBlock, paragraphBlock, proseLinkTargetsOf } from '../../../course/lesson/prose.ts'
-import { isSummaryPage } from '../../../course/lesson/summary-page.ts'
+import { isToRememberPage } from '../../../course/lesson/to-remember-page.ts'
 import type { Course } from '../../../course/loading/load.ts'
 import { renderMarkdown, renderMarkdownHeading } from './render-markdown.ts'
 
 /** The blocks of the lesson's "To remember" page or, if it has none, its `recap` sentence. */
 const summaryOf = ({ pages, recap }: Lesson): readonly ProseBlock[] => {
-  const blocks = pages.filter(isSummaryPage).flatMap(page => page.blocks)
+  const blocks = pages.filter(isToRememberPage).flatMap(page => page.blocks)
   return blocks.length > 0 ? blocks : [paragraphBlock(recap)]
 }
 

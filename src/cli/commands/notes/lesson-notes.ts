@@ -3,7 +3,7 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page, ShowEntry } from '../../../course/lesson/page.ts'
 import { type InlineText, type ProseBlock, paragraphBlock } from '../../../course/lesson/prose.ts'
 import { namesInShowList } from '../../../course/lesson/show-list.ts'
-import { takesWholeWidth } from '../../../course/lesson/summary-page.ts'
+import { takesWholeWidth } from '../../../course/lesson/to-remember-page.ts'
 import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Lab } from '../../../lab/definition/lab.ts'
@@ -16,7 +16,7 @@ import {
   predictionCommandsAfterSetup,
   type TaskState,
 } from '../../../tui/lesson/lesson-state.ts'
-import { showsRun } from '../../../tui/stage/requested-sections.ts'
+import { dependsOnRun } from '../../../tui/stage/requested-sections.ts'
 import type { StageRun } from '../../../tui/stage/stage-run.ts'
 import { createTheme, type Theme } from '../../../tui/theme.ts'
 import { commandLineForPage } from '../../command-lines.ts'
@@ -90,7 +90,9 @@ const predictionBlocks = (
   const hasFinishedRun = showList.includes('logs')
   const hasRunSomeCommands =
     predictionCommandsAfterSetup(context.state.lab, prediction).length < prediction.run.commands.length
-  const staticDiagrams = showList.filter(entry => entry.startsWith('panel=') && !showsRun([entry], context.state.lab))
+  const staticDiagrams = showList.filter(
+    entry => entry.startsWith('panel=') && !dependsOnRun([entry], context.state.lab),
+  )
   return [
     ...(task.knobSummary === null ? [] : [paragraphBlock({ text: task.knobSummary, style: 'emphasis' })]),
     ...listBlockUnlessEmpty(task.order.flatMap(option => prediction.options[option]?.say ?? [])),

@@ -1,6 +1,6 @@
 import type { CourseIndex } from '../../../course/catalogue/course.ts'
 import type { Progress } from '../../../course/learner/progress.ts'
-import { latestLessonScores, weakLessons } from '../../../course/quiz/scores.ts'
+import { latestLessonScores, weakLessonScores } from '../../../course/quiz/scores.ts'
 import { routeToContinue } from '../../../course/route/route-progress.ts'
 import { lessonToContinue } from '../../../tui/home/next-lesson.ts'
 
@@ -30,7 +30,7 @@ export const recommendationsOf = (course: CourseIndex, progress: Progress): Prog
   const next = routeToContinue(course, progress) ?? lessonToContinue(course, progress)
   return {
     next: next === undefined ? null : { id: next.id, title: next.title },
-    weakTopics: weakLessons(latestLessonScores(course, progress)).map(({ id, title, right, asked, page }) => ({
+    weakTopics: weakLessonScores(latestLessonScores(course, progress)).map(({ id, title, right, asked, page }) => ({
       id,
       title,
       right,

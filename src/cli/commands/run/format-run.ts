@@ -1,4 +1,4 @@
-import type { Verdict } from '../../../check/verdict.ts'
+import type { ConsistencyVerdict } from '../../../check/verdict.ts'
 import { assertNever } from '../../../kernel/assert-never.ts'
 import type { Json } from '../../../kernel/json.ts'
 import type { Operation } from '../../../kernel/operation.ts'
@@ -57,7 +57,7 @@ const operationLines = (history: RunReport['history'], glyphs: Glyphs): string[]
   return formatTable(rows, ['left', 'left', 'right', 'left', 'left', 'right', 'left', 'left'])
 }
 
-const verdictCells = (verdict: Verdict, glyphs: Glyphs): string[] => {
+const verdictCells = (verdict: ConsistencyVerdict, glyphs: Glyphs): string[] => {
   switch (verdict.answer) {
     case 'holds':
       return [glyphs.ok, verdict.consistency, 'holds']

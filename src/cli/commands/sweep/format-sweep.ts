@@ -3,10 +3,10 @@ import type { LatencyProfileName } from '../../../lab/staleness/latency-profiles
 import type { StalenessReport } from '../../../lab/staleness/trials.ts'
 import { FINDING_PHRASES } from '../../../lab/story/default-sentences.ts'
 import type {
-  FindingProportion,
   LatencyPercentiles,
   NonLinearizableProportion,
   ProportionOfRuns,
+  ProportionOfRunsWithFinding,
 } from '../../../lab/sweep/lab-runs.ts'
 import { ASCII_GLYPHS, UNICODE_GLYPHS } from '../../../tui/glyphs.ts'
 import { sanitizeLine } from '../../../tui/sanitize.ts'
@@ -27,7 +27,7 @@ export interface LabSweepReport {
    * `sweep staleness`, each is a full run of the lab.
    */
   readonly trials: number
-  readonly findings: readonly FindingProportion[]
+  readonly findings: readonly ProportionOfRunsWithFinding[]
   /** The latency of successful reads, or null if none succeeded. `writeMs` is the same for writes. */
   readonly readMs: LatencyPercentiles | null
   readonly writeMs: LatencyPercentiles | null

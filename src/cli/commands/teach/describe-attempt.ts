@@ -1,6 +1,6 @@
 import type { Page } from '../../../course/lesson/page.ts'
-import type { DeclaredRun, Goal, Lab } from '../../../lab/definition/lab.ts'
-import { completeKnobSettings } from '../../../lab/definition/lab-spec.ts'
+import type { Goal, Lab, ResolvedRunDefinition } from '../../../lab/definition/lab.ts'
+import { settingsForEveryKnob } from '../../../lab/definition/lab-spec.ts'
 import type { ScheduledCommand } from '../../../lab/language/command.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 
@@ -12,7 +12,7 @@ const describePause = ({ when: before }: ScheduledCommand, { when }: ScheduledCo
 
 const keyOf = ({ do: command }: ScheduledCommand): string => (command.verb === 'key' ? command.key : '')
 
-const pressesOf = (page: Page, { commands }: DeclaredRun): readonly ScheduledCommand[] =>
+const pressesOf = (page: Page, { commands }: ResolvedRunDefinition): readonly ScheduledCommand[] =>
   commands
     .filter(scheduled => page.offeredKeys.includes(keyOf(scheduled)))
     .sort(({ when: a }, { when: b }) => (a.type === 'at' && b.type === 'at' ? a.atUs - b.atUs : 0))
@@ -21,8 +21,8 @@ const pressesOf = (page: Page, { commands }: DeclaredRun): readonly ScheduledCom
  * Describes what a learner would do on this page to reproduce a run: the knob settings, then the key presses with the
  * simulated time between them. For example, "p (partition), 500 ms later w (write)".
  */
-export const describeHowToReproduce = (lab: Lab, page: Page, run: DeclaredRun): string => {
-  const hints = labKeyHints(lab, page.offeredKeys, completeKnobSettings(lab, run.settings))
+export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDefinition): string => {
+  const hints = labKeyHints(lab, page.offeredKeys, settingsForEveryKnob(lab, run.settings))
   const knobs = hints.flatMap(({ key, label, current: value }) =>
     value === undefined ? [] : `${key} set to "${label}: ${value}"`,
   )
@@ -52,9 +52,9 @@ const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution
  * differs from the solution, the text begins "The right keys at the wrong time".
  */
 export const describeWrongAttempts = (lab: Lab, page: Page, goal: Goal): readonly string[] => {
-  const inputsWithoutTiming = (run: DeclaredRun): string =>
-    JSON.stringify([completeKnobSettings(lab, run.settings), pressesOf(page, run).map(keyOf)])
-  const otherCommands = ({ commands }: DeclaredRun): readonly string[] =>
+  const inputsWithoutTiming = (run: ResolvedRunDefinition): string =>
+    JSON.stringify([settingsForEveryKnob(lab, run.settings), pressesOf(page, run).map(keyOf)])
+  const otherCommands = ({ commands }: ResolvedRunDefinition): readonly string[] =>
     commands.flatMap(scheduled => (page.offeredKeys.includes(keyOf(scheduled)) ? [] : JSON.stringify(scheduled.do)))
   const setup = otherCommands(goal.solution)
   return wrongAttemptsPossibleOn(lab, page, goal).map(wrong => {

@@ -1,6 +1,6 @@
 import { corePageCandidates } from '../../../course/lesson/core-pages.ts'
 import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
-import { type Activity, incidentsIn, type LessonOrPuzzleActivity } from '../../../course/workshop/activities.ts'
+import { incidentsIn, type LessonOrPuzzleActivity, type WorkshopActivity } from '../../../course/workshop/activities.ts'
 import { DEFAULT_SOLUTIONS_FOLDER_NAME } from '../../../exercise/judging-setup.ts'
 import { formatTable } from '../../format-table.ts'
 import { underlinedHeading, wrapParagraph } from '../../plain-text.ts'
@@ -73,7 +73,10 @@ const puzzleTasks = ({ lesson, pages }: LessonOrPuzzleActivity): readonly string
 }
 
 /** The tasks of an activity, without any tips or answers. */
-const tasksOf = (activity: Exclude<Activity, { kind: 'break' }>, workshop: WorkshopContext): readonly string[] => {
+const tasksOf = (
+  activity: Exclude<WorkshopActivity, { kind: 'break' }>,
+  workshop: WorkshopContext,
+): readonly string[] => {
   switch (activity.kind) {
     case 'lesson':
       return [

@@ -3,7 +3,7 @@ import type { Lesson } from '../../../course/lesson/lesson.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import type { Goal, Lab } from '../../../lab/definition/lab.ts'
 import { adviceForGoal } from '../../../lab/tasks/advice.ts'
-import { runWithEarlierGoalsSolved } from '../../../tui/lesson/expected-run.ts'
+import { inheritedRunWithGoalsSolved } from '../../../tui/lesson/expected-run.ts'
 import { labKeyHints } from '../../../tui/lesson/lesson-footer.ts'
 import { openPage } from '../../../tui/lesson/lesson-state.ts'
 import { applyRunControlAction, onLabKey } from '../../../tui/stage/lab-keys.ts'
@@ -27,7 +27,7 @@ const stepUntil = (from: StageRun, storyText: string): StageRun => {
  */
 export const describeKeysToGoal = (lesson: Lesson, lab: Lab, page: Page, goal: Goal): string | null => {
   const pageIndex = lesson.pages.indexOf(page)
-  let { run } = openPage(lesson, lab, pageIndex, foldProgress([]), runWithEarlierGoalsSolved(lesson, lab, pageIndex))
+  let { run } = openPage(lesson, lab, pageIndex, foldProgress([]), inheritedRunWithGoalsSolved(lesson, lab, pageIndex))
   const steps: string[] = []
   for (let step = 0; step < MAX_STEPS; step++) {
     const advice = adviceForGoal(goal, run.session, page.offeredKeys)

@@ -1,5 +1,5 @@
 import type { Lesson } from '../../../course/lesson/lesson.ts'
-import { questionsOn } from '../../../course/lesson/main-path.ts'
+import { questionsOnPage } from '../../../course/lesson/main-path.ts'
 import type { Page } from '../../../course/lesson/page.ts'
 import { inlinesOfBlock, type ProseBlock } from '../../../course/lesson/prose.ts'
 import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
@@ -123,7 +123,7 @@ export const instructorNotesForPage = (
     case 'incidents':
       return [...say, ...task.incidents.flatMap(instructorNotesForIncident)]
     case 'questions':
-      return toGradableQuestions(lesson, lab, questionsOn(page, lesson.quiz)).flatMap(
+      return toGradableQuestions(lesson, lab, questionsOnPage(page, lesson.quiz)).flatMap(
         (question, index): readonly InstructorNote[] => [[`No. ${index + 1}`, question.stem], ...answerNotes(question)],
       )
   }

@@ -1,6 +1,6 @@
 import type { Exercise } from '../../../course/exercises/exercise.ts'
 import { incidentOf, incidentTips } from '../../../course/incidents/incident.ts'
-import { substituteDb } from '../../../course/incidents/shop.ts'
+import { fillDbPlaceholders } from '../../../course/incidents/shop.ts'
 import { type InstructorNote, instructorNotesForTips, instructorNotesUnderLabel } from './instructor-note.ts'
 
 /**
@@ -22,8 +22,8 @@ export const instructorNotesForIncident = (id: string): readonly InstructorNote[
   const incident = incidentOf(id)
   const { cause, affectedDb } = incident
   return [
-    [`Cause ${id}`, substituteDb(cause.explanation, affectedDb)],
+    [`Cause ${id}`, fillDbPlaceholders(cause.explanation, affectedDb)],
     ...instructorNotesForTips(incidentTips(incident)),
-    ['Ask', substituteDb(cause.questions.join(' '), affectedDb)],
+    ['Ask', fillDbPlaceholders(cause.questions.join(' '), affectedDb)],
   ]
 }

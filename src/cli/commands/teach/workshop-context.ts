@@ -1,6 +1,6 @@
 import { toRunnableLab } from '../../../course/loading/lab-validator.ts'
 import type { Misconceptions } from '../../../course/quiz/misconceptions.ts'
-import type { Activity, LessonOrPuzzleActivity } from '../../../course/workshop/activities.ts'
+import type { LessonOrPuzzleActivity, WorkshopActivity } from '../../../course/workshop/activities.ts'
 import type { ScheduledActivity, WorkshopPlan } from '../../../course/workshop/plan.ts'
 import type { WorkshopMaterials } from './materials.ts'
 
@@ -37,7 +37,7 @@ export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): str
  * What to type after pressing @ (the tutor's "go to" key) to open an activity, such as "2.5" (lesson 2, page 5) or "e1"
  * (exercise 1). Empty for an incident or a break, which @ cannot open.
  */
-export const destinationToTypeFor = (activity: Activity): string =>
+export const destinationToTypeFor = (activity: WorkshopActivity): string =>
   'pages' in activity
     ? `${activity.number}.${activity.pages[0]?.displayedNumber}`
     : activity.kind === 'exercise'
@@ -57,7 +57,7 @@ export const exampleDestinationToType = ({
 }
 
 /** An activity's title, as the plan, the notes and the handout all print it. */
-export const activityTitle = (activity: Activity): string => {
+export const activityTitle = (activity: WorkshopActivity): string => {
   switch (activity.kind) {
     case 'lesson': {
       const [from, to] = [activity.pages[0]?.displayedNumber, activity.pages.at(-1)?.displayedNumber]

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { MARK_SYMBOLS } from '../../panels/shapes/spans.ts'
+import { POINT_MARK_SIGNS } from '../../panels/shapes/spans.ts'
 import { liveLabelSchema } from './live-label-schema.ts'
 
 const text = z.string().min(1)
@@ -21,7 +21,7 @@ const mark = z
       'A live label beside the mark. While none of its choices applies, nothing is marked.',
     ),
     sign: z
-      .enum(MARK_SYMBOLS)
+      .enum(POINT_MARK_SIGNS)
       .optional()
       .describe('A dot (`event`, the default), a tick, a cross, a question mark or a diamond.'),
   })

@@ -21,13 +21,13 @@ export interface SpanBar extends Label {
   readonly pointUs?: number | undefined
 }
 
-export const MARK_SYMBOLS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
+export const POINT_MARK_SIGNS = ['event', 'ok', 'bad', 'unknown', 'note'] as const
 
 /** A symbol for something that happens at one moment. Its label is shown where there is room. */
 export interface PointMark extends Label {
   readonly atUs: number
   /** Which symbol to draw, such as a tick for `ok` or a cross for `bad`. */
-  readonly sign: (typeof MARK_SYMBOLS)[number]
+  readonly sign: (typeof POINT_MARK_SIGNS)[number]
 }
 
 /** One labelled row of a `SpansShape`, such as the requests of one client. */

@@ -22,7 +22,7 @@ export interface TreeShape {
 }
 
 /** One element of a `BranchRow`, such as a block of a blockchain. */
-export interface BranchElement {
+export interface BranchRowElement {
   readonly label: Label
   /** An abandoned element, such as an orphaned block, is drawn hollow and faint. */
   readonly isAbandoned?: boolean | undefined
@@ -41,7 +41,7 @@ export interface BranchRow {
   /** The depth of the branch's first element in the tree. The root has depth 0. */
   readonly startDepth: number
   /** Never empty. If `startDepth` is 0, the first is the tree's root, which is drawn as plain text. */
-  readonly elements: readonly BranchElement[]
+  readonly elements: readonly BranchRowElement[]
   readonly caption: Label
 }
 

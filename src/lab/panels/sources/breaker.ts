@@ -9,7 +9,7 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import type { Shape } from '../picture.ts'
 import { requireServiceNode } from '../require-service-node.ts'
 import type { StateBox } from '../shapes/states.ts'
-import { latestStateChange, markLatestArrow, type StateChange } from '../state-change.ts'
+import { type DiagramStateChange, markLatestArrow, stateChangeAfter } from '../state-change.ts'
 
 const statusOf = ({ circuit }: BreakerDetails, nowUs: number): string => {
   if (circuit.is === 'closed') return `timeouts: ${circuit.failures}`
@@ -17,7 +17,7 @@ const statusOf = ({ circuit }: BreakerDetails, nowUs: number): string => {
   return circuit.untilUs > nowUs ? `test in ${Math.ceil((circuit.untilUs - nowUs) / 1e5) / 10} s` : 'next call tests'
 }
 
-const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: StateChange | undefined): Shape => {
+const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: DiagramStateChange | undefined): Shape => {
   const box = (name: string, row: number, column: number, ...notes: string[]): StateBox => ({
     name,
     row,
@@ -48,7 +48,7 @@ const diagramOf = ({ circuit, threshold, openMs }: BreakerDetails, change: State
  * Creates the data source of a panel that shows a circuit breaker as a state diagram. The breaker guards the calls from
  * `definition.node` to `definition.to`.
  */
-export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'breaker'>, StateChange> = (
+export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'breaker'>, DiagramStateChange> = (
   definition,
   lab,
   path,
@@ -59,7 +59,7 @@ export const createBreakerDataSource: PanelDataSourceFactory<PanelDefinitionOf<'
     run.details(node).breakers?.find(({ targets }) => targets.includes(target))
   return {
     observe: (change, { cause }, run) =>
-      cause.type === 'act' || cause.node === node ? latestStateChange(change, breakerOf(run)?.circuit.is) : change,
+      cause.type === 'act' || cause.node === node ? stateChangeAfter(change, breakerOf(run)?.circuit.is) : change,
     picture: (run, _, change) => {
       const [details, clock] = [breakerOf(run), run.world.nodes[node]?.clock]
       const text = run.status(node) === 'down' ? `${node} is not running.` : 'There is none, so it blocks no calls.'

@@ -10,7 +10,7 @@ import { displayNameOf } from '../../story/narrate-run.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import type { Label } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
-import type { BranchElement, BranchRow } from '../shapes/tree.ts'
+import type { BranchRow, BranchRowElement } from '../shapes/tree.ts'
 import { formatStoredValue } from '../value-text.ts'
 
 /** An abandoned branch without payments is hidden once it is this many blocks behind the longest published chain. */
@@ -99,7 +99,7 @@ const elementOf = (
   isFollowed: boolean,
   blockchain: BlockchainView,
   { colourOf }: PanelPageContext,
-): BranchElement => {
+): BranchRowElement => {
   const { peers, deliveries, name } = blockchain
   const payees = block.payments.map(({ value }) => formatStoredValue(value))
   const isTheft = payees.includes(block.miner) && peers.some(({ id, isAttacker }) => isAttacker && id === block.miner)

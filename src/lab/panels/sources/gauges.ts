@@ -7,7 +7,7 @@ import type { RunView } from '../../run/run-view.ts'
 import { compileCaption } from '../caption.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { formatQuantity } from '../format-quantity.ts'
-import { compileGaugeAmount, type GaugeCompileContext, type IncrementEvaluator } from '../gauge-amount.ts'
+import { type AmountAddedByEvent, compileGaugeAmount, type GaugeCompileContext } from '../gauge-amount.ts'
 import { CATEGORICAL_COLOURS, tintFromLabFile } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import type { Gauge, GaugePart } from '../shapes/gauges.ts'
@@ -116,8 +116,8 @@ const toSharedScales = (readings: readonly GaugeWithScaleKey[]): readonly Gauge[
  * the lab file is repeated for each of the nodes listed there.
  */
 export const createGaugesDataSource: PanelDataSourceFactory<Definition, RunningTotals> = (definition, lab, path) => {
-  const increments: IncrementEvaluator[] = []
-  const addRunningTotal = (increment: IncrementEvaluator): number => increments.push(increment) - 1
+  const increments: AmountAddedByEvent[] = []
+  const addRunningTotal = (increment: AmountAddedByEvent): number => increments.push(increment) - 1
   const rows = definition.gauges.flatMap((gauge, index) => {
     const gaugePath = [...path, 'gauges', index]
     const nodes =

@@ -8,7 +8,7 @@ import type { PanelDataSourceFactory } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { Gauge } from '../shapes/gauges.ts'
 import { nodeLogsOf } from './logs.ts'
-import type { NodeLog } from './logs-grid.ts'
+import type { RaftLogView } from './logs-grid.ts'
 
 /** A node's current election timer: when it was last reset, and when it will fire. */
 interface Countdown {
@@ -27,7 +27,12 @@ const observe = (before: Countdowns | undefined, { cause, effects, atUs }: Trace
   return new Map(before).set(timerSet.node, { fromUs: atUs, firesUs: timerSet.firesUs, isByLeader })
 }
 
-const noteOf = (log: NodeLog, logs: readonly NodeLog[], countdown: Countdown | undefined, nowUs: number): string => {
+const noteOf = (
+  log: RaftLogView,
+  logs: readonly RaftLogView[],
+  countdown: Countdown | undefined,
+  nowUs: number,
+): string => {
   const { node, role, term, votedFor } = log
   const votes = `${logs.filter(voter => voter.term === term && voter.votedFor === node).length} of ${formatCount(logs.length, 'vote')}`
   if (role === 'down') return ''
@@ -37,7 +42,7 @@ const noteOf = (log: NodeLog, logs: readonly NodeLog[], countdown: Countdown | u
   return votedFor === null ? 'knows of no leader' : `voted for ${votedFor}`
 }
 
-const gaugesOf = (logs: readonly NodeLog[], countdowns: Countdowns, { nowUs }: RunView): readonly Gauge[] => {
+const gaugesOf = (logs: readonly RaftLogView[], countdowns: Countdowns, { nowUs }: RunView): readonly Gauge[] => {
   const max = Math.max(1, ...[...countdowns.values()].map(({ fromUs, firesUs }) => firesUs - fromUs))
   return logs.map(log => {
     const { node, role, tint } = log

@@ -4,7 +4,7 @@ import { CATEGORICAL_COLOURS, type Label, type Tint } from '../label.ts'
 import type { GridCell, GridShape } from '../shapes/grid.ts'
 
 /** A node's Raft log, with what the logs panel shows about the node. */
-export interface NodeLog extends ReplicatedLogDetails {
+export interface RaftLogView extends ReplicatedLogDetails {
   readonly node: NodeId
   /** The node's Raft role, such as `leader`. A node that is not running has its status here instead, such as `down`. */
   readonly role: string
@@ -33,7 +33,7 @@ interface TermColour {
 
 /** What the logs panel draws. `commits`, `termColours` and `refusedVote` are remembered from earlier events. */
 export interface ClusterLogs {
-  readonly logs: readonly NodeLog[]
+  readonly logs: readonly RaftLogView[]
   /**
    * The latest entries that any node has committed. They cannot be derived from `logs`, because a crash resets a node's
    * commit index.
@@ -71,7 +71,7 @@ const lacksEntry = (log: ReplicatedLogDetails, index: number, { term }: LogEntry
  * Returns `commits`, the entries that any node has committed so far, extended by the later entries that `log` has
  * committed. Keeps only the last `MAX_COMMITS`. Returns the same array if nothing is new.
  */
-export const withNewCommits = (
+export const withNewlyCommittedEntries = (
   commits: readonly CommittedEntry[],
   log: ReplicatedLogDetails,
 ): readonly CommittedEntry[] => {
@@ -167,7 +167,7 @@ const replicationCaption = ({ logs, commits, entryText }: ClusterLogs): LogCapti
 
 const cellOf = (
   { commits, termColours, entryText }: ClusterLogs,
-  log: NodeLog,
+  log: RaftLogView,
   index: number,
 ): GridCell | undefined => {
   if (index < log.firstIndex) return { text: 'snapshot', tint: 'dim' }
@@ -184,7 +184,7 @@ const cellOf = (
   }
 }
 
-const headOf = ({ logs }: ClusterLogs, { node, role, term, isCutOff, tint }: NodeLog): GridCell => ({
+const headOf = ({ logs }: ClusterLogs, { node, role, term, isCutOff, tint }: RaftLogView): GridCell => ({
   text: `${node} ${role === 'leader' && logs.some(peer => peer.role === 'leader' && peer.term > term) ? 'old leader' : role}`,
   tint: role === 'down' ? 'bad' : (tint ?? (role === 'leader' ? 'strong' : 'plain')),
   detail: isCutOff ? { text: `term ${term}, cut off`, tint: 'bad' } : { text: `term ${term}`, tint: 'dim' },

@@ -1,4 +1,4 @@
-import { toDisplayName } from '../../../check/format.ts'
+import { formatNodeId } from '../../../check/format.ts'
 import type { LogEntryDetails } from '../../../kernel/details.ts'
 import type { TraceEvent } from '../../../kernel/trace.ts'
 import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
@@ -7,7 +7,13 @@ import type { RunView } from '../../run/run-view.ts'
 import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { type ClusterLogs, createLogsGrid, type NodeLog, withNewCommits, withNewTermColour } from './logs-grid.ts'
+import {
+  type ClusterLogs,
+  createLogsGrid,
+  type RaftLogView,
+  withNewlyCommittedEntries,
+  withNewTermColour,
+} from './logs-grid.ts'
 
 type Observed = Pick<ClusterLogs, 'commits' | 'termColours' | 'refusedVote'>
 
@@ -17,7 +23,10 @@ const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, r
   const log = cause.type === 'act' ? undefined : run.details(cause.node).log
   if (log === undefined) return before
   const observed = before ?? NOTHING_YET
-  const [commits, termColours] = [withNewCommits(observed.commits, log), withNewTermColour(observed.termColours, log)]
+  const [commits, termColours] = [
+    withNewlyCommittedEntries(observed.commits, log),
+    withNewTermColour(observed.termColours, log),
+  ]
   if (
     cause.type === 'deliver' &&
     effects.some(effect => effect.type === 'note' && effect.text === NOTE_TEXTS.refusesVote)
@@ -30,7 +39,7 @@ const observe = (before: Observed | undefined, { cause, effects }: TraceEvent, r
 }
 
 /** The Raft log of every server that has one. For a server that is down, the log is read from its disk. */
-export const nodeLogsOf = (run: RunView, { colourOf }: PanelPageContext): readonly NodeLog[] => {
+export const nodeLogsOf = (run: RunView, { colourOf }: PanelPageContext): readonly RaftLogView[] => {
   const logs = run.servers.flatMap(node => {
     const { log } = run.status(node) === 'down' ? run.detailsAfterRestart(node) : run.details(node)
     return log === undefined ? [] : [{ ...log, node }]
@@ -55,7 +64,7 @@ export const formatLogEntry = (
   if (command === null) return lab.valueLabels['no-op'] ?? 'no-op'
   const { op, kind, key, input } = command
   const client = style === 'client' ? history.findLast(({ id }) => id === op)?.client : undefined
-  if (client !== undefined) return toDisplayName(client)
+  if (client !== undefined) return formatNodeId(client)
   return kind === 'write' || kind === 'put' ? `${key}=${formatStoredValue(input)}` : `${kind} ${key}`
 }
 

@@ -6,7 +6,7 @@ import { NOTE_TEXTS } from '../../../kernel/trace-texts.ts'
 import type { RunView } from '../../run/run-view.ts'
 
 /** One read or write of a quorum store, and the replies that its coordinator has collected for it. */
-export interface QuorumOperation {
+export interface ObservedQuorumOperation {
   /**
    * The client's operation, as it was when it reached the coordinator. For its current outcome, look up its id in the
    * run's history.
@@ -50,11 +50,11 @@ export const unreachableReason = (run: RunView, coordinator: NodeId, node: NodeI
  * Returns `operation`, updated for an event at its coordinator. If the event delivers a reply, `replier` is the sender.
  */
 const afterCoordinatorEvent = (
-  operation: QuorumOperation,
+  operation: ObservedQuorumOperation,
   { effects }: TraceEvent,
   run: RunView,
   replier?: NodeId,
-): QuorumOperation => {
+): ObservedQuorumOperation => {
   const { clientOp, coordinator, requiredReplies } = operation
   const pending = run.details(coordinator).quorum?.pending.findLast(({ op }) => op === clientOp.id)
   const asked = [...new Set([...operation.asked, ...(pending?.asked ?? [])])]
@@ -79,7 +79,7 @@ const afterCoordinatorEvent = (
   }
 }
 
-const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): QuorumOperation | undefined => {
+const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): ObservedQuorumOperation | undefined => {
   const quorum = run.details(coordinator).quorum
   const clientOp = run.history.findLast(({ id }) => id === op)
   if (quorum === undefined || clientOp === undefined) return undefined
@@ -99,7 +99,11 @@ const startOperation = (op: RequestId, coordinator: NodeId, run: RunView): Quoru
   }
 }
 
-const operationAfterEvent = (operation: QuorumOperation, event: TraceEvent, run: RunView): QuorumOperation => {
+const operationAfterEvent = (
+  operation: ObservedQuorumOperation,
+  event: TraceEvent,
+  run: RunView,
+): ObservedQuorumOperation => {
   const { cause, effects } = event
   const { clientOp, coordinator, hasRepliedToClient } = operation
   if (cause.type === 'timer' && cause.node === coordinator && !hasRepliedToClient)
@@ -127,10 +131,10 @@ const operationAfterEvent = (operation: QuorumOperation, event: TraceEvent, run:
  * operations.
  */
 export const quorumOperationsAfterEvent = (
-  before: readonly QuorumOperation[] | undefined,
+  before: readonly ObservedQuorumOperation[] | undefined,
   event: TraceEvent,
   run: RunView,
-): readonly QuorumOperation[] | undefined => {
+): readonly ObservedQuorumOperation[] | undefined => {
   const { cause } = event
   const operations = before ?? []
   if (cause.type === 'deliver' && cause.message.info.op && run.clients.includes(cause.message.from)) {

@@ -1,4 +1,4 @@
-import { toDisplayName } from '../../../check/format.ts'
+import { formatNodeId } from '../../../check/format.ts'
 import type { QuorumDetails } from '../../../kernel/details.ts'
 import type { NodeId } from '../../../kernel/ids.ts'
 import { isSameJson, type Json } from '../../../kernel/json.ts'
@@ -12,7 +12,7 @@ import type { Label } from '../label.ts'
 import { requireProtocolInLab } from '../require-protocol.ts'
 import type { GridCell, GridRow, GridShape } from '../shapes/grid.ts'
 import { formatStoredValue } from '../value-text.ts'
-import { type QuorumOperation, quorumOperationsAfterEvent, unreachableReason } from './quorum-operations.ts'
+import { type ObservedQuorumOperation, quorumOperationsAfterEvent, unreachableReason } from './quorum-operations.ts'
 
 /**
  * The inputs for drawing the quorum panel: the latest write of one key and the reads after it. An undefined write or
@@ -23,8 +23,8 @@ interface QuorumContext extends PanelPageContext {
   readonly key: string
   /** Whether values are shown with a version number, as in `v2`. */
   readonly hasVersions: boolean
-  readonly write: QuorumOperation | undefined
-  readonly reads: readonly (QuorumOperation | undefined)[]
+  readonly write: ObservedQuorumOperation | undefined
+  readonly reads: readonly (ObservedQuorumOperation | undefined)[]
 }
 
 /** The grid has a column for the key's latest write, and for up to this many of the latest reads after it. */
@@ -33,7 +33,7 @@ const MAX_READS = 2
 const createContext = (
   run: RunView,
   pageContext: PanelPageContext,
-  allOperations: readonly QuorumOperation[],
+  allOperations: readonly ObservedQuorumOperation[],
   hasVersions: boolean,
 ): QuorumContext => {
   const key = allOperations.at(-1)?.clientOp.key ?? 'x'
@@ -86,7 +86,7 @@ const versionedLabel = (context: QuorumContext, value: Json): Label => {
 }
 
 /** Why a node is not in the operation's quorum, such as `not asked` or `too late`. */
-const reasonNotInQuorum = ({ run }: QuorumContext, operation: QuorumOperation, node: NodeId): string => {
+const reasonNotInQuorum = ({ run }: QuorumContext, operation: ObservedQuorumOperation, node: NodeId): string => {
   const { clientOp, coordinator, quorumMembers, asked, unreachableReasons, requiredReplies } = operation
   if (!asked.includes(node)) return 'not asked'
   const fault = unreachableReasons[node]
@@ -96,7 +96,11 @@ const reasonNotInQuorum = ({ run }: QuorumContext, operation: QuorumOperation, n
   return operation.hasRepliedToClient || quorumMembers.length >= requiredReplies ? 'too late' : 'no reply'
 }
 
-const cellOf = (context: QuorumContext, operation: QuorumOperation | undefined, node: NodeId): GridCell | undefined => {
+const cellOf = (
+  context: QuorumContext,
+  operation: ObservedQuorumOperation | undefined,
+  node: NodeId,
+): GridCell | undefined => {
   if (operation === undefined || operation.clientOp.outcome === 'fail') return undefined
   const { clientOp, quorumMembers, storedValues } = operation
   if (!quorumMembers.includes(node)) return { text: reasonNotInQuorum(context, operation, node), tint: 'dim' }
@@ -108,8 +112,8 @@ const cellOf = (context: QuorumContext, operation: QuorumOperation | undefined, 
  * does an overlap guarantee anything.
  */
 const overlapOf = (
-  write: QuorumOperation | undefined,
-  read: QuorumOperation | undefined,
+  write: ObservedQuorumOperation | undefined,
+  read: ObservedQuorumOperation | undefined,
 ): readonly NodeId[] | undefined => {
   if (write?.clientOp.outcome !== 'ok' || read === undefined || read.clientOp.outcome === 'fail') return undefined
   if ((write.clientOp.returnedUs ?? 0) > read.clientOp.invokedUs) return undefined
@@ -132,8 +136,12 @@ const rowOf = (context: QuorumContext, node: NodeId, isReplica: boolean): GridRo
   }
 }
 
-const headOf = (operation: QuorumOperation | undefined, kind: string, defaultRequiredReplies: number): GridCell => ({
-  text: operation === undefined ? `next ${kind}` : `${toDisplayName(operation.clientOp.client)} ${kind}s`,
+const headOf = (
+  operation: ObservedQuorumOperation | undefined,
+  kind: string,
+  defaultRequiredReplies: number,
+): GridCell => ({
+  text: operation === undefined ? `next ${kind}` : `${formatNodeId(operation.clientOp.client)} ${kind}s`,
   detail: {
     text:
       operation?.clientOp.outcome === 'fail'
@@ -164,7 +172,7 @@ const gridOf = (context: QuorumContext, { r, w, replicasOf }: QuorumDetails): Gr
   }
 }
 
-const verdictOf = ({ run, write }: QuorumContext, read: QuorumOperation): Label => {
+const verdictOf = ({ run, write }: QuorumContext, read: ObservedQuorumOperation): Label => {
   const { id, output } = read.clientOp
   const overlap = overlapOf(write, read)
   if (run.findingsOf('stale-read').some(({ ops }) => ops[0] === id))
@@ -175,10 +183,10 @@ const verdictOf = ({ run, write }: QuorumContext, read: QuorumOperation): Label 
   return { text: overlap.length > 0 ? ' ✓ the quorums overlap' : ' ✓ by luck: no overlap', tint: 'ok' }
 }
 
-const resultOf = (context: QuorumContext, operation: QuorumOperation | undefined): readonly Label[] => {
+const resultOf = (context: QuorumContext, operation: ObservedQuorumOperation | undefined): readonly Label[] => {
   if (operation === undefined) return [{ text: '' }]
   const { clientOp } = operation
-  const client = toDisplayName(clientOp.client)
+  const client = formatNodeId(clientOp.client)
   if (clientOp.outcome === 'fail') return [{ text: `${client} is refused`, tint: 'bad' }]
   if (clientOp.returnedUs === null)
     return [{ text: `${client} ${isAwaitingReply(clientOp) ? 'is still waiting' : 'gets no answer'}` }]
@@ -191,11 +199,10 @@ const resultOf = (context: QuorumContext, operation: QuorumOperation | undefined
  * Creates the data source of a panel about the most recently requested key. It shows which replicas formed the quorum
  * of the key's latest write and of the latest reads after that write, and where the quorums overlap.
  */
-export const createQuorumDataSource: PanelDataSourceFactory<PanelDefinitionOf<'quorum'>, readonly QuorumOperation[]> = (
-  { title = 'who answered', versions = false },
-  lab,
-  path,
-) => {
+export const createQuorumDataSource: PanelDataSourceFactory<
+  PanelDefinitionOf<'quorum'>,
+  readonly ObservedQuorumOperation[]
+> = ({ title = 'who answered', versions = false }, lab, path) => {
   requireProtocolInLab('quorum', lab, path)
   return {
     observe: quorumOperationsAfterEvent,

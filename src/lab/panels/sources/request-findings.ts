@@ -37,7 +37,7 @@ const MAX_OCCURRENCES = 100
  * `labels` holds the lab file's own label for each kind of finding, and an empty label hides that kind. Causal
  * consistency is expensive to check, so it is checked only if `labels.causal` is set.
  */
-export const requestFindingsOf = (
+export const findingsForRequestsPanel = (
   run: RunView,
   labels: { readonly [name in RequestFindingName]?: string | undefined },
 ): readonly RequestFinding[] =>

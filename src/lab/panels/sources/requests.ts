@@ -1,5 +1,5 @@
-import { findExampleOrder } from '../../../check/example-order.ts'
 import { casInput } from '../../../check/model.ts'
+import { findWitnessOrder } from '../../../check/witness-order.ts'
 import { lookup } from '../../../kernel/lookup.ts'
 import { type History, isAwaitingReply, isRead, type Operation } from '../../../kernel/operation.ts'
 import type { Lab } from '../../definition/lab.ts'
@@ -16,7 +16,7 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import type { Label, Tint } from '../label.ts'
 import type { Shape } from '../picture.ts'
 import { growingAxis, type SpanBar, type SpanRow } from '../shapes/spans.ts'
-import { REQUEST_FINDING_LABELS, requestFindingsOf } from './request-findings.ts'
+import { findingsForRequestsPanel, REQUEST_FINDING_LABELS } from './request-findings.ts'
 
 type Definition = PanelDefinitionOf<'requests'>
 
@@ -82,7 +82,7 @@ const rowsOf = (
  */
 const pointsOf = (run: RunView): ReadonlyMap<Operation, number> => {
   const holds = run.verdict('linearizable').answer === 'holds'
-  const order = (holds ? findExampleOrder(run.history, objectModelOfLab(run.lab), 'linearizable') : null) ?? []
+  const order = (holds ? findWitnessOrder(run.history, objectModelOfLab(run.lab), 'linearizable') : null) ?? []
   return new Map(
     order.map((op, index) => {
       const earliestUs = Math.max(...order.slice(0, index + 1).map(earlier => earlier.invokedUs))
@@ -99,7 +99,7 @@ const realTimeShapes = (all: History, context: RequestsContext): readonly Shape[
     definition: { labels = {}, scale, explain },
   } = context
   const ops = all.slice(-MAX_REQUESTS)
-  const findings = requestFindingsOf(run, labels)
+  const findings = findingsForRequestsPanel(run, labels)
   const latest = ops
     .slice(-PINNING_WINDOW_SIZE)
     .flatMap(op => findings.find(({ anomalousOp }) => anomalousOp === op.id) ?? [])
@@ -191,7 +191,7 @@ const sequentialOrderShapes = (ops: History, context: RequestsContext): readonly
   if (verdict.answer === 'violated') {
     return [cycleOf(verdict.evidence.ops, context) ?? caption('✗ No single order explains every answer.', 'bad')]
   }
-  const order = findExampleOrder(run.history, objectModelOfLab(run.lab), 'sequential')?.filter(op => ops.includes(op))
+  const order = findWitnessOrder(run.history, objectModelOfLab(run.lab), 'sequential')?.filter(op => ops.includes(op))
   if (order === undefined) return [caption('There are too many requests to reorder.', 'dim')]
   if (order.length === 0) return []
   const rows = rowsOf(order, context, op => {

@@ -13,7 +13,7 @@ import type { PanelDataSourceFactory, PanelPageContext } from '../data-source.ts
 import type { Label } from '../label.ts'
 import { compileLiveLabel, type LiveLabel } from '../live-label.ts'
 import { growingAxis, type PointMark, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
-import { fillWildcard } from '../wildcard.ts'
+import { replaceWildcardWithNode } from '../wildcard.ts'
 
 type Definition = PanelDefinitionOf<'timeline'>
 type RowDefinition = Definition['rows'][number]
@@ -101,7 +101,7 @@ const createMarkRecorder = (
   const condition =
     when === undefined
       ? null
-      : withLabErrorPath([...path, 'when'], () => parseCondition(fillWildcard(when, node), lab.names))
+      : withLabErrorPath([...path, 'when'], () => parseCondition(replaceWildcardWithNode(when, node), lab.names))
   // A condition on the run's state, such as a node being down, sets a mark only when it turns true. A condition on
   // messages is about a single event, so it sets a mark every time that it holds.
   const isEdgeTriggered = condition !== null && !isAboutMessages(condition)
@@ -183,7 +183,7 @@ const axisOf = (definition: Definition, histories: SeriesHistories, startUs: num
  * are symbols for single events. The panel's `rules` are vertical lines, each drawn at a fixed time or at the moment
  * when its condition first holds.
  */
-export const createTimelineDataSource: PanelDataSourceFactory<Definition, SeriesHistories> = (
+export const createTimelinePanelDataSource: PanelDataSourceFactory<Definition, SeriesHistories> = (
   definition,
   lab,
   path,

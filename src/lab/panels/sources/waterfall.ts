@@ -12,7 +12,12 @@ import { formatQuantity } from '../format-quantity.ts'
 import type { Label } from '../label.ts'
 import { compileLiveLabel } from '../live-label.ts'
 import { growingAxis, type SpanBar, type SpanRow, type TimeAxis } from '../shapes/spans.ts'
-import { networkTimeUs, type RequestTrace, requestTraceAfterEvent, type TracedCall } from './request-trace.ts'
+import {
+  type DistributedTrace,
+  distributedTraceAfterEvent,
+  networkWaitSoFarUs,
+  type TracedCall,
+} from './distributed-trace.ts'
 import { requireClients } from './requests.ts'
 
 type Definition = PanelDefinitionOf<'waterfall'>
@@ -21,7 +26,7 @@ type Definition = PanelDefinitionOf<'waterfall'>
  * A request's distributed trace, with what is needed to draw it. `endUs` is when the request ended, or now if it is
  * still open. `name` and `callNames` are the lab file's labels for the request and for its calls.
  */
-interface TracedRequest extends RequestTrace {
+interface TracedRequest extends DistributedTrace {
   readonly operation: Operation
   readonly endUs: number
   readonly name: string | undefined
@@ -132,7 +137,7 @@ const callRows = (
 }
 
 const isMostlyTravel = (request: TracedRequest, nowUs: number): boolean =>
-  networkTimeUs(request, nowUs) >= (1 - MIN_PHASE_FRACTION) * (request.endUs - request.operation.invokedUs)
+  networkWaitSoFarUs(request, nowUs) >= (1 - MIN_PHASE_FRACTION) * (request.endUs - request.operation.invokedUs)
 
 const rowsOf = (request: TracedRequest, run: RunView, pageContext: PanelPageContext): readonly SpanRow[] => {
   const { operation, endUs, client, omittedCallCount, firstOmittedCallUs } = request
@@ -218,9 +223,9 @@ const legendOf = (
 ): readonly Label[] => {
   if (requests.length === 0) return [{ text: ' ' }]
   const [soleRequest] = requests.length === 1 ? requests : []
-  const networkUs = soleRequest && networkTimeUs(soleRequest, nowUs)
+  const networkUs = soleRequest && networkWaitSoFarUs(soleRequest, nowUs)
   const machineUs =
-    soleRequest && soleRequest.endUs - soleRequest.operation.invokedUs - networkTimeUs(soleRequest, nowUs)
+    soleRequest && soleRequest.endUs - soleRequest.operation.invokedUs - networkWaitSoFarUs(soleRequest, nowUs)
   const entry = (text: string, us: number | undefined): string =>
     us === undefined ? text : `${text} ${us < 1000 ? '< 1 ms' : formatDuration(us)}`
   const travelling = { ...NETWORK_STYLE, text: entry('█ travelling', networkUs) }
@@ -249,7 +254,7 @@ const idleRowOf = (client: NodeId, run: RunView): SpanRow => ({
  * Creates the data source of a waterfall panel, which shows the calls that the latest requests have caused. Each call
  * is nested below the call or request that caused it.
  */
-export const createWaterfallDataSource: PanelDataSourceFactory<Definition, readonly RequestTrace[]> = (
+export const createWaterfallDataSource: PanelDataSourceFactory<Definition, readonly DistributedTrace[]> = (
   definition,
   lab,
   path,
@@ -279,7 +284,7 @@ export const createWaterfallDataSource: PanelDataSourceFactory<Definition, reado
           updatedUs: atUs,
           isDone: false,
         })
-      const after = traces.slice(-requests).map(trace => requestTraceAfterEvent(trace, event, maxCalls))
+      const after = traces.slice(-requests).map(trace => distributedTraceAfterEvent(trace, event, maxCalls))
       return after.every((trace, index) => trace === before?.[index]) ? before : after
     },
     picture: (run, pageContext, traces = []) => {

@@ -1,6 +1,6 @@
 import { formatCount } from '../../../kernel/plural.ts'
 import type { Label } from '../../../lab/panels/label.ts'
-import type { BranchElement, BranchesShape, BranchRow } from '../../../lab/panels/shapes/tree.ts'
+import type { BranchesShape, BranchRow, BranchRowElement } from '../../../lab/panels/shapes/tree.ts'
 import { Canvas } from '../../canvas.ts'
 import { type Line, type TextSpan, truncateLine } from '../../line.ts'
 import type { Theme } from '../../theme.ts'
@@ -98,7 +98,11 @@ const fitColumns = (branches: readonly BranchRow[], width: number): readonly Tre
   return all()
 }
 
-const nodeSpan = ({ label, isAbandoned }: BranchElement, { form, text, width }: TreeColumn, theme: Theme): TextSpan => {
+const nodeSpan = (
+  { label, isAbandoned }: BranchRowElement,
+  { form, text, width }: TreeColumn,
+  theme: Theme,
+): TextSpan => {
   if (form === 'root') return spanOfLabel(label)
   if (form === 'count') return { text, style: 'dim' }
   if (!isAbandoned) return form === 'full' ? chipOfLabel(label, theme, width - 1) : spanOfLabel({ ...label, text: '■' })

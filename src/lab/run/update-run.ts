@@ -3,14 +3,14 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { TraceEvent } from '../../kernel/trace.ts'
 import { panelStatesAfterEvent } from '../panels/observe-panels.ts'
 import { storyAfterEvent } from '../story/narrate-run.ts'
-import { rateCountsAfterEvent } from '../story/rate-counts.ts'
 import { goalHoldsNow } from './condition-holds.ts'
 import { updateRunCounters } from './counters.ts'
-import { linearizabilityCheckAfterEvent } from './history-check.ts'
+import { linearizabilityCheckStateAfterEvent } from './history-check.ts'
+import { rateChartCountsAfterEvent } from './rate-chart-counts.ts'
 import { markDueCommands } from './run-commands.ts'
 import type { RunState } from './run-state.ts'
 import { RunView } from './run-view.ts'
-import { workloadsAfterEvent } from './workloads.ts'
+import { workloadStatesAfterEvent } from './workloads.ts'
 
 const nodesTouchedBy = ({ cause }: TraceEvent, run: RunState): readonly NodeId[] => {
   if (cause.type !== 'act') return [cause.node]
@@ -63,11 +63,11 @@ export const recordEndOfRun = (run: RunState): void => {
  * Updates everything that is derived from a run: workloads, counters, findings, the linearizability check, the story,
  * charts, panels, goals and due commands. Returns the same event, for the caller to pass on.
  */
-export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
+export const updateRunAfterEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   const { lab, spec } = run.constants
   run.event = event
   const isSkippable = onlySendsAndSetsTimers(event)
-  if (!isSkippable) run.workloadStates = workloadsAfterEvent(run.workloadStates, event, spec.seed)
+  if (!isSkippable) run.workloadStates = workloadStatesAfterEvent(run.workloadStates, event, spec.seed)
   if (event.cause.type === 'act' || event.cause.type === 'start') run.cachedHasActiveFault = undefined
   updateRunCounters(run.counters, event)
   if (!isSkippable && changesHistory(event)) {
@@ -77,10 +77,10 @@ export const recordEvent = (run: RunState, event: TraceEvent): TraceEvent => {
   for (const node of nodesTouchedBy(event, run)) run.viewCache.set(node, undefined)
   const view = new RunView(run)
   runDetectors(run, event, view, isSkippable && !run.ended)
-  run.linearizabilityCheck = linearizabilityCheckAfterEvent(run.linearizabilityCheck, event, view.history, lab)
+  run.linearizabilityCheck = linearizabilityCheckStateAfterEvent(run.linearizabilityCheck, event, view.history, lab)
   if (run.constants.collectsDisplayData) {
     run.story = storyAfterEvent(run, event, view.history)
-    run.rateCounts = rateCountsAfterEvent(run.rateCounts, lab.charts, event)
+    run.rateChartCounts = rateChartCountsAfterEvent(run.rateChartCounts, lab.charts, event)
     run.panelStates = panelStatesAfterEvent(run.panelStates, event, view)
   }
   recordReachedGoals(run, view)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { findExampleOrder } from '../../src/check/example-order.ts'
 import { objectModels } from '../../src/check/model.ts'
+import { findWitnessOrder } from '../../src/check/witness-order.ts'
 import { linearizableByDefinition, sequentialByDefinition } from './brute-force.ts'
 import { randomHistory } from './histories.ts'
 
@@ -11,7 +11,7 @@ test.each([
 ] as const)('a short history has a %s order exactly if the definition says so', (consistency, check) => {
   const model = objectModels.register
   const property = fc.property(randomHistory('register'), history => {
-    const order = findExampleOrder(history, model, consistency)
+    const order = findWitnessOrder(history, model, consistency)
     expect(order !== null).toBe(check(history, model, model.init()))
     const states = new Map()
     for (const op of order ?? []) {

@@ -14,7 +14,7 @@ const check = (name: string, path: DefinitionPath): void => {
  * Plain objects can therefore be indexed directly by those four kinds of name. Any other name needs `lookup`, which
  * ignores inherited properties.
  */
-export const validateLabNames = (definition: LabDefinition): void => {
+export const rejectReservedNames = (definition: LabDefinition): void => {
   const path = findPathToProtoName(definition)
   if (path !== null) throw new LabError(path, reservedNameMessage())
   for (const list of Object.keys(definition.nodes))

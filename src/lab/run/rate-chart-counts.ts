@@ -12,7 +12,7 @@ interface IntervalCounts {
  * For each series in a lab's rate charts, such as lost messages, its counts in the latest non-empty intervals, oldest
  * first.
  */
-export type RateCounts = ReadonlyMap<RateSeries, readonly IntervalCounts[]>
+export type RateChartCounts = ReadonlyMap<RateSeries, readonly IntervalCounts[]>
 
 /** A rate chart has one column per time interval, and shows at most this many. */
 export const MAX_CHART_INTERVALS = 200
@@ -41,11 +41,11 @@ export const RATE_COUNTER_BY_MEASURE: { readonly [measure: string]: (event: Trac
 }
 
 /** Counts an event in each chart series that it matches. Returns `before` itself if no series matches. */
-export const rateCountsAfterEvent = (
-  before: RateCounts,
+export const rateChartCountsAfterEvent = (
+  before: RateChartCounts,
   charts: readonly LabChart[],
   event: TraceEvent,
-): RateCounts => {
+): RateChartCounts => {
   let rateCounts = before
   for (const { rates, intervalUs } of charts)
     for (const rate of rates) {

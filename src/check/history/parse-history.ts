@@ -1,9 +1,9 @@
 import { HistoryFileError } from './history-file-error.ts'
 import { convertJepsenHistory } from './jepsen-history.ts'
+import { parseNetsplitHistory } from './netsplit-history.ts'
+import { parseJepsenEdnOrJson } from './parse-jepsen-edn.ts'
+import { looksLikeHistoryTxt, looksLikeJepsenLog, parseJepsenHistoryTxt, parseJepsenLog } from './parse-jepsen-log.ts'
 import type { HistoryParsingOptions, ParsedHistory } from './parsed-history.ts'
-import { parseJepsenEdnOrJson } from './read-jepsen-edn.ts'
-import { looksLikeHistoryTxt, looksLikeJepsenLog, parseJepsenHistoryTxt, parseJepsenLog } from './read-jepsen-log.ts'
-import { parseNetsplitHistory } from './read-netsplit.ts'
 
 /**
  * The size limit of a history file, enough for about 300,000 operations. `parseHistory` gets text that is already
@@ -31,7 +31,7 @@ const decoration = /(?<=^|\n)(?:```|\/\/|# )[^\n"]*(?=\n|$)/g
  * Parses a history, detecting its format from the text. `file` is used only in error messages.
  * @throws HistoryFileError
  */
-export const readHistory = (text: string, file: string, options: HistoryParsingOptions = {}): ParsedHistory => {
+export const parseHistory = (text: string, file: string, options: HistoryParsingOptions = {}): ParsedHistory => {
   const sizeError = historySizeError(text.length, file)
   if (sizeError !== undefined) throw sizeError
   const start = text.slice(0, 65_536)

@@ -1,7 +1,7 @@
 import type { Page } from './page.ts'
 
 /** An author may mark the page "To remember" by either its title or its id. */
-export const isSummaryPage = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
+export const isToRememberPage = ({ id, title }: Page): boolean => id === 'to-remember' || title === 'To remember'
 
 /** Whether the page says `show: nothing` itself, rather than inheriting an empty stage. */
 const showsNothing = ({ showList, lineOfShowSetting }: Page): boolean =>
@@ -16,4 +16,5 @@ export const takesWholeWidth = (page: Page): boolean =>
   page.offeredKeys.length === 0 &&
   page.startScript === null &&
   page.jumpToCondition === null &&
-  (showsNothing(page) || (isSummaryPage(page) && page.blocks.some(({ kind }) => kind === 'code' || kind === 'table')))
+  (showsNothing(page) ||
+    (isToRememberPage(page) && page.blocks.some(({ kind }) => kind === 'code' || kind === 'table')))

@@ -4,7 +4,7 @@ import { linkSpecOf } from '../definition/lab-spec.ts'
 import type { WarsLatencies, WarsModel } from './wars.ts'
 
 /** A coordinator may also be a replica. */
-export interface QuorumCoordinators {
+export interface StalenessTrialCoordinators {
   readonly writeCoordinator: NodeId
   readonly readCoordinator: NodeId
 }
@@ -16,7 +16,7 @@ export interface QuorumCoordinators {
 export const warsModelOfLab = (
   spec: SimSpec,
   replicas: readonly NodeId[],
-  { writeCoordinator, readCoordinator }: QuorumCoordinators,
+  { writeCoordinator, readCoordinator }: StalenessTrialCoordinators,
   { r, w }: Pick<WarsModel, 'r' | 'w'>,
 ): WarsModel => {
   const latencyOf = (from: NodeId, to: NodeId): DurationDistributionMs =>

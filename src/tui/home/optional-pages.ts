@@ -6,13 +6,13 @@ import type { DescribedMenuEntries } from '../screen/menu.tsx'
 import { type NextActivity, nextPlannedExercise } from '../workshop/plan-order.ts'
 import { lessonToOpenAfter } from './next-lesson.ts'
 
-export const MOVE_ON_ENTRY = 'move-on'
+export const SKIP_OPTIONAL_PAGES_MENU_VALUE = 'move-on'
 
 /**
  * The optional pages that are offered under "Going deeper" at the end of a lesson. Pages that reveal the answer to a
  * prediction are left out, because their titles would give it away.
  */
-export const goingDeeperPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPage[] =>
+export const offeredOptionalPages = ({ course }: ScreenContext, lesson: string): readonly OptionalPage[] =>
   allLessons(course)
     .find(({ id }) => id === lesson)
     ?.optionalPages.filter(({ revealsPredictionAnswer }) => !revealsPredictionAnswer) ?? []
@@ -34,17 +34,17 @@ export const nextActivityAfter = (
 }
 
 /** The entries of the "Going deeper" menu at the end of a lesson. */
-export const goingDeeperEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
+export const optionalPageMenuEntries = (context: ScreenContext, lesson: string): DescribedMenuEntries => {
   const { pagesRead } = lessonProgress(context.progress, lesson)
   const next = nextActivityAfter(context, lesson)?.label ?? 'all lessons'
   return [
     {
-      value: MOVE_ON_ENTRY,
+      value: SKIP_OPTIONAL_PAGES_MENU_VALUE,
       label: 'Move on',
       about: `You have finished this lesson. The pages in this list go deeper, and nothing later depends on them.\n\nNext: ${next}`,
       endsGroup: true,
     },
-    ...goingDeeperPages(context, lesson).map(({ id, title, position }) => ({
+    ...offeredOptionalPages(context, lesson).map(({ id, title, position }) => ({
       value: `${position}`,
       label: `${context.theme.glyph[pagesRead.includes(id) ? 'event' : 'open']} ${title}`,
       about: 'Read on from this optional page. You can leave at any time, and the lesson stays finished.',

@@ -122,7 +122,7 @@ const messageMenuItems = (session: Session, id: MessageId): readonly CommandMenu
 }
 
 /** The items of the sandbox's menu: the commands that can be applied to the selected node, link or message now. */
-export const possibleCommands = (session: Session, selection: SelectableMapItem): readonly CommandMenuItem[] => {
+export const commandMenuItemsFor = (session: Session, selection: SelectableMapItem): readonly CommandMenuItem[] => {
   switch (selection.type) {
     case 'node':
       return nodeMenuItems(session, selection.node)

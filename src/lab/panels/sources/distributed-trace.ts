@@ -15,7 +15,7 @@ export interface TracedCall {
 }
 
 /** A distributed trace: the calls that one client request has caused so far, directly or indirectly. */
-export interface RequestTrace {
+export interface DistributedTrace {
   readonly op: RequestId
   readonly client: NodeId
   /** The first calls, up to the panel's `maxCalls`. The rest are only counted, for a summary row such as "40 more". */
@@ -52,7 +52,7 @@ const isReplyTo = ({ from, to, info }: MessageRecord, { message, requestArrivedU
  * not, such as an acknowledgement that covers several requests. Such a message belongs if it answers one of the trace's
  * calls. It is then listed in `inFlight`, so that its later loss is recognised too.
  */
-const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord): boolean =>
+const belongsTo = ({ op, inFlight, calls }: DistributedTrace, message: MessageRecord): boolean =>
   message.info.op === undefined
     ? inFlight.includes(message.id) || calls.some(call => isReplyTo(message, call))
     : message.info.op === op
@@ -64,7 +64,7 @@ const belongsTo = ({ op, inFlight, calls }: RequestTrace, message: MessageRecord
  * A message with the purpose `control` starts a call only if the client sent it. It is then assumed to be a connection
  * handshake.
  */
-const withSentMessage = (trace: RequestTrace, message: MessageRecord, maxCalls: number): RequestTrace => {
+const withSentMessage = (trace: DistributedTrace, message: MessageRecord, maxCalls: number): DistributedTrace => {
   const { calls } = trace
   const { purpose } = message.info
   const serving = calls.filter(
@@ -82,11 +82,11 @@ const withSentMessage = (trace: RequestTrace, message: MessageRecord, maxCalls: 
 }
 
 const withArrivalOrLoss = (
-  trace: RequestTrace,
+  trace: DistributedTrace,
   { id }: MessageRecord,
   atUs: number,
   isLost: boolean,
-): RequestTrace => ({
+): DistributedTrace => ({
   ...trace,
   inFlight: trace.inFlight.filter(messageId => messageId !== id),
   calls: trace.calls.map(call => {
@@ -96,15 +96,17 @@ const withArrivalOrLoss = (
 })
 
 /** How long the client has waited with at least one of the request's messages in flight, up to `nowUs`. */
-export const networkTimeUs = ({ networkUs, updatedUs, inFlight, isDone }: RequestTrace, nowUs: number): number =>
-  networkUs + (inFlight.length > 0 && !isDone ? nowUs - updatedUs : 0)
+export const networkWaitSoFarUs = (
+  { networkUs, updatedUs, inFlight, isDone }: DistributedTrace,
+  nowUs: number,
+): number => networkUs + (inFlight.length > 0 && !isDone ? nowUs - updatedUs : 0)
 
 /** Returns a request's distributed trace after an event of the run, or `before` itself if the event is unrelated. */
-export const requestTraceAfterEvent = (
-  before: RequestTrace,
+export const distributedTraceAfterEvent = (
+  before: DistributedTrace,
   { cause, effects, atUs, index }: TraceEvent,
   maxCalls: number,
-): RequestTrace => {
+): DistributedTrace => {
   let trace = before
   const sent = new Set<MessageId>()
   if ('message' in cause && trace.inFlight.includes(cause.message.id))
@@ -126,7 +128,7 @@ export const requestTraceAfterEvent = (
   return {
     ...trace,
     inFlight: trace.inFlight.concat([...sent]),
-    networkUs: networkTimeUs(before, atUs),
+    networkUs: networkWaitSoFarUs(before, atUs),
     updatedUs: atUs,
   }
 }

@@ -25,7 +25,7 @@ const PRECEDES = {
  * A null result does not prove a violation. The history may be too long, contain transactions, contain operations that
  * `model` does not support, or need more than `MAX_STEPS` search steps.
  */
-export const findExampleOrder = (
+export const findWitnessOrder = (
   history: History,
   model: ObjectModel,
   consistency: keyof typeof PRECEDES,
