@@ -65,9 +65,9 @@ describe('the course', () => {
     expect(without.map(({ id }) => id)).toEqual(['onward/game-day'])
   })
 
-  it('has a main way of at most 647 pages and 709 minutes', () => {
-    expect(lessons.flatMap(({ pages }) => mainPath(pages)).length).toBeLessThanOrEqual(647)
-    expect(lessons.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(709)
+  it('has a main way of at most 567 pages and 627 minutes', () => {
+    expect(lessons.flatMap(({ pages }) => mainPath(pages)).length).toBeLessThanOrEqual(567)
+    expect(lessons.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(627)
   })
 
   it('draws the idea of at least 35 lessons in a panel that follows the run', () => {
