@@ -12,6 +12,8 @@ export const runTypeScript = async (file, args) => {
   await bundle(file, outfile, {
     // The program finds its other files from the place of its bundle.
     banner: { js: `const bundleUrl=${JSON.stringify(pathToFileURL('dist/netsplit.cjs'))};` },
+    // Node prints the line of an uncaught error, which in a minified bundle can be half a megabyte long.
+    minifyWhitespace: false,
     // They load binaries that lie beside them.
     external: ['@lydell/node-pty', '@xterm/headless', '@xterm/addon-serialize', '@resvg/resvg-js'],
   })

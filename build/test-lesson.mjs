@@ -19,4 +19,8 @@ if (lessonId === undefined || !existsSync(`lessons/${lessonId}/lesson.md`)) {
   process.stderr.write('Name a lesson below lessons/, for example: npm run test:lesson start/one-click\n')
   process.exit(2)
 }
-await startVitest('test', TEST_FILES, { run: true, testNamePattern: [lessonId, ...WHOLE_COURSE_TESTS].join('|') })
+await startVitest('test', TEST_FILES, {
+  run: true,
+  hideSkippedTests: true,
+  testNamePattern: [lessonId, ...WHOLE_COURSE_TESTS].join('|'),
+})

@@ -109,7 +109,7 @@ it('every lesson has a core of six to nine minutes, in which the group does or p
   for (const { id } of allLessons(index)) {
     const lesson = bundledCourse.lesson(id)
     const pages = coreTimes(lesson)
-    expect(lesson.core, id).toBeDefined()
+    expect(lesson.core, `the core of ${id}`).toBeDefined()
     expect([6, 7, 8, 9], id).toContain(totalMinutes(pages))
     expect(pages[0].displayedNumber, id).toBe(1)
     expect(
