@@ -64,7 +64,8 @@ export interface Outbox<Message, Timer extends string> {
    * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`, on top of the earlier write
    *   `over` (null for the initial value). A second note for the same write means that the replica did the work twice.
    *   `keeps: true` says that the replica still holds the old value too, as after an append. If another node decided
-   *   the write's place in the order, such as a lease holder, `by` names that node.
+   *   the write's place in the order, such as a lease holder, `by` names that node. A replica with a log adds the
+   *   entry's `index`, which tells a write that is in the log twice from one that is replayed after a restart.
    * - `rolled back` with `{key, op}`: this replica undid the write `op` to `key`.
    * - `suspect` and `trust` with `{node}`: this node's failure detector changed its mind about `node`.
    * - `decided` with `{about, value}`: this node decided `value` in the consensus instance named `about`, such as the
@@ -134,7 +135,8 @@ export interface Protocol<Disk, Memory, Message, Timer extends string, Config> {
   readonly revision: number
   /**
    * Creates the state of a starting node. `disk` is what survived the node's last crash, if anything did. `peers` are
-   * the other nodes with the same `role` in the lab file.
+   * the other nodes with the same `role` in the lab file. `config`, here and in a `configured` event, has only the
+   * options that the lab sets, so pass it through the `withDefaults` of the protocol's options.
    */
   boot(self: NodeId, peers: readonly NodeId[], disk: Disk | undefined, config: Config): ProtocolState<Disk, Memory>
   on(state: ProtocolState<Disk, Memory>, event: NodeEvent<Message, Timer, Config>, out: Outbox<Message, Timer>): void

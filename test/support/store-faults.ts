@@ -90,7 +90,7 @@ export const playStore = (store: StoreRun): Laboratory => {
   return run.run(store.calmMs ?? 3000)
 }
 
-/** The seeds for which `wrong` says what is wrong. */
+/** Calls `play` with each seed, and lists the problems that it returns, each with its seed. */
 export const failing = (seeds: number, play: (seed: number) => string | null, from = 0): string[] =>
   Array.from({ length: seeds }, (_, i) => from + i).flatMap(seed => {
     const wrong = play(seed)

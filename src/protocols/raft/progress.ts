@@ -13,8 +13,10 @@ export type FollowerProgress = {
   /** The follower's log is known to match the leader's up to this index. */
   matchIndex: number
   /**
-   * `probe`: the leader does not yet know where the logs match, and sends one message at a time. `replicate`: it
-   * streams entries. `snapshot`: the follower needs discarded entries, and has not acknowledged the snapshot yet.
+   * - `probe`: the leader does not yet know where the logs match, so every message starts at the same `nextIndex`.
+   *   Unlike etcd, it does not pause until the reply.
+   * - `replicate`: the leader streams entries, and advances `nextIndex` without waiting for replies.
+   * - `snapshot`: the follower needs discarded entries, and has not acknowledged the snapshot yet.
    */
   state: 'probe' | 'replicate' | 'snapshot'
   /** When the latest snapshot was sent, on the leader's clock. */

@@ -255,7 +255,7 @@ const applyLabKeyResult = (state: LessonState, transition: LabKeyResult): Lesson
   onRunChanged(withoutSkipWarning(state), transition.run, transition.notice)
 
 /**
- * Handles a key in a lesson, according to the page's task. `tab` (the `next-view` action) is ignored here, because the
+ * Handles a key in a lesson, according to the page's task. `tab` (the `next-mode` action) is ignored here, because the
  * app handles it before calling this function.
  */
 export const onLessonKey = (state: LessonState, key: PressedKey, progress: Progress): LessonTransition => {
