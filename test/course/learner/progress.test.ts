@@ -70,7 +70,7 @@ describe('the fold over events', () => {
     )
     expect(lessonProgress(progress, lesson).predictions.get('who')).toEqual({
       firstChoice: 'neither',
-      latestChoice: 'the three',
+      option: 'the three',
       certainty: 3,
       at: '2026-01-31T09:30:00.000Z',
       truth: 'the three',
