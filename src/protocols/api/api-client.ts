@@ -137,7 +137,7 @@ type ApiClientTimer = `read:${string}`
 type ApiClientState = ProtocolState<null, ApiClientMemory>
 type Out = Outbox<ApiMessage, ApiClientTimer>
 
-/** Queues `ns` nanoseconds of work on the CPU. With `many`, each reply has its own CPU, so the work starts at once. */
+/** Queues CPU work. If the node stands for many clients (option `many`), each has a CPU, so the work starts at once. */
 const spendCpu = (memory: ApiClientMemory, ns: number, nowUs: number): void => {
   const nowNs = nowUs * 1000
   memory.cpuNs += ns
@@ -179,8 +179,8 @@ const finish = (memory: ApiClientMemory, op: string, now: number, out: Out): voi
 }
 
 /**
- * How many data items to charge as local lookups at the end of a fetch. This is 0 unless a knob changed the options
- * during the fetch: all items if it turned `atHand` on, or the extra ones if it raised `items`.
+ * How many of a page's items the current options treat as already in memory: all with `atHand`, and otherwise those
+ * that the read did not request. For a read that made calls, this is 0 unless a knob changed in mid-fetch.
  */
 const countItemsInMemory = ({ atHand, items }: ApiClientConfig, { kind, itemsToFetch }: PendingOperation): number => {
   if (kind === 'write') return 0
@@ -197,7 +197,8 @@ const startFinalProcessing = (
   out: Out,
 ): void => {
   pending.phase = 'processing'
-  scheduleFinish(memory, op, parseNs + countItemsInMemory(memory.config, pending) * IN_MEMORY_ITEM_NS, now, out)
+  const inMemoryNs = countItemsInMemory(memory.config, pending) * IN_MEMORY_ITEM_NS
+  scheduleFinish(memory, op, parseNs + inMemoryNs, now, out)
 }
 
 const createCall = (memory: ApiClientMemory, op: string, pending: PendingOperation, count: number): ApiCall => {

@@ -26,9 +26,9 @@ import { booleanOption, type ConfigOf, defineOptions, numberOption, textListOpti
 import { afterUs, timerSubject } from '../shared/timer.ts'
 import { findIdleWorker } from '../shared/work-queue.ts'
 import { type ApiCall, type ApiMessage, type ApiReply, bytesFact, describeApiMessage } from './messages.ts'
-import { contentKinds, type EncodingCost, estimateEncodingCost, type PayloadPart } from './payload.ts'
+import { type EncodingCost, estimateEncodingCost, PAYLOAD_CONTENT_KINDS, type PayloadPart } from './payload.ts'
 
-const fieldPattern = new RegExp(`^\\S+ (${contentKinds.join('|')}) \\d+$`)
+const fieldPattern = new RegExp(`^\\S+ (${PAYLOAD_CONTENT_KINDS.join('|')}) \\d+$`)
 
 export const apiServerOptions = defineOptions({
   fields: {
@@ -36,7 +36,7 @@ export const apiServerOptions = defineOptions({
       default: ['all json 100'],
       doc: 'What an item is made of: the name of each field, what it contains (json, text, base64 for an image, or sealed for incompressible bytes), and its size in bytes as JSON.',
     }),
-    expects: `a list of fields such as "photo sealed 24000"; contents are ${contentKinds.join(', ')}`,
+    expects: `a list of fields such as "photo sealed 24000"; contents are ${PAYLOAD_CONTENT_KINDS.join(', ')}`,
     accepts: value =>
       Array.isArray(value) && value.every(field => typeof field === 'string' && fieldPattern.test(field)),
   },
@@ -205,7 +205,7 @@ const sendReply = (memory: ApiMemory, { from, request }: Job, reply: ApiReply, o
   sendWindow(memory, request.id, out)
 }
 
-/** Sends one congestion window of a reply. Chunks only model size; the last message carries the whole content. */
+/** Sends as much of a reply as fits in the congestion window. Only the last message has the reply's content. */
 const sendWindow = (memory: ApiMemory, id: string, out: Out): void => {
   const outgoing = memory.sending[id]
   if (outgoing === undefined) return

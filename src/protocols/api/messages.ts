@@ -78,7 +78,10 @@ export interface ApiReply {
   readonly readNs: number
 }
 
-/** One congestion window of a reply during TCP slow start, which is modelled only on new connections. */
+/**
+ * The part of a reply that fits in one congestion window. It has a size but no content. Replies are split only on new
+ * connections, to model TCP slow start.
+ */
 export interface ReplyChunk {
   readonly t: 'chunk'
   readonly id: string

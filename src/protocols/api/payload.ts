@@ -16,13 +16,13 @@
  */
 
 /** The kinds of content in a payload, which differ in how well they compress. Lab files use these names. */
-export const contentKinds = [
+export const PAYLOAD_CONTENT_KINDS = [
   'json', // records
   'text', // prose
   'base64', // an image in base64
   'sealed', // incompressible bytes, such as ciphertext
 ] as const
-type ContentKind = (typeof contentKinds)[number]
+type ContentKind = (typeof PAYLOAD_CONTENT_KINDS)[number]
 /** How a body is encoded. `binary` stands for Protocol Buffers and the like. */
 export type PayloadFormat = 'json' | 'binary'
 
@@ -97,16 +97,16 @@ const interpolateGzipSize = (content: ContentKind, bytes: number): number => {
 }
 
 /**
- * The gzipped size of content that takes `formattedBytes` in the chosen format and `jsonBytes` as JSON.
- *
- * Gzip is assumed to remove whatever the binary format would, so the estimate comes from `jsonBytes`. But gzip never
- * does worse than on `formattedBytes` of incompressible (`sealed`) data.
+ * The gzipped size of content that takes `formattedBytes` in the chosen format and `jsonBytes` as JSON. We assume that
+ * both formats compress to the same size, so the estimate uses `jsonBytes`. Incompressible data is gzip's worst case,
+ * and so caps the estimate.
  */
-const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number =>
-  // The binary format stores `base64` content as raw bytes, which are as incompressible as `sealed` content.
-  content === 'base64' && formattedBytes < jsonBytes
-    ? interpolateGzipSize('sealed', formattedBytes)
-    : Math.min(interpolateGzipSize(content, jsonBytes), interpolateGzipSize('sealed', formattedBytes))
+const gzippedSize = (content: ContentKind, formattedBytes: number, jsonBytes: number): number => {
+  const sizeIfIncompressible = interpolateGzipSize('sealed', formattedBytes)
+  const isImageInBinaryFormat = content === 'base64' && formattedBytes < jsonBytes
+  if (isImageInBinaryFormat) return sizeIfIncompressible
+  return Math.min(interpolateGzipSize(content, jsonBytes), sizeIfIncompressible)
+}
 
 /** A response body's size, and the CPU time to encode and decode it. */
 export interface EncodingCost {

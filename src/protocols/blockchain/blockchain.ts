@@ -40,13 +40,13 @@ import {
 } from './blockchain-state.ts'
 import { blockchainDetails, blockchainView } from './blockchain-view.ts'
 import {
-  blocksUpTo,
   type ChainBlock,
   confirmationsOf,
   createBlock,
   genesisId,
   hasValidDigest,
   heightOf,
+  lastBlocksEndingAt,
   moveTip,
   type Payment,
 } from './blocks.ts'
@@ -138,8 +138,8 @@ const startMining = (memory: BlockchainMemory, now: number, out: Out): void => {
     out.cancelTimer('draw')
     return
   }
-  // A protocol's only randomness is a timer's delay, so the time that this short timer takes serves as a uniform
-  // sample.
+  // Protocols have no random numbers, only timers with random delays. `scheduleNextBlock` turns this timer's delay into
+  // the mining time.
   memory.drawTimerSetAtUs = now
   out.setTimer('draw', { minUs: 1, maxUs: MAX_RANDOM_DELAY_US })
 }
@@ -273,7 +273,7 @@ const receive = (state: BlockchainNodeState, from: NodeId, m: BlockchainMessage,
       receiveBlocks(state, m.blocks, from, out)
       break
     case 'ask': {
-      const blocks = blocksUpTo(state.disk.chain, m.id, MAX_BLOCKS_PER_REPLY)
+      const blocks = lastBlocksEndingAt(state.disk.chain, m.id, MAX_BLOCKS_PER_REPLY)
       if (blocks.length > 0) out.send(from, { t: 'blocks', blocks })
       break
     }

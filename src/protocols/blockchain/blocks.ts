@@ -69,8 +69,8 @@ const pruneOldBlocks = ({ blocks, height }: Blockchain): void => {
 export const heightOf = ({ blocks }: Blockchain, id: string): number =>
   id === genesisId ? 0 : (blocks[id]?.height ?? -1)
 
-/** Up to `count` blocks: the block `id` and its known ancestors, oldest first. */
-export const blocksUpTo = ({ blocks }: Blockchain, id: string, count: number): readonly ChainBlock[] => {
+/** The block `id` and its nearest known ancestors, oldest first. There are at most `count` blocks. */
+export const lastBlocksEndingAt = ({ blocks }: Blockchain, id: string, count: number): readonly ChainBlock[] => {
   const path: ChainBlock[] = []
   for (let block = blocks[id]; block !== undefined && path.length < count; block = blocks[block.parent])
     path.unshift(block)

@@ -95,12 +95,12 @@ type Memory = {
   /** All generals, sorted by name. The first is the commander. */
   readonly generals: readonly NodeId[]
   config: Config
-  // The current execution of the algorithm, called a battle.
+  /** The current battle. Each battle is one instance of the algorithm. */
   instance: BattleState
   /** Messages for the next battle, which has not yet started by this general's clock. */
   earlyMessages: { readonly from: NodeId; readonly message: GeneralsMessage }[]
 }
-/** `dawn` starts the next battle, which is one execution of the algorithm. `round` ends the current round. */
+/** `dawn` starts the next battle. `round` ends the current round. */
 type Timer = 'dawn' | 'round'
 type Out = Outbox<GeneralsMessage, Timer>
 
@@ -114,15 +114,12 @@ const generalsExcept = ({ generals }: Memory, path: readonly NodeId[]): readonly
 
 const isOrder = (order: unknown): order is Order => order === 'attack' || order === 'retreat'
 
-/**
- * Sets the `dawn` timer to the start of the next battle, which is one execution of the algorithm. Battles whose start
- * has passed are skipped.
- */
-const scheduleNextBattle = ({ config, instance }: Memory, now: number, out: Out): void => {
+/** Sets the `dawn` timer to the start of the next battle. Battles whose start has passed are skipped. */
+const scheduleNextBattle = ({ config, instance: currentBattle }: Memory, now: number, out: Out): void => {
   const [firstUs, everyUs] = [msToUs(config.atMs), msToUs(config.everyMs)]
-  const number = everyUs === 0 ? 1 : Math.max(instance.number + 1, Math.ceil((now - firstUs) / everyUs) + 1)
+  const number = everyUs === 0 ? 1 : Math.max(currentBattle.number + 1, Math.ceil((now - firstUs) / everyUs) + 1)
   const startUs = firstUs + (number - 1) * everyUs
-  if (number > instance.number && startUs >= now) out.setTimer('dawn', afterUs(startUs - now))
+  if (number > currentBattle.number && startUs >= now) out.setTimer('dawn', afterUs(startUs - now))
   else out.cancelTimer('dawn')
 }
 

@@ -128,7 +128,7 @@ const winningWrite = (writes: readonly Write[], key: string): Write | undefined 
       undefined,
     )
 
-/** Applies a write to this replica. The trace records it as applied only if it becomes its key's winning write. */
+/** Applies a write. The `applied` note means that the key's visible value changed, so a losing write gets none. */
 const applyWrite = ({ disk }: CausalState, write: Write, out: Out): void => {
   const { key, op } = write
   const before = winningWrite(disk.applied, key)
@@ -303,8 +303,8 @@ const view = ({ disk }: CausalState): NodeView => {
     const missing = Object.entries(write.after).filter(([by, n]) => by !== write.by && (clock[by] ?? 0) < n)
     return textFact('holds back', `${formatWrite(write)} for ${formatClock(Object.fromEntries(missing))}`.trim())
   })
-  // If the key `x` has no value, `{x}` on a card falls back to the fact labelled `x`. These facts use that to show a
-  // held-back write, as in `held: 5`.
+  // In a lab's card template, `{x}` shows the value of the key `x`, or else the fact labelled `x`. So a key whose only
+  // write is held back shows as `held: 5`.
   const heldBackValueFacts = disk.heldBack.map(({ key, value }) => textFact(key, `held: ${String(value)}`))
   return {
     role: 'replica',

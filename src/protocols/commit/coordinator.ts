@@ -29,7 +29,7 @@ import {
   announceWhenDurable,
   markDiskChanged,
   noteDecisionWhenDurable,
-  onDiskSynced,
+  releaseSyncedAnnouncements,
   type TwoPhaseCommitDiskSyncState,
   twoPhaseCommitAwaitSyncOption,
 } from './durability.ts'
@@ -185,7 +185,7 @@ const on = (
       state.memory.config = twoPhaseCommitCoordinatorOptions.withDefaults(event.config)
       break
     case 'synced':
-      onDiskSynced(state.memory, out)
+      releaseSyncedAnnouncements(state.memory, out)
       break
     default:
       assertNever(event)

@@ -9,8 +9,8 @@ import { replyToCall } from '../shared/reply-to-call.ts'
 import type { TwoPhaseCommitMessage } from './messages.ts'
 
 /**
- * With this option off, a node still syncs every change but does not wait for the sync. With the shared
- * `awaitSyncOption` off, a node never syncs.
+ * Two-phase commit's own version of `awaitSyncOption`. When it is off, a node still syncs but does not wait, whereas
+ * the nodes of other protocols do not sync at all.
  */
 export const twoPhaseCommitAwaitSyncOption = booleanOption({
   default: false,
@@ -31,11 +31,8 @@ type Memory = {
 }
 type Out = Outbox<TwoPhaseCommitMessage, never>
 
-/**
- * Makes announcements at once. A reply to a client goes through `replyToCall`, which completes the operation directly
- * if the lab started it on this node.
- */
-const announcerOf = ({ self }: Memory, out: Out) => ({
+/** The outbox for announcements that need wait no longer. It turns a decision into a note, and sends anything else. */
+const announcementOutbox = ({ self }: Memory, out: Out) => ({
   send: (to: NodeId, m: Announcement): void => {
     if (m.t === 'decided') out.note(NOTE_TEXTS.decided, { about: m.op, value: m.commits ? 'commit' : 'abort' })
     else if (m.t === 'answer') replyToCall(self, out, to, m, m.result)
@@ -52,12 +49,17 @@ export const markDiskChanged = ({ config, diskSync }: Memory, out: Out): void =>
   else out.sync()
 }
 
-/** Sends the message once the disk has synced, or at once if `awaitSync` is off or nothing is unsynced. */
+/**
+ * Reveals a vote or a decision, as a message to `to` or as a `decided` note. It waits for the disk to sync, unless
+ * `awaitSync` is off or nothing is unsynced.
+ */
 export const announceWhenDurable = (memory: Memory, out: Out, to: NodeId, message: Announcement): void =>
-  sendWhenDurable(memory, announcerOf(memory, out), to, message)
+  sendWhenDurable(memory, announcementOutbox(memory, out), to, message)
 
+/** Adds the `decided` note to the trace once the decision is on disk. `commits` is false for an abort. */
 export const noteDecisionWhenDurable = (memory: Memory, out: Out, op: RequestId, commits: boolean): void =>
   announceWhenDurable(memory, out, memory.self, { t: 'decided', op, commits })
 
-/** Handles the `synced` event: sends the messages, and adds the notes, that were waiting for that sync. */
-export const onDiskSynced = (memory: Memory, out: Out): void => handleSyncCompleted(memory, announcerOf(memory, out))
+/** Call this on the `synced` event. */
+export const releaseSyncedAnnouncements = (memory: Memory, out: Out): void =>
+  handleSyncCompleted(memory, announcementOutbox(memory, out))

@@ -21,7 +21,7 @@ import {
   announceWhenDurable,
   markDiskChanged,
   noteDecisionWhenDurable,
-  onDiskSynced,
+  releaseSyncedAnnouncements,
   type TwoPhaseCommitDiskSyncState,
   twoPhaseCommitAwaitSyncOption,
 } from './durability.ts'
@@ -144,7 +144,7 @@ const on = (
       memory.config = twoPhaseCommitParticipantOptions.withDefaults(event.config)
       break
     case 'synced':
-      onDiskSynced(memory, out)
+      releaseSyncedAnnouncements(memory, out)
       break
     default:
       assertNever(event)

@@ -65,8 +65,8 @@ type Out = Outbox<Call | CallReply, Timer>
 const CANCEL_SUFFIX = '/cancel'
 
 /**
- * The operation id under which the saga's current step is sent. Every forward step uses the id of the client's call,
- * and every compensation uses that id plus `CANCEL_SUFFIX`.
+ * The operation id for the saga's current step. The suffix lets `describe` tell a compensation from a booking. Steps
+ * can share an id, because the servers deduplicate by `session`.
  */
 const currentOp = ({ call, isCompensating }: Saga): RequestId =>
   (isCompensating ? call.op + CANCEL_SUFFIX : call.op) as RequestId

@@ -20,9 +20,9 @@
  * section 3.2.1). So a change is ordered after every change that its replica had seen (Kulkarni et al., "Logical
  * Physical Clocks", 2014).
  *
- * Overwriting a counter, set or text is stored as a difference from the value that the client has read. If the client
- * read at another replica, this one may lack some of the changes behind that value. It then cannot compute the
- * difference, and asks the client to retry.
+ * Counters, sets and texts have no overwrite, so a write is stored as a difference: if a client read {a} and writes
+ * {b}, the replica stores "remove a, add b". The call's causal context says which changes the client had seen. A
+ * replica that lacks any of them asks the client to retry.
  *
  * Replies do not wait for the disk. Changes are never garbage-collected here; real stores drop them once every replica
  * has them.

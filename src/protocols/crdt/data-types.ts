@@ -8,16 +8,19 @@ import type { VersionedItem } from '../shared/versioned-item.ts'
 
 export type CrdtTypeName = 'register' | 'counter' | 'set' | 'text'
 
-/**
- * The idempotency key of the client's request, so that a request accepted by two replicas counts once. Without such a
- * key, it is the replica's id and a sequence number (a dot).
- */
+/** One update operation on a CRDT. Its field names appear in messages and on disk, so they must not change. */
+export type CrdtChange = {
+  /**
+   * The change's unique id. It is the request's idempotency key, so that a request accepted by two replicas counts
+   * once. Without such a key, it is the replica's id and a sequence number (a dot).
+   */
+  readonly name: ChangeId
+  readonly type: CrdtTypeName
+  /** The effect: a register's new value, the amount to add to a counter, a `SetChange` or a `TextChange`. */
+  readonly does: ChangeEffect
+}
 type ChangeId = string
-/** A register's new value, the amount to add to a counter, a `SetChange` or a `TextChange`. */
 type ChangeEffect = Json
-
-/** One update operation on a CRDT of the data type `type`. */
-export type CrdtChange = { readonly name: ChangeId; readonly type: CrdtTypeName; readonly does: ChangeEffect }
 
 /**
  * Returns the changes to a key that were made for `dataType`, in timestamp order. `item` holds each change as one of

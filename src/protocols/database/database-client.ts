@@ -74,8 +74,8 @@ type Memory = {
   /** The total amount withdrawn so far, by key. A withdrawal is an `add` of a negative number. */
   withdrawn: { [key: string]: number }
   /**
-   * Whether the database has undone a withdrawal (a negative `add`) by this client because it made a value negative.
-   * The client's next successful withdrawal clears the flag. Only for display.
+   * Whether one of this client's withdrawals overdrew a key, and the database undid it. The client's next successful
+   * withdrawal clears the flag. Only for display.
    */
   wasReverted: boolean
 }

@@ -82,9 +82,9 @@ type Disk = {
   /** All known transactions, grouped by the replica that committed them, in commit order. */
   transactionsByOrigin: { [origin: OriginReplicaId]: readonly ReplicatedTransaction[] }
   /**
-   * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` must
-   * be ignored, even after a restart, because nobody would release that lock. No reply depends on this record, so
-   * changing it does not force a disk sync.
+   * The ids of the operations whose `unlock` message has arrived. A `lock` message that arrives after its `unlock` is
+   * ignored, because nobody would release that lock. No reply depends on this record, so it does not force a sync. If a
+   * crash loses an entry, a late `lock` is granted, and held until the next restart.
    */
   unlocked: { [op: string]: true }
 }
@@ -124,12 +124,7 @@ const versionsOf = ({ disk, memory }: Node, key: string): readonly Version[] => 
 
 const latestVersion = (state: Node, key: string): Version => versionsOf(state, key).at(-1) as Version
 
-/**
- * Makes a committed transaction visible, atomically, by adding its deltas to the current values.
- *
- * The deltas of a local commit lead to exactly the values that its client wrote, so it overwrites the previous write. A
- * peer's deltas add to that write, and `keeps: true` tells the detectors so.
- */
+/** Makes a committed transaction visible, atomically, by adding its deltas to the current values. */
 const applyTransaction = (
   state: Node,
   { op, changes, takesBack: compensatedId }: ReplicatedTransaction,
@@ -138,19 +133,15 @@ const applyTransaction = (
 ): void => {
   const { disk } = state
   disk.lastCommitNumber += 1
+  // The detectors count a local commit as an overwrite, because its client chose the final values. A peer's transaction
+  // only adds to the values here, so its notes say that it `keeps` the previous write.
+  const keepsField = wasCommittedHere ? {} : { keeps: true }
   for (const [key, delta] of Object.entries(changes)) {
     const before = latestVersion(state, key)
     const version = freezeJson({ value: before.value + delta, op, at: disk.lastCommitNumber })
     disk.versions[key] = [...versionsOf(state, key), version].slice(-MAX_VERSIONS_PER_KEY)
     if (compensatedId !== undefined) out.note(NOTE_TEXTS.rolledBack, { key, op })
-    else
-      out.note(NOTE_TEXTS.applied, {
-        key,
-        op,
-        over: before.op,
-        index: disk.lastCommitNumber,
-        ...(wasCommittedHere ? {} : { keeps: true }),
-      })
+    else out.note(NOTE_TEXTS.applied, { key, op, over: before.op, index: disk.lastCommitNumber, ...keepsField })
   }
 }
 
@@ -198,8 +189,8 @@ const read = (state: Node, from: NodeId, { op, attempt, key, at }: MessageOf<'re
 
 /**
  * Whether a key that the transaction depends on has changed since its snapshot. Snapshot isolation checks the keys that
- * the transaction writes, and serializable isolation checks the keys that it has read. A transaction that read nothing
- * has no snapshot yet: it starts at its commit, so nothing is concurrent with it.
+ * the transaction writes, and serializable isolation checks the keys that it has read. The first read takes the
+ * snapshot, so a transaction without reads has none, and cannot conflict.
  */
 const hasConflict = (state: Node, { at: snapshotCommit, reads, writes }: MessageOf<'commit'>): boolean => {
   const { isolation } = state.memory.config

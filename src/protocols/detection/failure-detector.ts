@@ -122,7 +122,7 @@ const receiveHeartbeat = (memory: Memory, beat: Heartbeat, now: number, out: Out
   const { latest } = memory
   const isSameIncarnation = latest?.starts === beat.starts
   const isStale = isSameIncarnation && beat.number <= latest.number
-  // Any heartbeat ends a suspicion, even a duplicate or overtaken one.
+  // Ignore a duplicate or overtaken heartbeat, unless the sender is suspected: any heartbeat ends a suspicion.
   if (isStale && !memory.suspects) return
   if (isSameIncarnation) {
     const interArrivalUs = Math.max(0, now - memory.lastHeartbeatUs)

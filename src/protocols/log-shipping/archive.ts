@@ -140,8 +140,8 @@ export const replyWithRecordCount = (
 const countRecords = ({ logs }: LogShippingDisk): number =>
   Object.values(logs).reduce((sum, log) => sum + log.length, 0)
 
-/** Sends the archive's heartbeat to the monitor, if there is one, and schedules the next. */
-export const sendHeartbeat = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
+/** Sends a heartbeat to the monitor, if there is one, and schedules the next. */
+export const sendArchiveHeartbeat = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { reportTo } = memory.config
   if (reportTo === '') return
   out.send(reportTo, { t: 'alive', kept: countRecords(disk) })

@@ -33,7 +33,7 @@ import {
   receiveRecordCountReport,
   replyWithRecordCount,
   requestMissingRecords,
-  sendHeartbeat,
+  sendArchiveHeartbeat,
   updateResendRequestTimer,
 } from './archive.ts'
 import {
@@ -48,9 +48,9 @@ import {
 } from './log-shipping-state.ts'
 import { describeLogShippingMessage, type LogShippingMessage } from './messages.ts'
 import {
-  broadcastSentCount,
   createAndShipRecord,
   receiveAck,
+  reportSentCount,
   resendRecords,
   SENT_COUNT_REPORT_INTERVAL_MS,
   shipRecord,
@@ -97,8 +97,8 @@ const receive = (state: LogShippingState, from: NodeId, m: LogShippingMessage, o
 const onTimer = (state: LogShippingState, timer: LogShippingTimer, out: LogShippingOutbox): void => {
   const { disk, memory } = state
   const subject = timerSubject(timer)
-  if (timer === 'heartbeat') sendHeartbeat(state, out)
-  else if (timer === 'count') broadcastSentCount(state, out)
+  if (timer === 'heartbeat') sendArchiveHeartbeat(state, out)
+  else if (timer === 'count') reportSentCount(state, out)
   else if (timer.startsWith('ask:')) requestMissingRecords(state, subject as NodeId, out)
   else if (timer.startsWith('silent:')) {
     memory.liveness[subject] = 'silent'
@@ -171,7 +171,10 @@ const view = ({ disk, memory }: LogShippingState): NodeView => {
   return { role, values: {}, facts }
 }
 
-/** A sender, archive or monitor of a log-shipping system, according to its options (see `logShippingRoleOf`). */
+/**
+ * Forwards application logs to an archive, as syslog does. A node is a sender, an archive or a monitor, according to
+ * its options (see `logShippingRoleOf`).
+ */
 export const logShipping: Protocol<
   LogShippingDisk,
   LogShippingMemory,

@@ -2,7 +2,7 @@ import { assertNever } from '../../kernel/assert-never.ts'
 import type { MessageInfo } from '../../kernel/protocol.ts'
 import type { Call, CallReply } from '../shared/call.ts'
 import { describeCallOrReply, messageInfo } from '../shared/call-message.ts'
-import { formatSeqs, generateRecordBody, type LogRecord } from './records.ts'
+import { formatSeqs, intactRecordBody, type LogRecord } from './records.ts'
 
 /**
  * The messages between a sender of log records, the archive that stores them, the monitor that watches both, and
@@ -25,7 +25,7 @@ export const describeLogShippingMessage = (m: LogShippingMessage): MessageInfo =
   switch (m.t) {
     case 'record': {
       const { seq, body, op } = m.record
-      const damageMark = body === generateRecordBody(seq) ? '' : ' (damaged)'
+      const damageMark = body === intactRecordBody(seq) ? '' : ' (damaged)'
       return messageInfo(`record ${seq}${m.again ? ' again' : ''}${damageMark}`, 'replicate', body.length, op)
     }
     case 'ack':

@@ -17,7 +17,8 @@ export type LogRecord = {
 
 const BODY_PREFIX = 'line '
 
-export const generateRecordBody = (seq: number): string => `${BODY_PREFIX}${seq}`
+/** Record 7 is always sent with the body `line 7`, so any other body is damaged. */
+export const intactRecordBody = (seq: number): string => `${BODY_PREFIX}${seq}`
 
 /** The sequence number in a record's body: `7` for `line 7`. It stays text, because the body may be damaged. */
 export const seqTextInBody = ({ body }: Pick<LogRecord, 'body'>): string => body.replace(BODY_PREFIX, '')

@@ -4,7 +4,7 @@ import type { NodeId } from '../../kernel/ids.ts'
 import type { ClientRequest } from '../../kernel/operation.ts'
 import { afterMs } from '../shared/timer.ts'
 import type { LogShippingMemory, LogShippingOutbox, LogShippingState } from './log-shipping-state.ts'
-import { checksumOfRecord, generateRecordBody, type LogRecord } from './records.ts'
+import { checksumOfRecord, intactRecordBody, type LogRecord } from './records.ts'
 
 /** How many recent records a sender keeps for resend requests, in addition to any that await an acknowledgement. */
 const MAX_RECENT_RECORDS = 64
@@ -38,7 +38,7 @@ export const createAndShipRecord = (
     return
   }
   const seq = ++disk.sentCount
-  const body = generateRecordBody(seq)
+  const body = intactRecordBody(seq)
   const record: LogRecord = { seq, op, key, body, sum: checksumOfRecord({ seq, body }) }
   disk.recentRecords = [...disk.recentRecords, record].slice(-MAX_RECENT_RECORDS)
   if (confirm === 'acknowledged' || retransmitMs > 0) disk.unacknowledged[seq] = record
@@ -73,7 +73,7 @@ export const resendRecords = (
  * Tells the archive and the monitor how many records this sender has sent, so that they can notice lost ones. Also
  * schedules the next report. Does nothing unless both `to` and `reportTo` are set.
  */
-export const broadcastSentCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
+export const reportSentCount = ({ disk, memory }: LogShippingState, out: LogShippingOutbox): void => {
   const { to, reportTo } = memory.config
   if (to === '' || reportTo === '') return
   for (const node of [to, reportTo]) out.send(node, { t: 'sent', count: disk.sentCount })

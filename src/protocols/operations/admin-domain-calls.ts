@@ -60,8 +60,8 @@ const executeCall = (
 }
 
 /**
- * Whether the service refuses a call because its owner has made a breaking change. The change makes it refuse all
- * writes, from the hour set in the `newDefaultH` option until a customer's support ticket gets the change reverted.
+ * Whether a breaking change blocks this call. At the hour `newDefaultH`, the service's owner introduces a stricter
+ * default setting, which refuses all writes until a customer's support ticket gets it reverted.
  */
 const isRefusedByBreakingChange = (
   { memory }: AdminDomainState,
@@ -91,7 +91,7 @@ export const executeOrForwardCall = (
   const { next } = memory.config
   const { op } = pendingCall.call
   if (isRefusedByBreakingChange(state, pendingCall, now)) {
-    // To the company this refusal is intended, not an error, so it is not recorded and the dashboard stays green.
+    // The service's owner intends this refusal, so it must not count as an error: hence not `replyAndRecordOutcome`.
     out.note('refused by default', { op })
     reply(state, pendingCall, { outcome: 'fail', reason: `refused by a default of ${memory.self}` }, out)
   } else if (next === '') executeCall(state, pendingCall, now, out)
@@ -219,7 +219,7 @@ const receiveRequest = (
   else out.send(from, { t: 'alert', n, op: call.op, alert })
 }
 
-/** Handles a client's call, TLS traffic from another service, or a customer's support ticket. */
+/** Handles a message to one company's node: a client's call, TLS traffic from another service, or a support ticket. */
 export const receiveAtAdminDomain = (
   state: AdminDomainState,
   from: NodeId,

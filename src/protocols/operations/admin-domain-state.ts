@@ -31,6 +31,7 @@ export type AdminDomainDisk = UnreplicatedStore & {
   /** Numbers the TLS handshakes that this node starts. It is on disk so that no number is reused after a crash. */
   lastHandshakeNumber: number
 }
+/** What one company's service and support desk keep in memory. */
 export type AdminDomainMemory = {
   readonly self: NodeId
   config: AdminDomainConfig

@@ -3,9 +3,9 @@ import { lookup } from '../../kernel/lookup.ts'
 import type { AdminDomainConfig } from './admin-domain-config.ts'
 import type { RootCa } from './certificate.ts'
 import {
-  fictionalHoursSinceLocalSaturday,
   fictionalHoursSinceStart,
   isLocalHourBetween,
+  localTimeInFictionalHours,
   US_PER_FICTIONAL_HOUR,
 } from './local-time.ts'
 
@@ -76,7 +76,7 @@ export const isInMaintenanceWindow = ({ zoneH, windowFromH, windowToH }: AdminDo
  */
 const phaseInFlagDayCutover = (config: AdminDomainConfig, phase: CaRotationPhase, now: number): CaRotationPhase => {
   const { localTime, zoneH, momentH, onlyInWindow } = config
-  const hour = localTime ? fictionalHoursSinceLocalSaturday(zoneH, now) : fictionalHoursSinceStart(now)
+  const hour = localTime ? localTimeInFictionalHours(zoneH, now) : fictionalHoursSinceStart(now)
   return hour >= momentH && (!onlyInWindow || isInMaintenanceWindow(config, now)) ? 'new' : phase
 }
 
@@ -99,7 +99,7 @@ const isOldRootUnused = ({ quietH }: AdminDomainConfig, peers: TlsRootsByPeer, n
   )
 
 /**
- * Limits a gradual rotation to one phase change per daily maintenance window, if the window is at most 12 hours long.
+ * Longer than a usual maintenance window and shorter than a day, so a service changes phase once per window at most.
  */
 const MIN_HOURS_BETWEEN_PHASES = 12
 

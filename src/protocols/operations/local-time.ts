@@ -5,15 +5,18 @@ export const US_PER_FICTIONAL_HOUR = MS_PER_FICTIONAL_HOUR * 1000
 /** Converts a node's clock reading to the hours since the run began, which is Saturday 00:00 UTC. */
 export const fictionalHoursSinceStart = (nowUs: number): number => nowUs / US_PER_FICTIONAL_HOUR
 
-/** The hours since Saturday 00:00 in a time zone. Negative while it is still Friday there. */
-export const fictionalHoursSinceLocalSaturday = (utcOffsetH: number, nowUs: number): number =>
+/**
+ * The local time, in hours from 00:00 on Saturday, the day on which every run starts. An hour lasts one second of the
+ * run. It is negative while it is still Friday.
+ */
+export const localTimeInFictionalHours = (utcOffsetH: number, nowUs: number): number =>
   fictionalHoursSinceStart(nowUs) + utcOffsetH
 
 const modulo = (value: number, divisor: number): number => ((value % divisor) + divisor) % divisor
 
-/** Whether the time of day in a time zone is in [`fromH`, `toH`). The range may wrap around midnight. */
+/** Whether the fictional time of day in a time zone is in [`fromH`, `toH`). The range may wrap around midnight. */
 export const isLocalHourBetween = (utcOffsetH: number, nowUs: number, fromH: number, toH: number): boolean => {
-  const hour = modulo(fictionalHoursSinceLocalSaturday(utcOffsetH, nowUs), 24)
+  const hour = modulo(localTimeInFictionalHours(utcOffsetH, nowUs), 24)
   return fromH <= toH ? hour >= fromH && hour < toH : hour >= fromH || hour < toH
 }
 
@@ -24,7 +27,7 @@ const DAYS = ['Sat', 'Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri']
  * handles an event, so they would be stale.
  */
 export const formatLocalTime = (utcOffsetH: number, nowUs: number): string => {
-  const hours = Math.floor(fictionalHoursSinceLocalSaturday(utcOffsetH, nowUs))
+  const hours = Math.floor(localTimeInFictionalHours(utcOffsetH, nowUs))
   const day = DAYS[modulo(Math.floor(hours / 24), DAYS.length)]
   const hour = modulo(hours, 24)
   return `${day} ${hour % 12 === 0 ? 12 : hour % 12}${hour < 12 ? 'am' : 'pm'}`

@@ -10,8 +10,8 @@ import type { KvMachineState } from '../shared/kv-machine.ts'
 
 // The messages of Castro and Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999. They are signed as in section 4,
 // and a message's signer is its sender, the paper's i. The faster MACs of section 5 are not used, because they prove
-// nothing to a third party. A signature does not cover a message's tag `t`, so what a replica signs has its own tag,
-// `is`.
+// nothing to a third party. A signature covers only the payload, not the message's type field `t`. Each payload that
+// a replica signs therefore names its own type in `is`, so that a prepare cannot pass for a commit.
 
 /** The position that the primary assigns to a request: the paper's n. */
 type SequenceNumber = number
@@ -31,7 +31,7 @@ export type PbftRequest = {
   readonly key: string
   readonly input: Json
 }
-/** A vote to give a request a sequence number. The phase is signed too, so that a prepare cannot pass for a commit. */
+/** A vote to give a request a sequence number. */
 type Vote<Phase> = { readonly is: Phase; readonly view: number; readonly n: SequenceNumber; readonly value: Digest }
 /** The primary's proposal to give a request a sequence number. It also counts as the primary's vote. */
 export type PbftPrePrepare = Vote<'pre-prepare'>
@@ -39,7 +39,7 @@ export type PbftPrePrepare = Vote<'pre-prepare'>
 export type PbftPrepare = Vote<'prepare'>
 /** A replica's vote that the request is prepared: it has the pre-prepare and enough matching prepares. */
 export type PbftCommit = Vote<'commit'>
-/** A replica's result for the request `op`. `view` tells the client who the primary is. */
+/** A replica's result for the request with the id `op`. `view` tells the client who the primary is. */
 export type PbftReply = {
   readonly is: 'reply'
   readonly view: number
@@ -47,7 +47,7 @@ export type PbftReply = {
   readonly seq: ClientRequestCounter
   readonly output: Json
 }
-/** A replica's statement of the digest of its state after executing the request `n`. */
+/** A replica's statement of the digest of its state after executing the request with sequence number `n`. */
 export type PbftCheckpoint = { readonly is: 'checkpoint'; readonly n: SequenceNumber; readonly value: Digest }
 
 /**

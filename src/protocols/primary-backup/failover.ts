@@ -37,8 +37,8 @@ export const replaceSilentPrimary = (state: PrimaryBackupState, now: number, out
   if (successionRank(state) === null) return
   const { disk, memory } = state
   const { of: silentPrimary } = disk.epoch
-  // A node must not suspect itself. After an operator has replaced it as primary, `disk.epoch` still names it until it
-  // hears from its successor.
+  // A primary that an operator has demoted can time out as a backup, while `disk.epoch` still names this node because
+  // the successor has not been heard from. The node must not suspect itself.
   if (silentPrimary !== memory.self && memory.suspected !== silentPrimary) {
     memory.suspected = silentPrimary
     out.note(NOTE_TEXTS.suspect, { node: silentPrimary })
@@ -77,7 +77,7 @@ const demote = (state: PrimaryBackupState, out: PrimaryBackupOutbox): void => {
 }
 
 /**
- * Makes this node follow the primary of `epoch`. If that differs from the node's current epoch, the node adopts it and
+ * Makes this node follow the primary of `epoch`. If `epoch` is not the node's current epoch, the node adopts it, and
  * steps down if it was primary. Without the `fencing` option, `epoch` may be earlier than the current one, because a
  * node then follows whichever primary it heard from last.
  */

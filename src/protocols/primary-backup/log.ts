@@ -50,8 +50,8 @@ const storedValueOf = (disk: PrimaryBackupDisk, key: string): StoredValue | null
 
 /**
  * Appends a command to the log as an entry of `epoch`, applies it without waiting for it to be committed, and returns
- * its output. A retry whose cached result has been evicted is not executed and yields null. The primary drops such
- * retries beforehand, and backups ignore the output.
+ * its output. Returns null if `executeAtMostOnce` finds the command `expired`. No client sees that null: the primary
+ * never appends such a command, and backups ignore the output.
  */
 export const appendAndApply = (
   { disk, memory }: PrimaryBackupState,

@@ -6,7 +6,7 @@ import { commitThrough, entriesAfter, epochAt } from './log.ts'
 import { compareEpochs, type LogMismatchReply, type PrimaryBackupLogEntry, type ReplicateAck } from './messages.ts'
 import {
   type BackupProgress,
-  durableLogIndex,
+  lastIndexTreatedAsDurable,
   type PrimaryBackupMemory,
   type PrimaryBackupOutbox,
   type PrimaryBackupState,
@@ -35,7 +35,8 @@ export const startLeading = (state: PrimaryBackupState, now: number, out: Primar
   memory.primary = memory.self
   memory.inheritedIndex = disk.lastLogIndex
   memory.progress = {}
-  for (const peer of memory.peers) memory.progress[peer] = { acked: 0, sent: durableLogIndex(state), lastResend: null }
+  for (const peer of memory.peers)
+    memory.progress[peer] = { acked: 0, sent: lastIndexTreatedAsDurable(state), lastResend: null }
   memory.heardUs = now
   out.cancelTimer('elect')
   out.note('becomes primary', { epoch: disk.epoch.n })
@@ -71,7 +72,7 @@ const sendReplicate = (
 /** Sends a backup the next batch of unsent entries, or a snapshot if they have been trimmed from the log. */
 const sendNextBatch = (state: PrimaryBackupState, to: NodeId, out: PrimaryBackupOutbox): void => {
   const progress = state.memory.progress[to]
-  const through = durableLogIndex(state)
+  const through = lastIndexTreatedAsDurable(state)
   if (progress === undefined || progress.sent >= through) return
   const entries = entriesAfter(state.disk, progress.sent, through, MAX_ENTRIES_PER_MESSAGE)
   if (entries === undefined) {
@@ -118,7 +119,7 @@ export const sendHeartbeatsToBackups = (state: PrimaryBackupState, out: PrimaryB
   const { memory } = state
   if (!memory.hasStartedLeading) return
   for (const peer of memory.peers)
-    sendReplicate(state, peer, Math.min(memory.progress[peer]?.sent ?? 0, durableLogIndex(state)), [], out)
+    sendReplicate(state, peer, Math.min(memory.progress[peer]?.sent ?? 0, lastIndexTreatedAsDurable(state)), [], out)
   out.setTimer('beat', afterMs(memory.config.heartbeatMs))
 }
 
@@ -148,7 +149,7 @@ export const stopServingIfIsolated = (
 const committableIndex = (state: PrimaryBackupState): number => {
   const { mode } = state.memory.config
   const { peers, progress, hasFallenBackToAsync } = state.memory
-  const durable = durableLogIndex(state)
+  const durable = lastIndexTreatedAsDurable(state)
   const ackedBy = (peer: NodeId): number => progress[peer]?.acked ?? 0
   if (mode === 'asynchronous' || hasFallenBackToAsync || peers.length === 0) return durable
   if (mode === 'semi-synchronous') return Math.min(durable, Math.max(...peers.map(ackedBy)))
@@ -261,6 +262,6 @@ const repairBackupLog = (
     sendSnapshot(state, from, out)
     return
   }
-  progress.sent = Math.min(index, durableLogIndex(state))
+  progress.sent = Math.min(index, lastIndexTreatedAsDurable(state))
   sendNextBatch(state, from, out)
 }

@@ -173,6 +173,6 @@ export const bootPrimaryBackup = (
 export const isServingPrimary = ({ disk, memory }: PrimaryBackupState): boolean =>
   disk.isPrimary && memory.hasStartedLeading && !memory.isIsolated
 
-/** The index of the last entry that is durable on this node. With the `awaitSync` option off, every entry counts. */
-export const durableLogIndex = ({ disk, memory }: PrimaryBackupState): number =>
+/** The index of the last synced entry or, with the `awaitSync` option off, of the last entry. */
+export const lastIndexTreatedAsDurable = ({ disk, memory }: PrimaryBackupState): number =>
   memory.config.awaitSync ? Math.min(memory.diskSync.durablePosition.index, disk.lastLogIndex) : disk.lastLogIndex
