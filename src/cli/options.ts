@@ -39,7 +39,7 @@ export const choiceOption = <const Choice extends string>(describe: string, choi
 export const outputFormatOption = <const Format extends string>(formats: readonly Format[]) =>
   ({ ...choiceOption('Output format', formats), default: 'text' }) as const
 
-/** Shared by `run`, `sweep` and `explore`. A command may replace the help texts. */
+/** The flags that give a run's seed, knobs and commands. A command may replace the help texts. */
 export const runSetupOptions = {
   seed: stringOption('The random seed'),
   set: spaceJoinedRepeatableOption('Switches to set, as in "policy=AP conflict=siblings"'),

@@ -41,8 +41,8 @@ export const expandFolderOrGlobArgument = (
 }
 
 /**
- * The text of a file, or of standard input for `-`. It may be empty. Throws UsageError if the file is missing,
- * unreadable, too large or not text.
+ * `-` means standard input. The text may be empty. Throws UsageError if the file is missing, unreadable, too large or
+ * not text.
  */
 export const readInput = async (file: string, maxBytes: number, io: Pick<Io, 'stdin'>): Promise<string> => {
   const name = describeInputFile(file)

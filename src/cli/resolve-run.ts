@@ -22,13 +22,12 @@ export interface RunArguments {
   readonly do?: string | undefined
 }
 
-/** A lab with everything that determines one run of it. `endUs` is null for the lab's default end. */
+/** `endUs` is null for the lab's default end. */
 export type ResolvedRun = Pick<ParsedRunCode, 'seed' | 'settings' | 'commands' | 'endUs'> & { readonly lab: Lab }
 
 /**
- * Resolves a run code, or a lab with `--seed`, `--set` and `--do`, to a run. Throws UsageError if a run code comes with
- * any of these options. Any notices about the lab, such as what could not be migrated from an old file format, are
- * printed on stderr.
+ * Resolves a run code, or a lab with `--seed`, `--set` and `--do`. Throws UsageError if a run code comes with any of
+ * these options. Notices about the lab, such as what could not be migrated from an old file format, go to stderr.
  */
 export const resolveRunArguments = async (args: RunArguments, context: CommandContext): Promise<ResolvedRun> => {
   const seed = parseSeed(args.seed)

@@ -21,7 +21,7 @@ export const YARGS_ERROR_TEMPLATES = {
   'Not enough non-option arguments: got %s, need at least %s': singularAndPlural(template('too-few', 2)),
   'Missing required argument: %s': singularAndPlural(template('required', 1)),
   'Not enough arguments following: %s': template('no-value', 1),
-  // yargs joins these two into one message, so the first gives the kind and the second the values.
+  // yargs concatenates the next two messages, which together give `template('choice', 3)`.
   'Invalid values:': 'choice',
   'Argument: %s, Given: %s, Choices: %s': template('', 3),
 }

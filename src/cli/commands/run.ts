@@ -3,7 +3,6 @@ import { loadNamesOfAllLabs } from '../names.ts'
 import { outputFormatOption, requiredPositional, runSetupOptions } from '../options.ts'
 import { formatRunJson, formatRunReport, formatRunStory } from './run/format-run.ts'
 
-/** The definition of `netsplit run`. */
 export const runCommand = defineCommand({
   command: 'run <lab>',
   describe: 'Run a lab or replay a run code, and print the result',

@@ -119,7 +119,8 @@ const seemsToContain = (superset: ProgressFile, subset: ProgressFile): boolean =
  */
 const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readonly ProgressFile[] => {
   const kept: ProgressFile[] = []
-  // A damaged line counts as half an event, so an intact copy beats a damaged one, which beats an earlier export.
+  // A damaged line counts as half an event. An intact file with 10 events then sorts before its copy with one damaged
+  // line (9.5), and that before an earlier export with 9 events.
   const size = ({ eventIdentities, damagedLineCount }: ProgressFile): number =>
     eventIdentities.size + damagedLineCount / 2
   // Of two equal files, the one with the shorter path comes first and is kept: ada.jsonl rather than ada (1).jsonl.
@@ -137,11 +138,15 @@ const withoutRedundantFiles = (all: readonly ProgressFile[], warn: Warn): readon
   return all.filter(progressExport => kept.includes(progressExport))
 }
 
-/** Groups the progress files by person, going by their paths, because the events do not say whose they are. */
+/**
+ * Groups the progress files by person, going by their paths, because the events do not say whose they are.
+ *
+ * If two folders each hold just one file, under the same name (ada/progress.jsonl, bob/progress.jsonl), then only the
+ * folders tell people apart, so every folder counts as one person. Otherwise every file does.
+ */
 const groupByPerson = (all: readonly ProgressFile[]): readonly PersonFiles[] => {
   const folders = [...groupBy(all, ({ file }) => dirname(file)).values()]
   const namesOfSoleFiles = folders.flatMap(([only, second]) => (second === undefined ? parse(only.file).name : []))
-  // A repeated name, as in ada/progress.jsonl and bob/progress.jsonl, shows how all the files were collected.
   const hasFolderPerPerson = new Set(namesOfSoleFiles).size < namesOfSoleFiles.length
   return hasFolderPerPerson ? folders : all.map(progressExport => [progressExport])
 }

@@ -8,10 +8,7 @@ import { type GradableQuestion, toGradableQuestion, toGradableQuestions } from '
 /** Includes predictions. A key has the form "LESSON-ID QUESTION-ID". */
 export type QuestionsByLessonAndId = ReadonlyMap<string, GradableQuestion>
 
-/**
- * Indexes the lessons' questions and predictions. A prediction becomes a single-choice question, and its run is
- * simulated to find the right option.
- */
+/** A prediction becomes a single-choice question, and its run is simulated to find the right option. */
 export const indexQuestions = (lessons: readonly Lesson[]): QuestionsByLessonAndId =>
   new Map(
     lessons.flatMap(lesson => {

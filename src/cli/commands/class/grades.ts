@@ -37,7 +37,7 @@ export interface ExerciseGrade {
   readonly error: CodeError | null
 }
 
-/** A student's solution to one exercise. `grade` is already final unless there is `codeToJudge`. */
+/** One student and one exercise, whether or not a file was handed in. With `codeToJudge`, `grade` is a placeholder. */
 export interface SolutionToGrade {
   readonly exercise: Exercise
   readonly grade: ExerciseGrade
@@ -69,10 +69,7 @@ const rankCandidates = (exercise: Exercise, files: readonly SubmittedFile[]): re
     .map(({ file }) => file)
 }
 
-/**
- * Chooses and reads a student's file for an exercise, without running it. The result has `codeToJudge` only if the
- * judge must run the file. Otherwise, as for a missing file, the result's grade is already final.
- */
+/** Chooses and reads a student's file for an exercise, without running it. */
 export const prepareForGrading = (
   { name, files, folders, misnamed }: StudentSubmission,
   exercise: Exercise,

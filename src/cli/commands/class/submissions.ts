@@ -104,10 +104,10 @@ const mergeByName = (students: readonly StudentSolutions[]): readonly StudentSol
 /**
  * Works out who submitted which files for the `known` exercises.
  *
- * Normally each subfolder belongs to one student. But an unpacked archive, or a folder per class or exercise, adds a
- * level, and the students are then taken from one level down. The extra level is assumed if `folder` has no solutions
- * of its own and every subfolder holds several students' solutions to the same exercise. With several classes, students
- * are named CLASS/STUDENT.
+ * Normally each subfolder is one student's: ada/pay-once.ts. An unpacked archive, or a folder per class or exercise,
+ * adds a level: class-a/ada/pay-once.ts. That layout is assumed if `folder` has no solutions of its own, and
+ * `attributeToStudents` finds several students for one exercise in every subfolder. With several classes, students are
+ * named CLASS/STUDENT.
  */
 export const findSubmissions = (folder: string, known: readonly Exercise[]): Submissions => {
   const parseName = createSolutionFileNameParser(known)

@@ -30,8 +30,8 @@ export const writeExerciseFiles = async (
   if (needsChoice) return
   const file = prepareWorkspace(exercise, folder)
   if (interactive) return
-  // The tutor assumes that the learner has chosen the folder that is recorded first. Without a terminal they could not
-  // choose, so put the folder of `newerFileElsewhere` first, and the tutor will still offer it.
+  // If `folder` heads the list of recent folders, `resolveExerciseLocation` takes it as the learner's choice and stops
+  // asking about `newerFileElsewhere`. Nobody has chosen here, so list the other folder first.
   await recordRecentExerciseFolders(
     configDir,
     [...(newerFileElsewhere === null ? [] : [dirname(newerFileElsewhere)]), folder].map(canonicalFolderPath),

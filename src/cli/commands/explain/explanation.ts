@@ -73,7 +73,6 @@ export const explanationOfTerm = (
   }
 }
 
-/** A finding's name, and the sentence that defines it. */
 export interface FindingExplanation {
   readonly name: string
   readonly definition: string

@@ -17,10 +17,7 @@ export const allPagesOf = (course: Course): readonly PageWithLesson[] =>
     return lesson.pages.map(page => ({ lesson, page }))
   })
 
-/**
- * The page that the glossary entry names in its `page` field, in the form LESSON#PAGE. Undefined if the entry names no
- * page, or the page is not among `pages`.
- */
+/** The entry's `page` has the form LESSON#PAGE. Undefined if it has none, or that page is not among `pages`. */
 export const findReferencedPage = (
   { page: name }: GlossaryEntry,
   pages: readonly PageWithLesson[],
@@ -28,7 +25,7 @@ export const findReferencedPage = (
 
 /**
  * The page that teaches a term. In order of preference, it is:
- * - the page that the entry refers to;
+ * - the page that the entry names;
  * - a page that links to the term and has the term as its title;
  * - a page whose prose links to the term, if possible neither an optional page nor a puzzle;
  * - a page whose "More" section (its further reading) links to the term;

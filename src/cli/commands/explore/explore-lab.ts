@@ -67,6 +67,7 @@ export interface ExploreSearchReport {
   readonly isExhaustive: boolean
   /** Why the search was not exhaustive, worded to follow "but". */
   readonly incompleteReason: string | null
+  /** Undefined without `--count`. */
   readonly orderCounts: OrderCounts | undefined
 }
 
@@ -83,6 +84,7 @@ interface ImpossibleReport {
   readonly found: null
   /** For example, "nobody reads". */
   readonly reason: string
+  /** Undefined without `--count`. */
   readonly orderCounts: OrderCounts | undefined
 }
 

@@ -23,8 +23,8 @@ const preface = ({ now, note }: Glyphs): string =>
   ])
 
 /**
- * Yields complete lessons as Markdown, one at a time. `scope` is the id of a track or a lesson, or null for the whole
- * course.
+ * Yields one complete lesson at a time, for `netsplit notes --full`. `scope` is the id of a track or a lesson, or null
+ * for the whole course.
  */
 export async function* renderFullNotes(
   course: Course,

@@ -101,7 +101,7 @@ export const playGoalSolution = (goal: Goal, page: Page, lab: Lab, pageRun: Stag
 
 /**
  * The keys that a page's prose tells the learner to press, in order. They are recognised as bold text that is "space",
- * "u" (undo) or one of the page's `keys`. A key followed by "twice" is listed twice.
+ * "u" (undo) or one of the page's `offeredKeys`. A key followed by "twice" is listed twice.
  */
 const keysNamedBy = ({ blocks, offeredKeys }: Page): readonly string[] =>
   blocks.flatMap(inlinesOfBlock).flatMap(inlines =>
@@ -125,8 +125,8 @@ const splitKeysByRun = (keyPresses: readonly string[], lab: Lab): readonly (read
   )
   const keyLists = starts.map((start, index) => keyPresses.slice(start, starts[index + 1]))
   const firstRunActions = keyLists[0]?.filter(key => !isRestartingKnob(key)) ?? []
-  // If the prose only changes knobs for a later run, it means "try the same again with this setting". So repeat the
-  // first run's actions: "w space m" becomes "w space" and "m w space".
+  // A later list that holds only knob keys means "try the same again with this setting". So append the first run's
+  // actions: "w space m" becomes "w space" and "m w space".
   return keyLists.map((keys, index) =>
     index > 0 && keys.every(isRestartingKnob) ? [...keys, ...firstRunActions] : keys,
   )

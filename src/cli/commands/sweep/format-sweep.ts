@@ -60,7 +60,7 @@ const formatEstimate = (fraction: number, digits: number): string => {
 const formatInterval = ({ lo, hi }: { readonly lo: number; readonly hi: number }, digits: number): string =>
   `${formatEstimate(lo, digits).replace(' %', '')} to ${formatEstimate(hi, digits)}`
 
-/** The progress bar that the status line shows during a sweep or while grading. */
+/** The status line during a sweep or while grading: a bar, the count, and a hint about Ctrl+c. */
 export const formatProgressBar = (done: number, total: number, unicode: boolean): string => {
   const { shade } = unicode ? UNICODE_GLYPHS : ASCII_GLYPHS
   const filled = bar(done / total, unicode)

@@ -35,8 +35,8 @@ export const describeHowToReproduce = (lab: Lab, page: Page, run: ResolvedRunDef
 }
 
 /**
- * The wrong attempts that a learner can make on this page. The learner cannot change a knob that has no key here, so an
- * attempt must set such knobs as the solution does.
+ * The wrong attempts that a learner can make on this page. A knob without a key here keeps the value with which the
+ * page opens, which is taken to be the solution's.
  */
 const wrongAttemptsPossibleOn = (lab: Lab, page: Page, { wrongAttempts, solution }: Goal): Goal['wrongAttempts'] =>
   wrongAttempts.filter(({ settings }) =>

@@ -34,8 +34,8 @@ export const formatFileNames = (files: WorkshopMaterials['handedOutFiles']): str
   files.map(({ name }) => `"${name}"`).join(' and ')
 
 /**
- * What to type after pressing @ (the tutor's "go to" key) to open an activity, such as "2.5" (lesson 2, page 5) or "e1"
- * (exercise 1). Empty for an incident or a break, which @ cannot open.
+ * What to type on the "go to" screen (the @ key) to open an activity, such as "2.5" (lesson 2, page 5) or "e1"
+ * (exercise 1). Empty for an incident or a break, which that screen cannot open.
  */
 export const destinationToTypeFor = (activity: WorkshopActivity): string =>
   'pages' in activity
@@ -44,7 +44,7 @@ export const destinationToTypeFor = (activity: WorkshopActivity): string =>
       ? `e${activity.number}`
       : ''
 
-/** An example of what to type after pressing @, such as "2.5", with its `meaning`, such as "lesson 2, page 5". */
+/** An example for the "go to" screen (the @ key), such as "2.5", whose `meaning` is "lesson 2, page 5". */
 export const exampleDestinationToType = ({
   schedule,
 }: WorkshopPlan): { readonly destination: string; readonly meaning: string } => {
