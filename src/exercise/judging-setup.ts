@@ -1,7 +1,7 @@
 import type { Exercise } from '../course/exercises/exercise.ts'
 import type { ExerciseVerdict } from './judge/verdict.ts'
 
-/** The folder for the files that the learner edits. `resolveExerciseLocation` decides where it is. */
+/** The learner's workspace, which holds their solutions. `resolveExerciseLocation` decides where it is. */
 export const DEFAULT_SOLUTIONS_FOLDER_NAME = 'netsplit-exercises'
 
 /** What the judge needs to test a learner's solution: the exercise, the solution file, and which runs to try. */

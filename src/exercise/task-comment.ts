@@ -18,7 +18,7 @@ const wrapAsComment = (paragraph: string): string =>
     )
     .join('\n')
 
-/** The sentence that ends the header comment. `hasOutdatedTask` uses it to tell that netsplit wrote the header. */
+/** The sentence that ends the header comment. `hasOutdatedInstructions` recognises netsplit's header by it. */
 const lastSentenceOf = (exercise: Exercise): string =>
   `The other machines are in ${exerciseFileStem(exercise)}.machines.ts.`
 
@@ -34,7 +34,7 @@ const taskLines = (exercise: Exercise): readonly string[] => [
 /** The exercises of a project share one solution file (`exercise.file`), whose header cannot hold all their tasks. */
 const hasSeparateTaskFile = (exercise: Exercise): boolean => exercise.file !== undefined
 
-/** The task as a Markdown file, or null if the task goes in the solution file's header comment. */
+/** The name and text of a Markdown file with the instructions. Null if they go in the solution's header comment. */
 export const taskFileOf = (exercise: Exercise): TextFile | null =>
   hasSeparateTaskFile(exercise)
     ? { file: `${exercise.id}.md`, text: `\n# ${exercise.title}\n\n${taskLines(exercise).join('\n')}\n` }
@@ -83,22 +83,22 @@ export const withTaskComment = (exercise: Exercise, code: string): string => {
   return `${[title, '', ...lines].map(wrapAsComment).join('\n')}\n\n${code}`
 }
 
-/** Whether the learner's file still has exactly the header comment and code that this or an earlier release wrote. */
+/**
+ * Whether the learner's file still has the header comment and code that this or an earlier release wrote. The header is
+ * compared by its words only, so rewrapping it is not an edit.
+ */
 export const isUntouchedStarter = (exercise: Exercise, text: string): boolean =>
   versionOf(...splitTaskAndCode(text)) === starterVersionOf(exercise, text)
 
-/**
- * Whether the comment at the top of the learner's file has outdated instructions. False if the learner has deleted the
- * comment, or is known to have edited it.
- */
-export const hasOutdatedTask = (exercise: Exercise, text: string): boolean => {
-  const [headerTask] = splitTaskAndCode(text)
+/** Checks the header comment of the learner's file. False if they have deleted it, or are known to have edited it. */
+export const hasOutdatedTask = (exercise: Exercise, solutionText: string): boolean => {
+  const [headerTask] = splitTaskAndCode(solutionText)
   const [headerWords, currentTaskLines] = [normalizeText(headerTask), taskLines(exercise)]
   if (hasSeparateTaskFile(exercise) || !headerWords.endsWith(normalizeText(lastSentenceOf(exercise)))) return false
-  const starterVersion = starterVersionOf(exercise, text)
-  // An old file has no version mark, and `LEGACY_STARTER_VERSIONS` covers only the bundled exercises. Without a version
-  // we cannot tell whether the comment was edited, so check only that it has every line of the current task.
+  const starterVersion = starterVersionOf(exercise, solutionText)
+  // An old file for a user's own exercise has no known version, so edits to its header cannot be detected. The header
+  // then counts as outdated if it lacks a line of the current instructions.
   if (starterVersion === undefined) return currentTaskLines.some(line => !headerWords.includes(normalizeText(line)))
-  // The comment is outdated if it still matches its original hash, but differs from the current instructions.
+  // The header is outdated if it still matches its original hash, but differs from the current instructions.
   return starterVersion.startsWith(taskDigest(headerTask)) && headerWords !== normalizeText(currentTaskLines.join('\n'))
 }

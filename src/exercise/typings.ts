@@ -6,9 +6,9 @@ import type { TextFile } from '../course/loading/read-content-file.ts'
 import { decodeTextOrThrow, readUserFile } from '../files/read-file.ts'
 
 /**
- * The file that declares a simulated machine's globals. Its name starts with a dot, because tsconfig wildcards skip
- * such files. An enclosing project therefore never sees these globals, which would conflict with the project's own. Our
- * tsconfig.json lists the file explicitly.
+ * The file in the learner's folder that declares a simulated machine's globals. Its name starts with a dot, because
+ * tsconfig wildcards skip such files. A TypeScript project around that folder therefore never sees these globals, which
+ * would conflict with its own. `TSCONFIG` below lists the file explicitly.
  */
 const GLOBALS_FILE = '.netsplit-globals.d.ts'
 
@@ -58,15 +58,15 @@ export const sharedTypings = (): TextFile[] =>
   }))
 
 /**
- * Adapts an exercise's source file for the learner's folder. All exercises share that folder, so an import of
- * `./messages` becomes `./pay-once.messages` if `fileName` is `pay-once`.
+ * All exercises share the learner's folder, so an import of `./messages` becomes `./pay-once.messages` if
+ * `exerciseStem` is `pay-once`.
  *
  * The folder may lie inside the learner's own TypeScript project, with a strict `nodenext` tsconfig. To compile there,
  * imports get a `.js` extension and caught errors get `: any`.
  */
-export const adaptForWorkspace = (fileName: string, { text }: TextFile): string =>
+export const adaptForWorkspace = (exerciseStem: string, { text }: TextFile): string =>
   text
-    .replace(/(?<=['"]\.\/)messages\b/g, `${fileName}.messages`)
+    .replace(/(?<=['"]\.\/)messages\b/g, `${exerciseStem}.messages`)
     .replace(/(?<=(?:from |import\()['"]\.\/(?:netsplit|[\w-]+\.messages))(?=['"])/g, '.js')
     .replace(/(?<=\} catch \(\w+)(?=\) \{)/g, ': any')
 

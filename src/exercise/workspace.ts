@@ -47,7 +47,7 @@ const whyMissing = (file: string): string => {
     : `does not exist, but ${sibling} does; name that file, or open the exercise again`
 }
 
-/** Reads the learner's file. Throws UnusableCodeError if it is missing, too large or not plain text. */
+/** Throws UnusableCodeError if the file is missing, too large or not plain text. */
 export const readSolution = (file: string): TextFile => {
   try {
     const bytes = readUserFile(file, MAX_FILE_BYTES)

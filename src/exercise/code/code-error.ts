@@ -7,8 +7,7 @@ export interface CodeLocation {
 }
 
 /**
- * A failure of the code itself, as opposed to a broken rule: a syntax error, exception, hang or misuse of the API. It
- * is plain data, and is never thrown.
+ * Describes a failure of the code itself, as opposed to a broken rule: a syntax error, exception, hang or API misuse.
  */
 export interface CodeError extends CodeLocation {
   readonly text: string

@@ -49,7 +49,7 @@ const findVerdictMismatch = async (
  * - the reference solution passes, and survives each fault that the learner can inject with a key press
  * - the starter code and each sample solution break the rule that the author names for them; if no rule is named, they
  *   must pass
- * - the starter code passes the runs without faults, unless exercise.yaml sets `starter.empty`
+ * - the starter code passes the runs without faults, unless it is only a skeleton (`starter.empty`)
  */
 export const checkJudge = async (
   realm: Realm,

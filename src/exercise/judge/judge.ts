@@ -39,8 +39,8 @@ interface Failure extends ScenarioResult {
 /** After the first failing run, the judge tries new scenarios for a smaller failure until either limit is reached. */
 const EXTRA_SEARCH_BUDGET = { runs: 30, events: 20_000 }
 /**
- * Once shrinking has cost this many simulated events for one rule, the judge starts on no further failing run. It still
- * finishes the current one, for which `shrinkFailure` has its own, larger budget.
+ * Once shrinking has cost this many simulated events for one rule, the judge does not begin to shrink another run. It
+ * still finishes the current one, for which `shrinkFailure` has its own, larger budget.
  */
 const SHRINKING_CUTOFF_EVENTS = 15_000
 /**

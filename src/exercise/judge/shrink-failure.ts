@@ -6,9 +6,8 @@ const MIN_BUDGET_EVENTS = 40_000
 const MAX_BUDGET_EVENTS = 600_000
 
 /**
- * The budget for shrinking a failing run, in simulated events. A run that ended in a code error gets only the minimum.
- * If that run had many events, it was probably flooding the network or another resource, and repeating the flood would
- * only use up memory.
+ * The budget for shrinking a failing run, in simulated events. It grows with the run's cost, except after a code error:
+ * a costly run of that kind was probably flooding a resource, and repeating it would only use up memory.
  */
 const budgetFor = ({ codeError, costInEvents }: ScenarioResult): number =>
   codeError === null

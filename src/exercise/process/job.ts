@@ -41,8 +41,8 @@ export interface JudgeJobReport extends ExerciseVerdict {
 }
 
 /**
- * The name that an error message blames if the job's process dies. It is the solution's file, except that a
- * `check-judge` job runs several solutions and so blames the exercise's id.
+ * The `file` of the code error that is reported if the job's process dies. A `check-judge` job runs several solutions,
+ * so it gives the exercise's id instead.
  */
 export const sourceNameToBlame = (job: JudgeJob): string =>
   job.kind === 'check-judge' ? job.exercise.id : job.source.file

@@ -21,8 +21,8 @@ const MAX_ENTRIES = 4000
 const FINAL_ENTRIES_ALWAYS_KEPT = 1000
 
 /**
- * Message bodies are kept in full up to `totalChars` in all. Those in the run's summary take priority, and then the
- * latest. The rest are cut to `truncatedChars`.
+ * `totalChars` is the budget for complete message bodies. It goes first to the messages in the run's summary, then to
+ * the newest messages. Other bodies are cut to `truncatedChars`.
  */
 const BODY_LIMITS = { totalChars: 2e6, truncatedChars: 200 }
 

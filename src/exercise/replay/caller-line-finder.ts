@@ -21,9 +21,8 @@ const linesOnStack = (): readonly number[] => {
 export class CallerLineFinder {
   readonly #lines: readonly string[]
   /**
-   * The line that last called a helper of the solution, such as a retry loop. When the helper sends again after an
-   * `await`, the stack no longer shows its caller, unless the caller awaits it. The key joins the arguments of `find`
-   * and the helper's line.
+   * When a helper such as a retry loop sends after an `await`, its caller may be gone from the stack. `find` then uses
+   * the caller's line that is remembered here.
    */
   readonly #lastCallerOfHelper = new Map<string, number>()
   /**
@@ -32,9 +31,8 @@ export class CallerLineFinder {
    */
   readonly #onlyLineByTypeOrKey = new Map<string, number | null>()
   /**
-   * Caches the results of `find` by its arguments, because stack traces are slow. A line is cached only if no other
-   * could be the answer: it calls the `machine` API directly, and it alone contains the message type or disk key as a
-   * literal.
+   * Results of `find`, by its arguments. A line of the solution is cached only if it calls the `machine` API directly
+   * and is the only line with `typeOrKey` as a literal, because then no other line can be the answer.
    */
   readonly #cachedLines = new Map<string, number>()
 

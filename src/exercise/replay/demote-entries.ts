@@ -2,7 +2,8 @@ import type { RunLogEntry } from './run-log-entry.ts'
 
 /**
  * Demotes log entries to `background`, so that the run's summary shows only:
- * - the requests and `world.note` calls whose type is in `relevantTypes` (default: all types)
+ * - the requests and `world.note` calls of the `relevantTypes` (default: all), which the exercise's `outline` lists for
+ *   the rule that the run broke
  * - the faults, except for messages lost at a cut link or a crashed machine
  */
 export const demoteEntriesUnrelatedToRule = (

@@ -59,5 +59,5 @@ export interface RunLogEntry extends Pick<ReplayStep, 'atUs' | 'kind' | 'line' |
   readonly clusterState: Omit<RecordedClusterState, 'atUs' | 'stepCount'>
 }
 
-/** Empty if the entry has no sentence in the story. */
+/** The entry's sentence in the exercise's story, or '' if it has none. */
 export const textOfRunLogEntry = ({ text }: RunLogEntry): string => (typeof text === 'function' ? text() : (text ?? ''))

@@ -31,9 +31,9 @@ export const isContainerValue = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !isPlaceholder(value)
 
 /** The key-value pairs of a container that `Snapshotter` has copied. For an array or a Set, the keys are indexes. */
-export const entriesOfSnapshot = (snapshot: object): readonly Pair[] => {
-  if (snapshot instanceof Map) return [...snapshot]
-  return snapshot instanceof Set || Array.isArray(snapshot) ? [...[...snapshot].entries()] : Object.entries(snapshot)
+export const entriesOfSnapshot = (value: object): readonly Pair[] => {
+  if (value instanceof Map) return [...value]
+  return value instanceof Set || Array.isArray(value) ? [...[...value].entries()] : Object.entries(value)
 }
 
 type ContainerKind = 'array' | 'set' | 'map' | 'object'

@@ -6,15 +6,15 @@ import { type FaultGroupTag, type RunLogEntry, textOfRunLogEntry } from './run-l
 
 /** The summary replaces similar entries with a count once there are this many. */
 const MIN_REPEATS = 4
-/** A retry loop whose last attempt succeeds has one failure fewer than it has attempts. */
+/**
+ * The summary hides the losses or timeouts of a summarised retry loop once there are this many. That is one fewer than
+ * its attempts, because the last may succeed.
+ */
 const MIN_REPEATED_FAILURES = MIN_REPEATS - 1
-/** The summary reports the faults with one `FaultGroupTag` in one sentence once there are this many. */
+/** If at least this many faults share a `FaultGroupTag`, the summary merges them into one sentence. */
 const MIN_GROUPED_FAULTS = 3
 
-/**
- * The short form of an exercise run's story, which the screen calls folded. The keys are the log entries that it shows.
- * Where several are merged, the first has a `mergedText` for them all.
- */
+/** The log entries that a run's summary shows. Where several are merged, the first has a `mergedText` for them all. */
 export type RunLogSummary = Map<RunLogEntry, { readonly mergedText?: string }>
 
 /** For an entry about a reply, the call that the reply answers. For any other entry, its own packet. */

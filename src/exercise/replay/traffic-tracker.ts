@@ -21,10 +21,7 @@ const getOrCreateGroup = (
 export class TrafficTracker {
   readonly #delayedPackets = new Set<ExercisePacket>()
   readonly #machines: Exercise['machines']
-  /**
-   * The latest message body, kept to detect repeats. The key joins the sender, the receiver, the kind (such as `call`)
-   * and the type (such as `gossip`).
-   */
+  /** The latest body for each combination of sender, receiver, kind and type, to detect repeats. */
   readonly #latestBodies = new Map<string, string>()
   readonly #unreachableGroups = new Map<string, FaultGroupTag>()
   readonly #randomFaultGroups = new Map<string, FaultGroupTag>()
@@ -70,16 +67,16 @@ export class TrafficTracker {
   }
 
   /**
-   * The tag by which the summary counts messages lost at a cut link or a crashed machine. Losses with the same
-   * `verbPhrase` share a tag until `onReachabilityChange` is called.
+   * The group in which the summary merges messages lost at a cut link or a crashed machine. Losses with the same
+   * `verbPhrase` share a group until `onReachabilityChange` is called.
    */
   unreachableGroup(verbPhrase: string): FaultGroupTag {
     return getOrCreateGroup(this.#unreachableGroups, verbPhrase, true)
   }
 
   /**
-   * The tag by which the summary counts a random message fault. Only packets between the solution's machines get one.
-   * Faults with the same `verbPhrase` share a tag until `startNewRandomFaultGroups` is called.
+   * The group in which the summary merges random faults with the same `verbPhrase`, until `startNewRandomFaultGroups`
+   * is called. Undefined unless the packet is between the solution's machines: other faults get their own sentences.
    */
   randomFaultGroup(packet: ExercisePacket, verbPhrase: string): FaultGroupTag | undefined {
     return this.isBetweenSolutionMachines(packet)

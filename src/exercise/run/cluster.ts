@@ -104,8 +104,11 @@ export class Cluster {
   }
 
   /**
-   * Runs through the scenario's last request or fault, and waits up to `patienceMs` more for unfinished requests. Both
-   * end at `limitMs` from now. If all requests have finished, the run then settles for `settleMs`.
+   * Runs the simulation until:
+   * - `settleMs` after the scenario's last request or fault, if every request has finished
+   * - the exercise's `patienceMs` after it, if one has not
+   *
+   * The run stops `limitMs` from now at the latest, except that `settleMs` comes on top of that limit.
    */
   #runUntilQuiet(settleMs: number): void {
     const { simulation } = this

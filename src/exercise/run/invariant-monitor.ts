@@ -58,8 +58,8 @@ export class InvariantMonitor {
   }
 
   /**
-   * Starts tracking which lines change the machine's variables, so that a breach can cite a line. Only the learner's
-   * replay shows that line, and `SolutionRunner.inspect` reruns the scenario for the replay, so other runs skip this.
+   * Starts tracking which lines change the machine's variables, so that a breach can cite a line. Does nothing except
+   * in the rerun that `SolutionRunner.inspect` makes for the replay screen, the only place that shows the line.
    */
   beforeEvent(machineProcess: MachineProcess): void {
     const isInspectRerun = Boolean(this.#recorder?.inspector)

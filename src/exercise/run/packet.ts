@@ -90,7 +90,7 @@ export class ExerciseCall implements Call {
     return this.request.body
   }
 
-  /** The body of the reply, whether that is an answer or a refusal. */
+  /** The body of the reply, even if the receiver declined the call with `machine.refuse`. */
   get answer(): unknown {
     return this.receivedReply?.body
   }

@@ -40,9 +40,8 @@ export class ExerciseRecorder {
   /**
    * The packet that the running code is reacting to, or the call that has timed out.
    *
-   * `needsMention` is true if the packet travelled between the solution's machines and the story has yet to mention its
-   * arrival. The arrival is then mentioned with the receiver's next change of variables, as in "n1 gets n2's gossip:
-   * term = 2".
+   * The summary usually hides packets between the solution's machines. So if one changes a variable, the first change
+   * names it: "n1 gets n2's gossip: term = 2". `needsMention` is true for such a packet until then.
    */
   #cause: { readonly packet: ExercisePacket; readonly line: number | null; needsMention: boolean } | null = null
   #usesInspect = false

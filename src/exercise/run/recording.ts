@@ -1,14 +1,14 @@
 import type { NodeStatus } from '../../kernel/trace.ts'
 import type { InspectedVariables } from '../replay/snapshot.ts'
 
-/** The flight of one `ExercisePacket`, which the screen calls a message. `arrivesUs` is null if it is lost. */
+/** The flight of one `ExercisePacket`, which the map draws like a lab's message. `arrivesUs` is null if it is lost. */
 export interface RecordedMessage {
   readonly from: string
   readonly to: string
   readonly label: string
   readonly sentUs: number
   readonly arrivesUs: number | null
-  /** Whether the run's summary leaves this message out. If so, the map hides it too while the story is folded. */
+  /** Whether the run's summary leaves this message out. If so, the map hides it too while the summary is shown. */
   readonly isHiddenInSummary: boolean
 }
 

@@ -40,8 +40,8 @@ export interface ExerciseScenario {
   readonly finalRequests: readonly ScenarioRequest[]
   readonly faults: readonly ScenarioFault[]
   /**
-   * The longest time that the run waits for its requests to finish, counted from its start and again from the start of
-   * `finalRequests` (default: the exercise's `limitMs`).
+   * How long the run waits for `requests` to finish before it leaves them open (default: the exercise's `limitMs`).
+   * `finalRequests` then get the same time again.
    */
   readonly limitMs?: number
   /** How long the run goes on after its last request and fault (default: the exercise's `settleMs`). */
@@ -63,8 +63,8 @@ export const toExerciseScenario = (
 })
 
 /**
- * Adds the fault of one of the exercise's `keys`. The fault strikes at `atMs`, or at the next matching action of a
- * machine, such as a send, if it targets one. By default, it strikes only once.
+ * Adds the fault that the learner has injected with a key press. It strikes at `atMs`, and by default only once. A
+ * fault that waits for something, such as a send, strikes when that next happens.
  */
 export const withLearnerInjectedFault = (
   scenario: ExerciseScenario,

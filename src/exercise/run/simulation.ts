@@ -14,7 +14,7 @@ import { exerciseSimSpecOf, type MachineBootFunction } from './sim-spec.ts'
  * A custom fault is a disturbance that the exercise's author defines, and its handler carries it out.
  */
 export interface RequestOrCustomFault {
-  /** The request's id or, for a custom fault, its type. See `ExerciseSimulation.originId`. */
+  /** The request's id or the custom fault's type, which becomes `ExerciseSimulation.originId`. */
   readonly originId: string
   readonly type: string
   readonly body: unknown
@@ -42,17 +42,14 @@ export class ExerciseSimulation {
    * separately, so that shrinking can remove one request without renumbering the messages of the others.
    */
   originId = ''
-  /**
-   * Whether the scenario's main requests and faults are over, and only its `finalRequests` remain. No message, action
-   * or note triggers a fault in this phase.
-   */
+  /** Whether only the scenario's `finalRequests` remain. From then on, nothing that a machine does triggers a fault. */
   isInFinalPhase = false
   readonly #spec: SimSpec
   readonly #syncMs: number
   readonly #listener: SimulationListener
   /** The scheduled callbacks in reverse order of time, so that the next one is last. */
   readonly #scheduled: { readonly us: number; readonly callback: () => void }[] = []
-  /** The latest time at which a scheduled callback has run, or that was passed to `extendScenarioUntil`. */
+  /** The scenario lasts at least until this time. `extendScenarioUntil` raises it, as does each callback that runs. */
   #minScenarioEndUs = 0
 
   constructor(exercise: Exercise, seed: number, listener: SimulationListener) {
@@ -67,8 +64,8 @@ export class ExerciseSimulation {
   }
 
   /**
-   * When the scenario's last request is made or its last fault ends. A triggered fault can postpone this time. The run
-   * goes on for `settleMs` after it.
+   * When the scenario's last request is made or its last fault ends, whichever is later. A fault that waits for a
+   * machine to do something can postpone this time when it strikes. The run goes on for `settleMs` after it.
    */
   get scenarioEndUs(): number {
     return Math.max(this.#minScenarioEndUs, this.#scheduled[0]?.us ?? 0)
@@ -85,8 +82,7 @@ export class ExerciseSimulation {
 
   /**
    * Makes the scenario last at least until `ms`, unless that is Infinity. Use it for a fault that ends by itself, such
-   * as a delay. A fault that must be undone, such as a crash, already extends the scenario by scheduling its end with
-   * `at`.
+   * as a delay. A crash needs no such call: its restart is scheduled with `this.at`, which extends the scenario too.
    */
   extendScenarioUntil(ms: number): void {
     if (ms < Infinity) this.#minScenarioEndUs = Math.max(this.#minScenarioEndUs, msToUs(ms))

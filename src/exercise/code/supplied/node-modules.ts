@@ -118,10 +118,7 @@ const MODULES: Readonly<Record<string, (host: RealmHost, name: string) => object
 /** The Node.js modules that code on a simulated machine may import. The code gets a stand-in for each. */
 export const IMPORTABLE_MODULE_NAMES: readonly string[] = Object.keys(MODULES).map(name => `node:${name}`)
 
-/**
- * Returns the function that creates the stand-in for a Node.js module, or undefined if simulated machines lack the
- * module. The `node:` prefix of the name is optional.
- */
+/** The `node:` prefix of the name is optional. Undefined if simulated machines lack the module. */
 export const findModuleFactory = (name: string): (typeof MODULES)[string] | undefined =>
   lookup(MODULES, name.replace(/^node:/, ''))
 

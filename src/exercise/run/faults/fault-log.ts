@@ -4,7 +4,7 @@ import type { ExerciseSimulation } from '../simulation.ts'
 
 /**
  * Records the faults of a run in two forms. `occurrences` is for the exercise's rules to check. `deterministicFaults`
- * is for repeating the run, and pins each random fault to the messages or actions that it hit.
+ * is for repeating the run, and pins each random fault to the places where it struck.
  */
 export class FaultLog {
   /** One entry for each injected fault, with its start and end. The exercise's checks read it as `Run.faults`. */
@@ -13,7 +13,7 @@ export class FaultLog {
    * Faults that reproduce this run, and that shrinking can remove one at a time:
    * - A fault with a fixed time is always listed, unchanged.
    * - A fault that waits for a `world.note` is listed unchanged once that note has occurred.
-   * - A random fault becomes one fault for each message or action that it struck.
+   * - A random fault becomes one fault for each message that it struck, or each step of a machine, such as a sync.
    */
   readonly deterministicFaults: ScenarioFault[]
   readonly #simulation: ExerciseSimulation

@@ -11,13 +11,13 @@ type InScenario<Kind> = ScenarioFault & Kind
 
 interface MessageFaultEntry {
   readonly fault: InScenario<MessageFault>
-  /** Seeds the fault's random draws, together with the id of the message. */
+  /** The fault's number. It seeds the random draws along with the message's id, so that faults strike independently. */
   readonly drawIndex: number
 }
 
 /**
- * A note-triggered fault's `drawIndex` is this plus its `when.turn`. The other message faults are numbered from 1, so
- * the two kinds never share their random draws.
+ * The faults of `NoteTriggeredFaultScheduler` are numbered from here, by their `when.turn`. The other message faults
+ * are numbered from 1, so the two kinds never share random draws.
  */
 const FIRST_TRIGGERED_DRAW_INDEX = 1_000_000
 
@@ -33,7 +33,8 @@ const matchesPacket = ({ between, from, to, answers }: MessageFault, packet: Exe
   (answers === undefined || answers === (packet.call !== null))
 
 /**
- * Makes the random decisions of a run: each message's latency, and where the scenario's faults strike.
+ * Makes the random decisions of a run: each message's latency, and where the scenario's faults strike. It records the
+ * strikes in the `FaultLog`.
  *
  * An injection point is a place where a fault can strike: a message, or an action of a machine such as a disk sync. The
  * id of an injection point seeds the random decisions about it.
@@ -49,7 +50,7 @@ export class FaultSampler {
    */
   readonly #messageFaults = new Map<string, readonly MessageFaultEntry[]>()
   readonly #afterActionFaults: readonly InScenario<MachineFault>[]
-  /** Numbers the injection points, separately for each origin and kind; see `#nextInjectionPointId`. */
+  /** How many injection points of each kind there have been, for each `ExerciseSimulation.originId`. */
   readonly #injectionPointCounts = new Map<string, number>()
   readonly #strikeCounts = new Map<ScenarioFault, number>()
 
@@ -96,8 +97,8 @@ export class FaultSampler {
       if (!this.#tryStrike(fault, Infinity, injectionPointHash, drawIndex)) continue
       const range = fault.kind === 'lose' ? 0 : (fault.byMs ?? [0, 300])
       const byMs = typeof range === 'number' ? range : Math.ceil(sampleBetween(range, drawIndex))
-      // Pin the fault to this message, so that a replay can repeat it without relying on chance.
-      // `NoteTriggeredFaultScheduler` has already logged any fault that has a `when` trigger.
+      // Log a copy that is pinned to this message, so that a replay does not depend on chance. A fault with `when` is
+      // already in that list, unpinned: it replays from the same note and the same seeded draws.
       if (fault.when === undefined) this.#log.deterministicFaults.push({ ...fault, injectionPointId, byMs })
       if (fault.kind === 'delay') fate.extraDelayMs += byMs
       this.#log.addAndExtendRun({ ...fault, from: [from], to: [to], type, byMs }, Math.max(byMs, fate.extraDelayMs))
@@ -146,8 +147,8 @@ export class FaultSampler {
   }
 
   /**
-   * Whether the fault targets the given message or action, and is in force now. It is in force from `atMs` to `untilMs`
-   * (default: `stormMs`, the time at which random faults stop), but never during the final requests that end a run.
+   * Whether the fault targets this injection point and is in force now. Random faults stop at the exercise's `stormMs`
+   * by default, and always before the scenario's `finalRequests`, which check the system at rest.
    */
   #isDue(fault: InScenario<Aimed>, injectionPointId: string, type: string): boolean {
     if ((fault.injectionPointId ?? injectionPointId) !== injectionPointId || (fault.type ?? type) !== type) return false

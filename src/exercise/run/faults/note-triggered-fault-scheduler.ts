@@ -7,18 +7,19 @@ import type { FaultLog } from './fault-log.ts'
 
 type NoteTriggeredFault = ScenarioFault & Required<Pick<Fault, 'when'>>
 
-/** Replaces each placeholder `$n` in a fault with the machine `ring[n]`, wrapping around at the end. */
-const resolveTargets = (fault: NoteTriggeredFault, ring: readonly string[]): Fault =>
-  JSON.parse(JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(ring[index % ring.length])))
+/** Replaces each placeholder `$n` in a fault with `machines[n]`, wrapping around at the end. */
+const resolveTargets = (fault: NoteTriggeredFault, machines: readonly string[]): Fault =>
+  JSON.parse(
+    JSON.stringify(fault).replace(/"\$(\d)"/g, (_, index) => JSON.stringify(machines[index % machines.length])),
+  )
 
 /**
- * Injects the faults that wait for a `world.note` of the type `when.note`, such as "crash `$0` once it is elected".
- * Such a fault strikes at the right moment however fast or slow the solution is. `$0` is the machine that the note is
- * about, and `$1` the next one that runs the same code.
+ * Injects the faults that wait for a call of `world.note`, such as "crash `$0` once it is elected". They strike at the
+ * right moment however fast or slow the solution is. A fault's `when.note` names its note. `$0` is the machine that the
+ * note is about, and `$1` the next machine in exercise.yaml that runs the same code.
  *
- * One note triggers all faults of the same `when.turn`, each after its `when.waitMs`. The turns follow in order, each
- * after a new note: crash the first leader, say, and then cut off the second. Turn numbers may have gaps, because
- * shrinking a failing scenario removes faults.
+ * `when.turn` groups the faults into numbered turns, and each note starts one turn: crash the first leader, say, and
+ * then cut off the second. Turn numbers may have gaps, because shrinking a failing scenario removes faults.
  */
 export class NoteTriggeredFaultScheduler {
   #waiting: readonly NoteTriggeredFault[]
@@ -45,19 +46,19 @@ export class NoteTriggeredFaultScheduler {
       .sort((a, b) => a.when.turn - b.when.turn)
   }
 
-  /**
-   * Starts the faults of the next turn if they wait for this type of note. A note is ignored before the faults' `atMs`,
-   * from the exercise's `stormMs` on, and during the final requests.
-   */
+  /** Starts the faults of the next turn if they wait for this type of note. */
   onNote(machine: string, type: string): void {
     const simulation = this.#simulation
     const [next] = this.#waiting
-    if (next?.when.note !== type || simulation.isInFinalPhase) return
-    if (simulation.nowMs < (next.atMs ?? 0) || simulation.nowMs >= this.#exercise.stormMs) return
+    if (next?.when.note !== type) return
+    const isTooEarly = simulation.nowMs < (next.atMs ?? 0)
+    const { stormMs: faultsStopAtMs } = this.#exercise
+    const isTooLate = simulation.nowMs >= faultsStopAtMs || simulation.isInFinalPhase
+    if (isTooEarly || isTooLate) return
     const due = this.#waiting.filter(({ when }) => when.turn === next.when.turn)
     this.#waiting = this.#waiting.slice(due.length)
     this.#log.deterministicFaults.push(...due)
-    const ring = this.#ringStartingAt(machine)
+    const peers = this.#peersStartingAt(machine)
     const [previous, endings] = [this.#endOnNextTurn, [] as (() => void)[]]
     this.#endOnNextTurn = endings
     simulation.at(simulation.nowMs + Math.min(...due.map(({ when }) => when.waitMs ?? 0)), () => {
@@ -65,7 +66,7 @@ export class NoteTriggeredFaultScheduler {
     })
     for (const fault of due)
       simulation.at(simulation.nowMs + (fault.when.waitMs ?? 0), () => {
-        const end = this.#injector.inject(resolveTargets(fault, ring))
+        const end = this.#injector.inject(resolveTargets(fault, peers))
         if (end && fault.when.untilNextTurn) endings.push(end)
       })
   }
@@ -74,7 +75,7 @@ export class NoteTriggeredFaultScheduler {
    * The machines that run the same code as `machine`, in the order of exercise.yaml, rotated so that `machine` comes
    * first.
    */
-  #ringStartingAt(machine: string): readonly string[] {
+  #peersStartingAt(machine: string): readonly string[] {
     const { machines } = this.#exercise
     const group = Object.keys(machines).filter(id => machines[id]?.runs === machines[machine]?.runs)
     const index = group.indexOf(machine)

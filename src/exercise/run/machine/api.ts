@@ -113,10 +113,7 @@ const missingAwaitRemedy = (malformed: ExercisePacket | null, { calls }: Exercis
   return line ? ` Is an "await" missing on line ${line}?` : ''
 }
 
-/**
- * A machine's handlers for client requests and for faults that the exercise defines itself, by type. The machine's code
- * registers them with `world.on`.
- */
+/** The handlers, by type, that a machine written by the exercise's author registers with `world.on`. */
 export type WorldHandlers = Map<string, (body: unknown) => unknown>
 
 /** The parts of a run that the solution cannot reach, but the machines written by the exercise's author can. */

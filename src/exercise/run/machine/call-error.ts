@@ -54,7 +54,7 @@ const thrownErrorOf = (error: unknown, realm: Realm, file: string): CodeError =>
   return { ...realm.locationOf(causes[0], file), text }
 }
 
-/** Converts an uncaught exception or unhandled rejection to a `CodeError`. `file` holds the code that was running. */
+/** Describes an uncaught exception or unhandled rejection. `file` holds the code that was running. */
 export const uncaughtErrorOf = (error: unknown, realm: Realm, file: string): CodeError => {
   const report = callErrorReportOf(error)
   if (report === undefined) return thrownErrorOf(error, realm, file)

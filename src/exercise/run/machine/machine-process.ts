@@ -11,7 +11,7 @@ import type { Quota, QuotaResource } from './quota.ts'
 
 /**
  * The program that runs on one simulated machine, from a start to the next crash. This class finds the source line that
- * is running, reports errors, and charges resources such as messages and timers to the solution's `Quota`.
+ * is running, reports errors, and charges resources such as messages and timers to the solution's quota.
  */
 export class MachineProcess {
   readonly id: string

@@ -23,7 +23,7 @@ interface Handler {
 export class MachineMessaging {
   /** The handlers that `machine.on` has registered, by message type. */
   readonly handlers = new Map<string, Handler>()
-  /** An error from `world.expect` or `world.complain` cites the learner's line that sent this packet. */
+  /** `world.expect` and `world.complain` blame the line of the solution's code that sent this packet. */
   lastReceivedPacket: ExercisePacket | null = null
   readonly #pendingCalls = new Map<ExercisePacket, (reply: ExercisePacket) => void>()
   /** Messages that arrived before the starting machine had a handler for them. */

@@ -3,7 +3,7 @@ import type { ExecutionMonitor } from '../../code/execution-monitor.ts'
 import type { ExerciseSimulation } from '../simulation.ts'
 
 /**
- * What a `Quota` counts:
+ * What a `SolutionResourceQuota` counts:
  * - `messages`: calls and one-way sends, but not replies
  * - `logs`: calls of the console
  * - `timers`, `syncs`: timers set and disk syncs requested

@@ -10,7 +10,10 @@ const MAX_PENDING_TIMERS = 5000
 
 interface Timer {
   readonly action: () => unknown
-  /** `ExerciseSimulation.originId` when the timer was set. Whatever the action sends inherits it. */
+  /**
+   * The request, custom fault or machine start that led to this timer. Messages that the action sends are attributed to
+   * it too, which keeps their ids stable during shrinking; see `ExerciseSimulation.originId`.
+   */
   readonly originId: string
   readonly everyMs: number | null
 }
