@@ -27,8 +27,9 @@ const reflectsWrite = (seen: Json, written: Json, { kind }: Operation): boolean 
 const hasFailed = (op: Operation): boolean => op.outcome === 'fail' || isCasMismatch(op)
 
 /**
- * Detects an aborted read. If `reader` saw a value that only failed operations had tried to write, this returns a
- * sentence that names one of those operations. Reads of nil and operations on a mutex never count.
+ * If `reader` saw a value that only failed operations had tried to write, returns a sentence that names one of them.
+ * Nil does not count, because it may be the initial value. Nor does a mutex, whose values only encode acquire and
+ * release.
  */
 export const explainAbortedRead = (reader: Operation, history: History): string | undefined => {
   if (mutexOperationOf(reader) !== undefined) return undefined

@@ -15,7 +15,7 @@ import { checkSessionGuaranteeInterruptibly, sessionGuarantees } from './session
 import { inferObjectModel } from './subhistory.ts'
 import type { ConsistencyModel, ConsistencyVerdict, RequestedConsistency } from './verdict.ts'
 
-/** A history file to check, with the options of `netsplit check`. */
+/** The text of a history file, with the options of `netsplit check`. */
 export interface CheckRequest extends HistoryParsingOptions {
   readonly text: string
   /** The file's name, for error messages. */
@@ -114,12 +114,12 @@ interface Subcheck {
 }
 
 /** The checks to run, in order. There is one for each causal variant or session guarantee, and otherwise just one. */
-const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRequest): readonly Subcheck[] => {
+const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, input: CheckRequest): readonly Subcheck[] => {
   const { history, timeUnit } = parsed
-  const start = parsed.initial ?? request.initial
+  const start = parsed.initial ?? input.initial
   const initial = start === undefined ? {} : { initial: start }
-  const budget = request.budget === undefined ? {} : { budget: request.budget }
-  const yieldEvery = request.yieldEvery === undefined ? {} : { yieldEvery: request.yieldEvery }
+  const budget = input.budget === undefined ? {} : { budget: input.budget }
+  const yieldEvery = input.yieldEvery === undefined ? {} : { yieldEvery: input.yieldEvery }
   const options = {
     ...initial,
     ...budget,
@@ -127,7 +127,7 @@ const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRe
     timeFormat: HISTORY_TIME_FORMATS[timeUnit],
     minOpsForOnePassCheck: MIN_OPS_FOR_ONE_PASS_CHECK,
   }
-  switch (request.consistency ?? 'linearizable') {
+  switch (input.consistency ?? 'linearizable') {
     case 'linearizable':
       return [{ consistency: 'linearizable', work: checkLinearizableInterruptibly(history, model, options) }]
     case 'sequential':
@@ -148,10 +148,10 @@ const subchecksOf = (parsed: ParsedHistory, model: ObjectModel, request: CheckRe
 const createReport = (
   parsed: ParsedHistory,
   model: ObjectModel,
-  request: CheckRequest,
+  input: CheckRequest,
   allVerdicts: readonly ConsistencyVerdict[],
 ): CheckReport => {
-  const question = request.consistency ?? 'linearizable'
+  const question = input.consistency ?? 'linearizable'
   const [, CCv, CM] = allVerdicts
   const variants = question === 'causal' && CCv && CM ? { variants: { CCv: CCv.answer, CM: CM.answer } } : {}
   const verdicts = question === 'causal' ? allVerdicts.slice(0, 1) : allVerdicts
@@ -159,7 +159,7 @@ const createReport = (
   const leftOut = countIgnored(parsed.history, question, parsed.ignored)
   return {
     exit: has('violated') ? 1 : has('unknown') ? 3 : 0,
-    file: request.file,
+    file: input.file,
     format: parsed.format,
     times: parsed.timeUnit,
     model: model.name,
@@ -174,11 +174,11 @@ const createReport = (
 }
 
 /** Parses a history file in one go, then checks it. @throws HistoryFileError if the file is not a valid history. */
-export function* checkHistoryFileInterruptibly(request: CheckRequest): InterruptibleWork<CheckReport> {
-  const parsed = parseHistory(request.text, request.file, request)
-  const model = chooseObjectModel(parsed, request.model, request.file)
-  validateInitialValue(model, request)
-  const subchecks = subchecksOf(parsed, model, request)
+export function* checkHistoryFileInterruptibly(input: CheckRequest): InterruptibleWork<CheckReport> {
+  const parsed = parseHistory(input.text, input.file, input)
+  const model = chooseObjectModel(parsed, input.model, input.file)
+  validateInitialValue(model, input)
+  const subchecks = subchecksOf(parsed, model, input)
   const verdicts: ConsistencyVerdict[] = []
   for (const [at, { work }] of subchecks.entries()) {
     let next = work.next()
@@ -188,14 +188,14 @@ export function* checkHistoryFileInterruptibly(request: CheckRequest): Interrupt
         const later = subchecks
           .slice(at + 1)
           .map(({ consistency }) => ({ answer: 'unknown', consistency, steps: 0, why }) as const)
-        return createReport(parsed, model, request, [...verdicts, partialVerdict(why), ...later])
+        return createReport(parsed, model, input, [...verdicts, partialVerdict(why), ...later])
       }
     }
     verdicts.push(next.value)
   }
-  return createReport(parsed, model, request, verdicts)
+  return createReport(parsed, model, input, verdicts)
 }
 
-/** Runs `checkHistoryFileInterruptibly` to its end. */
-export const checkHistoryFile = (request: CheckRequest): CheckReport =>
-  runToCompletion(checkHistoryFileInterruptibly(request))
+/** Parses and checks `input.text` without pausing. */
+export const checkHistoryFile = (input: CheckRequest): CheckReport =>
+  runToCompletion(checkHistoryFileInterruptibly(input))

@@ -45,9 +45,9 @@ export const formatValue = (value: Json | undefined): string => {
 }
 
 /** Makes a name from a node's id alone: `Alice`, `Process 3`, `n4`. `displayNameOf` also knows a lab's own names. */
-export const formatNodeId = (client: string): string => {
-  if (/^\d+$/.test(client)) return `Process ${client}`
-  const safe = sanitizeAndElide(client)
+export const formatNodeId = (id: string): string => {
+  if (/^\d+$/.test(id)) return `Process ${id}`
+  const safe = sanitizeAndElide(id)
   // A name like alice is capitalised, but an id like n4 keeps the spelling that it has on the map.
   return /\d/.test(safe) ? safe : safe.charAt(0).toUpperCase() + safe.slice(1)
 }

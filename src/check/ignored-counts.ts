@@ -4,7 +4,7 @@ import { isCasMismatch } from './model.ts'
 import { transactionAccessesOf } from './transaction.ts'
 import type { RequestedConsistency } from './verdict.ts'
 
-/** The parser's part of `IgnoredCounts`, which cannot be recovered from the parsed history. */
+/** Counts of what the parser ignored in a file. The parsed history no longer shows them. */
 export interface ParserIgnoredCounts {
   /**
    * The number of reads that returned nil in an EDN or JSON file, where Knossos takes nil to mean "result unknown". The
@@ -26,7 +26,7 @@ export interface ParserIgnoredCounts {
 export interface IgnoredCounts extends ParserIgnoredCounts {
   /** The number of failed operations that the checker ignored (see `isIgnoredFailure`). */
   readonly failed: number
-  /** The number of reads and read-only transactions for which the file itself has no response. */
+  /** The number of reads and read-only transactions without a response, excluding `nilReads`. */
   readonly unansweredReads: number
 }
 
@@ -51,7 +51,7 @@ export const countIgnored = (
   const readsWithoutResponse = history.filter(op => op.outcome === 'unknown' && onlyReads(op))
   return {
     failed: history.filter(op => isIgnoredFailure(op, consistency)).length,
-    // The parser removed the responses of the `nilReads`, which would otherwise be counted twice.
+    // The `nilReads` also lack a response, but have their own count.
     unansweredReads: readsWithoutResponse.length - ignoredByParser.nilReads,
     ...ignoredByParser,
   }

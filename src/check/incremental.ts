@@ -74,8 +74,8 @@ const MAX_STEPS_PER_RESPONSE = 3_000
  */
 const MAX_SAVED_LINEARIZATIONS = 400
 /**
- * The most abandoned operations, which will never get a response, that the check keeps for one key. If there are more,
- * the check forgets the oldest. From then on, it reports `unknown` where it would have reported a violation.
+ * How many operations that will never get a response the check keeps for one key. Beyond this limit it forgets the
+ * oldest, and from then on reports `unknown` instead of a violation.
  */
 const MAX_INDETERMINATE_OPS = 200
 

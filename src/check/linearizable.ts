@@ -61,9 +61,8 @@ const progressOf = (
 }
 
 /**
- * Tries to decide an object's linearizability in one pass over its operations. This works for a set, and for several
- * registers that form one object because transactions span them. Their state grows with the history, so a search, which
- * copies the state at every step, would take quadratic time.
+ * Tries to decide linearizability in one pass, for a set or for registers with transactions. The state (all elements,
+ * or all keys) grows with the history, so a search, which copies it at every step, would take quadratic time.
  */
 const checkInOnePass = (
   subhistory: Subhistory,

@@ -15,8 +15,8 @@ import type {
 } from './verdict.ts'
 
 /**
- * The report of `netsplit check` on a history file, and its JSON output. `exit` is the exit code: 0 if all verdicts
- * hold, 1 if any is violated, and otherwise 3 if any is unknown.
+ * The report of `netsplit check`. It is also the JSON output, so the field names cannot change. `exit` is the exit
+ * code: 0 if all verdicts hold, 1 if any is violated, and otherwise 3 if any is unknown.
  */
 export interface CheckReport {
   readonly exit: 0 | 1 | 3

@@ -36,12 +36,12 @@ export interface SequentialConsistencyOptions {
  * It records which operations have been placed, and the resulting value of each key.
  *
  * A client may have several operations in progress at once, which form an overlap group (see
- * `ClientOpsInProgramOrder`). The groups are placed one after the other. Within a group, two operations may go in
+ * `ClientProgram`). The groups are placed one after the other. Within a group, two operations may go in
  * either order unless one finished before the other began.
  */
 interface SearchState {
   /**
-   * For each client, the index in its `ClientOpsInProgramOrder` of the first overlap group that is not fully placed.
+   * For each client, the index in its `ClientProgram` of the first overlap group that is not fully placed.
    */
   readonly overlapGroupIndexes: readonly number[]
   /**
@@ -133,7 +133,7 @@ class SequentialOrderSearch {
 
   /**
    * Appends one operation to the order: the one at index `at` of the client's current overlap group (see
-   * `ClientOpsInProgramOrder`). Returns undefined if the operation's response would be illegal there, or if an
+   * `ClientProgram`). Returns undefined if the operation's response would be illegal there, or if an
    * operation that precedes it in program order is not placed yet.
    *
    * Program order matters even within a group. If A overlaps both B and C, the three form one group, although B may
@@ -295,14 +295,12 @@ const createViolationTest = (
 
 /**
  * Narrows the operations' intervals by less than a microsecond, so that each response precedes its client's next
- * invocation even if the two have the same timestamp.
- *
- * Suppose that a client's write returns at time 5, and the client invokes a read at time 5. Program order puts the
- * write first, but linearizability would treat the two as concurrent. After narrowing it too puts the write first, so a
- * linearizable history is certain to be sequentially consistent.
+ * invocation even if the two have the same timestamp. Linearizability would otherwise treat the two as concurrent, and
+ * a linearizable history might then break program order.
  */
 const withTiesInProgramOrder = (history: History): History => {
-  // An operation that takes no time cannot return earlier, so its client's next invocations are delayed instead.
+  // Responses move 0.5 µs earlier, but never before their invocation. So after an operation of zero length, the
+  // client's next invocations at that time are delayed instead, by growing amounts below 0.5 µs.
   const instantOpCounts = new Map<string, number>()
   return history.map(op => {
     const clientAndTime = `${op.client} ${op.invokedUs}`
@@ -315,8 +313,8 @@ const withTiesInProgramOrder = (history: History): History => {
 
 const DEFAULT_BUDGET = 200_000
 /**
- * After this many steps, the search pauses for the causal check, because a history that fails that check cannot be
- * sequentially consistent. If the history passes, the search continues.
+ * A search that is still undecided after this many steps falls back on the causal check, because a history that fails
+ * it cannot be sequentially consistent. If the history passes, the search continues with any remaining budget.
  */
 const STEPS_BEFORE_CAUSAL_CHECK = DEFAULT_BUDGET
 const MAX_SHRINKING_STEPS = DEFAULT_BUDGET

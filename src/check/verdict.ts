@@ -25,8 +25,8 @@ export interface ViolationEvidence {
   readonly key: string
   /**
    * The ids of those operations in `ops` that conflict: no order makes all of their responses legal. The operation to
-   * blame, such as the stale read, comes first. The sequential check blames whichever completed last. The list is empty
-   * if the search for these operations was skipped or stopped.
+   * blame, such as the stale read, comes first. The sequential check blames whichever completed last. Empty if
+   * narrowing the violation down to a counterexample was turned off (`findsCounterexample`) or stopped.
    */
   readonly clash: readonly RequestId[]
   readonly explanation: string
@@ -38,7 +38,7 @@ export interface UndecidedObjectProgress {
   readonly key: string
   /** The number of operations on the object. */
   readonly operations: number
-  /** The number of operations in the prefix that is known to be linearizable, which ends at `untilUs`. */
+  /** How many operations are explained, that is, lie in the linearizable prefix that ends at `untilUs`. */
   readonly explained: number
   /**
    * The end of the longest prefix of the object's history that is known to be linearizable. Null if there is no such

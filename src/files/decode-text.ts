@@ -59,8 +59,8 @@ const decodePart = (bytes: Buffer, index: number, parts: readonly Buffer[]): Dec
   const leftoverBytes = bytes.length % 2
   const units = Buffer.from(bytes.subarray(0, bytes.length - leftoverBytes))
   const text = (order === 'big' ? units.swap16() : units).toString('utf16le')
-  // A leftover byte means that the file was truncated, unless it is a newline. When netsplit appends UTF-8 to a journal
-  // that PowerShell has saved as UTF-16, it starts with a one-byte newline, which ends up in this part.
+  // An odd last byte means truncation, unless that byte is a newline. Each UTF-8 append to a journal that PowerShell
+  // saved as UTF-16 starts with a newline, which `splitByEncoding` leaves with the UTF-16 part.
   const isComplete = leftoverBytes === 0 || bytes.at(-1) === 0x0a
   // Reject UTF-16 that has lines of UTF-8 in it. Those lines would decode without error, but as nonsense.
   const isMixed = WORDS_IN_UTF8.test(bytes.toString('latin1'))

@@ -48,6 +48,6 @@ export const copyJson = <T>(value: T): T => {
   return copy
 }
 
-/** Converts a value to a string, the only type that the checker's `kv` model holds. Null (unset) becomes `''`. */
+/** A value as the string that the store's `append` and the checker's `kv` model both use. Null becomes `''`. */
 export const toKvModelValue = (value: Json): string =>
   typeof value === 'string' ? value : value === null ? '' : canonicalJson(value)

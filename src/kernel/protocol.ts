@@ -59,7 +59,7 @@ export interface Outbox<Message, Timer extends string> {
   /** Requests an fsync of all of `disk`, as it is at the end of this event. A `synced` event reports completion. */
   sync(): void
   /**
-   * Adds a note to the trace. `text` says what happened. The checkers understand the following texts:
+   * Adds a note to the trace. `text` says what happened. The detectors understand the following texts:
    *
    * - `applied` with `{key, op, over}`: this replica applied the write `op` to `key`, on top of the earlier write
    *   `over` (null for the initial value). A second note for the same write means that the replica did the work twice.

@@ -10,7 +10,7 @@ export interface MessageRecord {
   readonly to: NodeId
   readonly info: MessageInfo
   readonly sentUs: number
-  /** Not a time, but the `TraceEvent.index` of the event that sent the message. Exported traces use this name. */
+  /** Not a time, but the `TraceEvent.index` of the send. The name stays because exported traces contain it. */
   readonly sentAt: number
 }
 

@@ -59,7 +59,7 @@ const PROTOCOL_ROLES = [
   'merchant',
 ] as const
 
-/** States that a node reports in place of a role, so that labs can select nodes by state too. */
+/** The states that some nodes report instead of a role. Listing them lets a lab select nodes by state too. */
 const SELECTABLE_STATES = [
   // How far a node has got in rotating a root certificate:
   // - `old`: it trusts only the old root.

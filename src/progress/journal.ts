@@ -56,9 +56,10 @@ export const parseProgressFile = (text: string): Journal => {
 export const formatJournal = (records: readonly JournalRecord[]): string =>
   records.map(record => `${JSON.stringify(record)}\n`).join('')
 
-/** The random id of the netsplit process that wrote an event. Empty for an old event without one. */
+/** The random id of the process that wrote an event, stored as `epoch`. Empty for an old event without one. */
 export const journalWriterIdOf = ({ epoch }: JournalRecord): string => (typeof epoch === 'string' ? epoch : '')
 
+/** Stamps an event with the id of the process that writes it. The file format calls that id `epoch`. */
 export const withWriterId = (event: JournalRecord, writerId: string): JournalRecord => ({ ...event, epoch: writerId })
 
 /** The writer ids whose events no longer count, because a `reset` record lists them (in `epochs`). */

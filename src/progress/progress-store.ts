@@ -18,7 +18,7 @@ import { writeFileDurably } from './write-file-durably.ts'
 export interface ProgressStoreOptions {
   /** The config folder, which holds the journal. */
   readonly directory: string
-  /** The result of `readProgress`, if it was already called at startup. */
+  /** The result of `loadJournal`, if it was already called at startup. */
   readonly stored?: LoadedJournal
   readonly fileSystem?: JournalFileSystem
   /** How long to wait for a save before the tutor continues without it (default 3000). */

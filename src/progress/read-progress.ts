@@ -27,8 +27,8 @@ export const legacyProgressPath = (directory: string): string => join(directory,
 export const RESET_BACKUP_PREFIX = 'progress.before-reset-'
 
 /**
- * Reads the progress from the config folder without writing anything. A file that is unreadable or damaged gives a
- * `notice` rather than an error. The home screen waits for this function, so this file imports few modules.
+ * Reads the journal and any legacy progress file, without writing anything. A file that is unreadable or damaged gives
+ * a `notice` rather than an error. The home screen waits for this function, so this file imports few modules.
  */
 export const readProgress = (directory: string): LoadedJournal => {
   const journal = readRecords(journalPath(directory), parseJournal)

@@ -158,7 +158,7 @@ const corrupt = (step: StepContext, action: ActionOfKind<'corrupt'>): TraceCause
   return causeOf(action, `${action.path.join('.')} of ${action.node} is corrupted`)
 }
 
-/** Bits count from 0. Any limit up to 52 would keep the result a safe integer; the lab language allows 51. */
+/** The highest bit that `flip` accepts, counting from 0. Flipping it leaves a safe integer. */
 export const MAX_FLIPPABLE_BIT = 51
 
 /** Flips one bit of a non-negative integer in the node's state. The trace records the flip as a corruption. */

@@ -45,7 +45,7 @@ export const sampleRandomBits = (
 /**
  * A uniform random number strictly between 0 and 1, with 52 random bits. It depends only on the seed, its purpose
  * (`stream`, such as one of `RANDOM_STREAMS`), the link, node or message that it is for (`substream`, from
- * `randomSubstreamOf`), and a counter (`ordinal`).
+ * `randomSubstreamIdOf`), and a counter (`ordinal`).
  *
  * There is no shared generator state, so injecting a fault does not shift unrelated random numbers. For example, the
  * latency of the k-th message from n1 to n2 always comes from the same random number.

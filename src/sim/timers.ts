@@ -70,7 +70,7 @@ const queueIndexOf = (step: StepContext, id: NodeId, name: string): number =>
 
 /**
  * Draws the next number from a timer's own random sequence. Timers share counters to keep the state small (see
- * `TIMER_SAMPLE_BUCKET_COUNT`). This is harmless: a timer may skip some of its numbers, but never gets the same one
+ * `TIMER_DRAW_COUNTERS_PER_NODE`). This is harmless: a timer may skip some of its numbers, but never gets the same one
  * twice.
  */
 const sampleForTimer = (step: StepContext, id: NodeId, node: NodeState, name: string): number => {

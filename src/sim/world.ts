@@ -86,7 +86,7 @@ export interface NodeState {
   timers: TimerState[]
   /**
    * Counters of the random delays that the node's timers have drawn. To keep the state small, timers whose names hash
-   * to the same bucket share a counter (see `TIMER_SAMPLE_BUCKET_COUNT`).
+   * to the same bucket share a counter (see `TIMER_DRAW_COUNTERS_PER_NODE`).
    */
   timerSampleCounts: number[]
   inbox: InboxItem[]

@@ -36,7 +36,7 @@ const notice = (text: string | null): AppMessage => ({ type: 'notice', sentence:
 const changedTaskNotice = (exercise: Exercise, file: string): string | null => {
   const text = tryReadSolutionText(file) ?? ''
   if (!hasOutdatedTask(exercise, text)) return null
-  // An untouched file opens with the task already shown, and can safely be reset (`!`, and again to confirm).
+  // If the file is untouched, the screen already shows the task, so suggest a reset, which loses nothing.
   const remedy = isUntouchedStarter(exercise, text) ? 'Press ! twice to update it.' : 'Press r to read it.'
   return `The task has changed since your file was written. ${remedy}`
 }

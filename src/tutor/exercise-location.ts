@@ -37,10 +37,10 @@ interface LocationOptions {
   readonly interactive: boolean
 }
 
-/** The nearest folder named `netsplit-exercises`, searching upwards from `folder` itself. */
-const findEnclosingWorkspace = (folder: string): string | null => {
+/** Searches upwards, starting with `folder` itself. */
+const findEnclosingSolutionsFolder = (folder: string): string | null => {
   if (basename(folder) === DEFAULT_SOLUTIONS_FOLDER_NAME) return folder
-  return dirname(folder) === folder ? null : findEnclosingWorkspace(dirname(folder))
+  return dirname(folder) === folder ? null : findEnclosingSolutionsFolder(dirname(folder))
 }
 
 /** An absolute path as the learner would type it: relative if it is in or below the current folder. */
@@ -58,7 +58,7 @@ export const resolveExerciseLocation = (
   { chosen, configDir, interactive }: LocationOptions,
 ): ExerciseLocation => {
   if (chosen !== undefined) return { folder: chosen, newerFileElsewhere: null, needsChoice: false }
-  const enclosingWorkspace = findEnclosingWorkspace(resolve())
+  const enclosingWorkspace = findEnclosingSolutionsFolder(resolve())
   // A non-interactive caller, such as a shell script, expects the files below its current folder. So a
   // `netsplit-exercises` folder further up is used only for an interactive user.
   const folder =

@@ -34,8 +34,7 @@ const notFound = (reason: string): FindingSearchProgress => ({ kind: 'not-found'
  * Looks for a run that shows `job.finding`, and yields its progress and then the result.
  *
  * It first repeats the run of `job.seedSweep` with many seeds, on the worker threads of `pool`. It then searches the
- * lab's runs with at most two faults. Both phases have a time limit, and the second is skipped if the lab has clients
- * that never stop.
+ * lab's runs with at most two faults, unless a workload is active. Both phases have a time limit.
  */
 export async function* findRunWithFinding(
   job: FindingSearchJob,
@@ -61,7 +60,7 @@ export async function* findRunWithFinding(
         : (inputs.commands ?? [])
       const openEnded = { seed: run.seed, settings: inputs.settings ?? {}, commands }
       const { findings, nowUs } = runLab(lab, { ...run, commands }, { findings: [job.finding] })
-      // The run on the screen is normally open-ended, so it would never show a finding that is reported at the end.
+      // Some findings are reported only when a run ends. A run on the screen normally has no end, so give it one.
       const isReportedAtEnd = findings[0]?.atUs === nowUs
       yield found(isReportedAtEnd ? { ...openEnded, untilUs: nowUs } : openEnded)
       return

@@ -87,9 +87,9 @@ async function* runBatches<Result>(
 }
 
 /**
- * Estimates how often a quorum store's reads are stale, from `count` random trials on all cores. Unlike a lab's sweep,
- * it runs no simulation, but samples `model` from one seed. Yields the cumulative result after each batch. The final
- * result does not depend on the number of cores.
+ * For `netsplit sweep staleness`: estimates how often a quorum store's reads are stale, by sampling `model` `count`
+ * times from one seed. Yields the cumulative result after each batch. The final result does not depend on the number of
+ * cores.
  */
 export const sweepStalenessInParallel = (
   model: WarsModel,

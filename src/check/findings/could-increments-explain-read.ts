@@ -3,8 +3,8 @@ import { transactionAccessesOf } from '../transaction.ts'
 import { succeededBeforeInvocationOf, valueWrittenBy } from './written-values.ts'
 
 /**
- * The amounts that an operation adds to `key` without reporting the new value. This applies to every plain `add`, and
- * to the increments of a transaction that has no response.
+ * The amounts that an operation adds to `key` without reporting the new value. If a transaction did report it,
+ * `transactionAccessesOf` gives a write of that value and no `adds`.
  */
 const amountsOf = (op: Operation, key: string): readonly number[] => {
   if (op.kind === 'txn')

@@ -16,7 +16,6 @@ import { staleReadDetector } from './stale-read.ts'
 import { twoLeadersDetector } from './two-leaders.ts'
 import { unackedButKeptDetector } from './unacked-but-kept.ts'
 
-/** A detector without `withEventSkipping` sees every event, unless it defines its own `needsAllEventsFromUs`. */
 const detectorsByName: { readonly [name in FindingName]: EventSkippingDetector } = {
   'stale-read': withEventSkipping(staleReadDetector),
   'new-then-old': withEventSkipping(newThenOldDetector),

@@ -19,7 +19,7 @@ export const dirtyReadDetector = createWriteOutcomeDetector({
   writesToTrack: (op, context) => {
     if (op.outcome !== 'ok' || !isRead(op) || op.output === null) return []
     const value = canonicalJson(op.output)
-    // Find the write that produced the value, even if it failed. `valueWrittenBy` ignores failed writes, so each
+    // Find the write that produced the value, even if it failed. `jsonTextWrittenBy` ignores failed writes, so each
     // candidate is passed with the outcome `unknown`.
     const writes = context.history
       .slice(-MAX_OPERATIONS_SEARCHED)

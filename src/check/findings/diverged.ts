@@ -22,8 +22,8 @@ type Difference =
   | { readonly kind: 'diverged' }
 
 /**
- * Maps each write to its predecessors: the writes on top of which some replica applied it, whether by overwriting or by
- * appending. The map's keys are in the order in which they were added, oldest first.
+ * For each write, the writes on top of which some replica applied it, by overwriting or appending. The oldest entry
+ * comes first, and is the first to be forgotten.
  */
 type WritePredecessors = ReadonlyMap<RequestId, readonly RequestId[]>
 
@@ -190,10 +190,7 @@ const observe = memoizeFold<DivergenceState>((state, event, context) => {
   return next
 })
 
-/**
- * The time from which no event may be skipped: 0 (now) while any copies differ, and otherwise Infinity. While copies
- * differ, the mere passing of time can turn a lag into a divergence.
- */
+/** While copies differ, the detector needs every event, because time alone can turn a lag into a divergence. */
 const needsAllEventsFromUs = ({ differing }: DivergenceState): number => (differing.size === 0 ? Infinity : 0)
 
 const initial: DivergenceState = {

@@ -8,10 +8,7 @@ import { type AppliedWriteNote, appliedWritesOf, rolledBackWritesOf } from './ru
 interface AppliedWrite {
   readonly key: string
   readonly op: RequestId
-  /**
-   * The write's position in the node's log, which may be any JSON value, as canonical text. Null if the node has no
-   * log.
-   */
+  /** The log index in the `applied` note, as canonical JSON because a note may hold any JSON. Null without a log. */
   readonly index: string | null
 }
 

@@ -19,8 +19,8 @@ interface ReadModifyWrite {
 
 interface LostUpdateState {
   /**
-   * The value that each client last read from each key, keyed like `alice x`. A read is the basis only of the client's
-   * next operation on that key. That operation uses up the entry, whatever its outcome.
+   * The value that each client last read from each key, keyed like `alice x`. A write is a read-modify-write only if it
+   * directly follows the read, so the client's next operation on the key removes the entry, even if it fails.
    */
   readonly lastReads: ReadonlyMap<string, string>
   readonly updates: readonly ReadModifyWrite[]

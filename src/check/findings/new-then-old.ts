@@ -44,7 +44,10 @@ const MAX_SEEN_VALUES_PER_KEY = 24
 const MAX_INVOKED_WRITES_PER_KEY = 48
 const MAX_PREDECESSOR_EDGES_PER_KEY = 48
 
-/** Whether a chain of overwrites, on any replicas, leads from `earlier` to `later` but not back. */
+/**
+ * Whether `later` overwrote `earlier`, directly or through other writes. False if replicas applied the two in opposite
+ * orders, because then neither is newer.
+ */
 const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier: RequestId): boolean => {
   const reaches = (from: RequestId, to: RequestId): boolean => {
     const known = new Set([from])
@@ -55,7 +58,8 @@ const isBuiltOn = (edges: readonly PredecessorEdge[], later: RequestId, earlier:
 }
 
 /**
- * The latest known read of a value that finished before `read` began. `firstReturnedRead` must have finished by then.
+ * Of the two reads in a `SeenValue`, the later one that finished before `read` began. The caller ensures that
+ * `firstReturnedRead` did.
  */
 const latestReadBefore = ({ firstReturnedRead, lastInvokedRead }: SeenValue, read: Operation): Operation =>
   succeededBeforeInvocationOf(lastInvokedRead, read) ? lastInvokedRead : firstReturnedRead
@@ -86,8 +90,8 @@ const isOlder = (
   const isInitial = (candidate: string): boolean => ['null', '""', canonicalJson(context.initial)].includes(candidate)
 
   const isOlderWrite = (write: Operation): boolean => {
-    // Suppose that x starts as 0, becomes 1 (`write`) and then 0 again. A read of 0 (`alreadySeen`) followed by a read
-    // of 1 (`value`) is no anomaly if the first read saw the initial 0, which it cannot have if it followed `write`.
+    // `alreadySeen` may be the initial value. If x is 0, then 1 (`write`), then 0 again, reading 0 and then 1 is fine,
+    // unless `earlierRead` began after `write` finished.
     const earlierRead = latestReadBefore(alreadySeen, read)
     const mayHaveSeenInitial = isInitial(alreadySeen.value) && !succeededBeforeInvocationOf(write, earlierRead)
     if (mayHaveSeenInitial) return false

@@ -81,9 +81,9 @@ const describeRequest = (op: Operation): string =>
   `${op.kind === 'txn' ? 'transaction' : op.kind} of ${sanitizeAndElide(op.key)}`
 
 /**
- * The servers that were unavailable, in the sense of the CAP theorem, for an operation that failed or got no response.
- * A server counts as unavailable if it received the request and has been up ever since the invocation. If the operation
- * failed with a reply from a server, no other server is considered.
+ * The servers to blame for an operation that failed or got no response: those that were up throughout and received the
+ * request, but did not serve it. A refusal names its server, so only that one is blamed. If no message of the operation
+ * was seen, the client's current server is assumed to have received it.
  */
 const findUnavailableServers = (
   op: Operation,

@@ -94,8 +94,8 @@ const servingLeaderRepliesOf = (
       ? op.servedBy
       : recordedReplies.at(-1)?.node
   if (node === undefined) return []
-  // No replies are recorded if the protocol's messages carry no operation id. Then assume that `op.servedBy` replied
-  // during every ongoing two-leader period.
+  // No replies are recorded if the protocol's messages carry no operation id. Then assume that `node` replied just now.
+  // A period still counts only if `node` is one of its leaders and the operation began within it.
   const replies =
     recordedReplies.length === 0
       ? ongoingPeriods.map(period => ({ period, node }))
@@ -124,8 +124,7 @@ const isStillInTerm = ({ leaders }: LeadershipClaims, { a, terms }: TwoLeaderPer
 /**
  * The writes that a storage node applied in this event at the request of either leader of a two-leader period.
  *
- * A write that was sent under an expired lease may arrive after the period has ended. It still counts if its sender
- * claims to lead with the term that it had during the period.
+ * A period ends when either leader stops. A late write by the other one still counts while it leads in the same term.
  */
 const writesAppliedForLeaders = (
   event: TraceEvent,

@@ -25,7 +25,7 @@ export interface TrackedWrite {
   readonly writeInvokedUs: number
   /** The operation that a finding would be about: the write itself or, for a dirty read, the read that saw it. */
   readonly reportedOpId: RequestId
-  /** When the reported operation returned or its client gave up, or else when it was invoked. */
+  /** When the reported operation returned or its client gave up. For a pending operation, its invocation time. */
   readonly reportedOpEndedUs: number
   /** The client of the reported operation. */
   readonly client: NodeId
@@ -66,10 +66,7 @@ export interface WriteOutcomeDetectorOptions {
    * while `op` is pending and nothing is left to happen.
    */
   writesToTrack(op: Operation, context: DetectorContext): readonly TrackedWrite[]
-  /**
-   * Which fate of a tracked write is reported. A write is `kept` if, after the settling time, a live replica holds it
-   * or a write that superseded it. Otherwise it is `lost`.
-   */
+  /** Which fate is reported. A write is `kept` if it is among `survivingWritesOf` at `lossCheckDueUs`. */
   readonly fateToReport: 'lost' | 'kept'
   /** The finding's evidence, in a sentence or two. */
   describe(write: TrackedWrite, context: DetectorContext): string
@@ -159,7 +156,7 @@ const checkTrackedWrites = (
         : { ...write, lastCheckedPeriodStartUs: faultFreeSinceUs },
     )
     if (!isFinding) continue
-    // Report nothing new if the run ended before the replicas came to rest, because the write's fate was still open.
+    // If the run was cut off before it was quiescent, the write's fate is still open, so report nothing new.
     if (reported === undefined && context.endedWithEventsPending && !isQuiescent(context)) continue
     const base = reported ?? createFinding(options, write, context, atIndex, isFinal)
     const finding = base.final === isFinal ? base : { ...base, final: isFinal }

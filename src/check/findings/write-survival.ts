@@ -28,16 +28,15 @@ interface PredecessorEdge {
 }
 
 /**
- * What detectors record in order to tell whether a write survives, that is, has not been lost. A write survives if a
- * live replica holds it, or if it was superseded by a write that survives.
+ * What detectors record in order to tell whether a write survives: a live replica holds it, or a surviving write
+ * superseded it.
  *
- * Write B supersedes write A if some replica applies B on top of A, and one of these holds:
- * - B has not returned to its client yet. This is an ordinary overwrite.
+ * An ordinary overwrite is ordered after the old value before it is acknowledged. An overwrite that happens only later
+ * resolves a conflict by discarding a write, as last-writer-wins does when a partition heals. So B supersedes A if some
+ * replica applies B on top of A, and one of these holds:
+ * - B has not returned to its client yet.
  * - B is an append, so the value of A is still there.
  * - The replica mistook a retry of B for a new request, and so its log has B again after A (`isReapplied`).
- *
- * Otherwise B was acknowledged before any replica had put it on top of A, and A may be lost. For example, the two sides
- * of a partition acknowledge A and B. When it heals, last-writer-wins replaces A with B, which loses A.
  */
 export interface WriteSurvivalState {
   /**
@@ -66,7 +65,7 @@ export const INITIAL_WRITE_SURVIVAL_STATE: WriteSurvivalState = {
  */
 const MAX_PREDECESSOR_EDGES_PER_KEY = 96
 
-/** Memoized because several detectors call it with the same state and event. */
+/** Records which write replaced which, and when faults ended. Memoized because several detectors share it. */
 export const survivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, event, context) => {
   let { predecessorsByKey, evictedUpToUs } = state
   for (const { key, op, predecessor, node, index, keepsOldValue } of appliedWritesOf(event)) {
@@ -94,9 +93,8 @@ export const survivalStateAfterEvent = memoizeFold<WriteSurvivalState>((state, e
 /**
  * The earliest time at which a write can be declared lost or kept. Undefined while a fault is active.
  *
- * The replicas get `context.settlingUs` to repair themselves. That time starts when the write's client stopped waiting
- * or when the last fault ended, whichever is later. Once the run has ended with no events pending, any write can be
- * judged without waiting.
+ * The replicas get `context.settlingUs` to repair themselves, after both the last fault and the operation to report
+ * (the write, or a dirty read of it) have ended. A run that has ended with no events pending needs no such wait.
  */
 export const lossCheckDueUs = (
   state: WriteSurvivalState,

@@ -24,7 +24,7 @@ export const valueWrittenBy = (op: Operation, key = op.key): string | undefined 
 export const possibleWritesOf = (history: History, key: string, value: string): History =>
   history.filter(op => valueWrittenBy(op, key) === value)
 
-/** The last-invoked of `possibleWritesOf`. */
+/** The last-invoked operation that may have written `value` (canonical JSON) to `key`. */
 export const lastPossibleWriteOf = (history: History, key: string, value: string): Operation | undefined =>
   history.findLast(op => valueWrittenBy(op, key) === value)
 

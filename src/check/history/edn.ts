@@ -56,8 +56,9 @@ export const parseEdnAtom = (text: string, line: number): Edn => {
 }
 
 /**
- * Reads a sequence of EDN values from `text`. `file` is used only in error messages. The `edn-data` package is not used
- * because it gives no line numbers, which are needed to find one bad value among thousands.
+ * Reads a sequence of EDN values from `text`, which may also be JSON (see `syntax`). `file` is for error messages. The
+ * `edn-data` package is not used because it gives no line numbers, which are needed to find one bad value among
+ * thousands.
  */
 export class EdnReader {
   readonly #text: string

@@ -47,10 +47,10 @@ export const extractIndependentKey = (pair: EntryPair, independent: boolean, fil
 
 /**
  * Rejects a history that seems to consist of Jepsen's `[key value]` tuples, but has neither their EDN tag nor the
- * `--independent` option. Such a history would wrongly be checked as one register. Either of two signs gives it away:
+ * `--independent` option. It would wrongly be checked as one register. A pair alone proves nothing, since a plain cas
+ * is `[old new]`, so one of these signs is needed:
  * - A read is invoked with `[key nil]`.
- * - Every invocation looks like `[key value]`, and in some read, cas or transaction the value is a list, as in `[key
- *   [old new]]`.
+ * - Every invocation is a pair, and some read, cas or transaction has a list as its second item: `[key [old new]]`.
  * @throws HistoryFileError
  */
 export const rejectUnmarkedTuples = (pairs: readonly EntryPair[], file: string): void => {

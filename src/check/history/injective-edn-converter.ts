@@ -30,8 +30,8 @@ export class InjectiveEdnConverter<PlainResult extends Json> {
     const text = typeof converted === 'string' ? converted : canonicalJson(converted)
     const sourceText = typeof converted === 'number' && value.is === 'number' ? text : canonicalEdn(value)
     if (this.#collidingResults.has(text)) {
-      // If `1` and `"1"` collide, only the string changes, because the number's source text is its plain result. Nil
-      // stays null, which the checkers take as "no value".
+      // If a number and a string collide, the number stays as it is and the string keeps its quotes. Nil stays null,
+      // which the checkers take as "no value".
       const keepsPlainResult = sourceText === text || converted === null
       return keepsPlainResult ? converted : sourceText
     }

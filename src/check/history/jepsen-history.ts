@@ -33,13 +33,13 @@ interface Context {
   readonly keyConverter: InjectiveEdnConverter<string>
   readonly valueConverter: InjectiveEdnConverter<Json>
   /**
-   * Whether every operation is an `add` or a read, as in a test of a set or a counter. A read's result is then
-   * converted element by element, so that each element still equals the converted value of its `add`.
+   * Whether every operation is an `add` or a read, as in a test of a set or a counter. A read's list then goes through
+   * `valueConverter` element by element, so that each element is encoded like the value of its `add`.
    */
   readonly hasOnlyAddsAndReads: boolean
   /**
-   * The keys that have an `append`, as canonical EDN. Such a key's values bypass `valueConverter`, which may add
-   * quotes to a string to tell it from a number. Appending "1" and "2" would then give `"1""2"` instead of `12`.
+   * The keys that have an `append`, as canonical EDN. Their values bypass `valueConverter`, because the quotes that it
+   * may add to a string would end up inside the concatenated value.
    */
   readonly appendedKeys: ReadonlySet<string>
 }
@@ -141,8 +141,10 @@ const convert = (pairs: readonly EntryPair[], context: Context): Converted => {
 }
 
 /**
- * Converts `--initial` like the file's values, so that a read of the initial value still equals it.
- * @throws HistoryFileError if keys with appends need it plain and others need it converted, since all keys share it.
+ * Encodes `--initial` like the file's values, so that a read of the initial value still equals it. For example,
+ * `valueConverter` adds quotes to the string "1" if the file also has the number 1.
+ * @throws HistoryFileError if that changes the value and the file has `appendedKeys`. Those keys need the unchanged
+ * value, but all keys share one initial value.
  */
 const convertInitialValue = (initial: Json, context: Context): Json => {
   const value = initialValueToEdn(initial)

@@ -13,8 +13,8 @@ export interface ParsedHistory {
   readonly model?: ObjectModelName
   readonly ignored?: ParserIgnoredCounts
   /**
-   * Replaces the `--initial` value if the file has distinct values that would give the same JSON, such as `:a` and
-   * `":a"` (see `InjectiveEdnConverter`). Otherwise it is unset, and `--initial` applies as given.
+   * `--initial`, encoded like the file's values so that a read of it still compares equal. Set only if
+   * `InjectiveEdnConverter` had to re-encode values to keep them distinct, such as `:a` and `":a"`.
    */
   readonly initial?: Json
 }

@@ -14,7 +14,7 @@ const partsOf = (value: Edn): readonly Edn[] | undefined => {
 const isAbridged = (value: Edn): boolean =>
   value.is === 'symbol' ? value.text === '...' : (partsOf(value)?.some(isAbridged) ?? false)
 
-/** The text is canonical, and empty if the operation has no key. */
+/** The operation's key as canonical EDN text; empty if it has none. */
 export const operationKeyAsEdn = ({ invocation }: EntryPair): string =>
   invocation.key === undefined ? '' : canonicalEdn(invocation.key)
 

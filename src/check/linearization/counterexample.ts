@@ -21,8 +21,8 @@ const MAX_STEPS_FOR_ALL_ATTEMPTS = 60_000
 const STEPS_PER_YIELD = 250
 
 /**
- * The estimated cost, in search steps, of setting up one shrinking attempt. These searches are short, so building a
- * `Lookahead` takes far longer than running them.
+ * The estimated cost of setting up a shrinking attempt. Building a `Lookahead` takes far longer than the attempt's
+ * short search.
  */
 const setupStepsPerOperation = (model: ObjectModel): number => (supportsLookahead(model) ? 5 : 1)
 
@@ -139,9 +139,9 @@ interface Segment {
 }
 
 /**
- * Trims the start of `prefix`, the history up to the violation. Returns the shortest remainder that is non-linearizable
- * from every start state, or a longer one if the budget runs out. Nothing is trimmed if there is no such remainder, or
- * if the object's possible states cannot be listed.
+ * Trims `prefix`, the history up to the violation, to its shortest non-linearizable suffix that the budget can find.
+ * The suffix must fail from every possible state, because the trimmed operations could have left any. Nothing is
+ * trimmed if there is no such suffix, or if the states cannot be listed.
  */
 function* findViolatingSuffix(prefix: History, subhistory: Subhistory, tester: ViolationTester): Pausable<Segment> {
   const entirePrefix = { operations: prefix, startStates: [subhistory.initial] }

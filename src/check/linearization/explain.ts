@@ -13,10 +13,7 @@ import {
 import { casInput, isCasMismatch, type ObjectState } from '../model.ts'
 import type { Subhistory } from '../subhistory.ts'
 
-/**
- * Whether an operation is a write, a put or a cas that took effect, or may have. False for a transaction, even if it
- * writes.
- */
+/** Whether `op` is a write, a put or a cas that may have taken effect. False for any transaction. */
 export const mayHaveSetValue = (op: Operation): boolean =>
   op.outcome !== 'fail' && (op.kind === 'write' || op.kind === 'put' || (op.kind === 'cas' && !isCasMismatch(op)))
 

@@ -9,9 +9,9 @@ interface FrontierEntry {
 }
 
 /**
- * The partial linearizations that are waiting to be extended. Those at the furthest response come out first, so the
- * search is depth-first. Among them, the lowest `indeterminateTotal` goes first, because it leaves the most operations
- * to explain later reads. Ties are last in, first out.
+ * The partial linearizations that are waiting to be extended. Those that have passed the most responses come out first,
+ * so the search is depth-first. Among them, the lowest `indeterminateTotal` wins, because it has the most operations
+ * without a response left over for later reads. Ties are last in, first out.
  */
 export class Frontier {
   readonly #stackByResponse: FrontierEntry[][] = []

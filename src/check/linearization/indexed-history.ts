@@ -85,13 +85,13 @@ export const indexHistory = (operations: readonly RankedOperation[]): IndexedHis
   return { completed, inProgressAt, writeOnlyMaskAt, indeterminateGroups: groupIndeterminate(operations) }
 }
 
-/** Whether more than `usedCount` operations of `group` were invoked before the response at `responseIndex`. */
+/** Whether `group` has an operation that is not yet linearized and was invoked before this response. */
 export const hasUnusedOperationAt = (
   history: IndexedHistory,
   responseIndex: number,
   group: IndeterminateGroup,
-  usedCount: number,
+  linearizedCount: number,
 ): boolean => {
-  const rank = group.invocationRanks[usedCount]
+  const rank = group.invocationRanks[linearizedCount]
   return rank !== undefined && rank < (history.completed[responseIndex] as CompletedOperation).responseRank
 }

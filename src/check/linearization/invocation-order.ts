@@ -37,9 +37,9 @@ const registerAccessesOf = (op: Operation): readonly RegisterAccess[] => {
  * the operations in order of invocation, with every register starting in the state `start`. A write without a response
  * takes effect only when a read needs it.
  *
- * If every response is legal, that order is a linearization. An illegal response gives `unknown`, because another order
- * may explain it. It gives `violated` only if no operations have overlapped so far, and every earlier write to the
- * register that it read has a response.
+ * If every response is legal, that order is a linearization. An illegal response normally gives `unknown`, because
+ * another order may explain it. The answer is `violated` only if no operations have overlapped so far, and every
+ * earlier write to the offending register has a response.
  */
 export const checkInInvocationOrder = (operations: History, start: ObjectState): OnePassCheckResult => {
   const registers = new Map<string, { readonly state: ObjectState; readonly writer: Operation }>()

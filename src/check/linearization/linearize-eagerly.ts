@@ -67,7 +67,8 @@ const linearizeReadsAndAdds = (
     }
   }
   if (state === lookahead.unreadableState) {
-    // No later read can observe this state, so any write or append in progress could take effect here unseen.
+    // No later read can observe this state, so any write or append in progress could take effect here unseen. Mark them
+    // skippable: the search need not apply them when they respond.
     skippableMask = (skippableMask | (history.writeOnlyMaskAt[responseIndex] as bigint)) & ~linearizedMask
   }
   const isUnchanged =

@@ -18,8 +18,8 @@ export interface Lookahead {
    */
   readonly unreadableState: ObjectState
   /**
-   * Returns `unreadableState` if no remaining read can observe `state`, and otherwise `state`. If the history has no
-   * blind writes (puts), it always returns `state`, because `isDeadEnd` prunes a state that nothing can overwrite.
+   * Returns `unreadableState` if no remaining read can observe `state`, and otherwise `state`. Without blind writes
+   * (puts) it always returns `state`, because `isDeadEnd` then prunes unreadable states anyway.
    */
   normalize(responseIndex: number, state: ObjectState): ObjectState
   /**
@@ -92,8 +92,8 @@ const candidateWritesByRead = (
 }
 
 /**
- * Creates a memoized lookup. Given a state, it finds the last read whose result appends or adds could produce from that
- * state, and returns the read's `responseRank`, or -1.
+ * Creates a memoized lookup from a state to the `responseRank` of the last read whose result can be reached from that
+ * state by `append` or `add` operations alone, or -1.
  */
 const createLastReadRankLookup = (
   history: IndexedHistory,
@@ -141,7 +141,7 @@ const indexReadsByElement = (history: IndexedHistory, operations: readonly Ranke
   return { readsWithout, seen }
 }
 
-/** A lookahead needs objects that grow, such as sets and strings. Only their models have `cannotGrowInto`. */
+/** Whether later reads can prune the search: true for sets and appendable strings. */
 export const supportsLookahead = (model: ObjectModel): boolean => model.cannotGrowInto !== undefined
 
 /**

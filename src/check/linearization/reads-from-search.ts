@@ -99,9 +99,9 @@ const BYTES_PER_CANDIDATE_WRITE = 8
  * Decides whether a register's history is linearizable by matching each read with the write that it saw (Gibbons and
  * Korach, "Testing Shared Memories", 1997).
  *
- * A write and its reads must be adjacent in a linearization, and a cas joins two such groups into a `CasChain`. One
- * chain must precede another if any of its operations completed before one of the other's was invoked. If these
- * constraints form a cycle, some two chains must each precede the other, so it is enough to check chains in pairs.
+ * A write and its reads must be adjacent in a linearization, and a cas joins two such groups into a `CasChain`. Chain A
+ * must precede chain B if A's earliest response is before B's latest invocation. Checking pairs finds every cycle: the
+ * chain with the earliest response in a cycle must precede all the others, including its own predecessor.
  *
  * If a value was written several times, the search backtracks, starting with the read that has the fewest candidates.
  * Overlapping operations and writes without a response, which slow down `WingGongSearch`, cost next to nothing here.

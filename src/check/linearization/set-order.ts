@@ -9,9 +9,9 @@ const elementsOf = (list: Json): ReadonlySet<string> => new Set(Array.isArray(li
  * Decides whether the history of a grow-only set is linearizable, without a search. The set never shrinks, so reads
  * take effect in order of size, and each contains the elements of the previous read.
  *
- * Each read is linearized at `earliestUs`: the first moment that follows its invocation, the previous read, and the
- * invocation of an add of each of its elements. That fails if the read completed before `earliestUs`, or if it lacks an
- * element whose add did.
+ * Each read is linearized as early as possible (`earliestUs`): once it is invoked, the previous read is linearized, and
+ * an add has been invoked for each element. That fails if the read has completed by then, or if it lacks an element
+ * whose add has completed by then.
  *
  * Returns the conflicting operations, starting with a read, or an empty list if the history is linearizable.
  */

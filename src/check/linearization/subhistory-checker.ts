@@ -86,8 +86,8 @@ export class SubhistoryChecker {
   }
 
   /**
-   * The operation whose response ends the longest prefix of the history that is known to be linearizable. The prefix is
-   * reported by its end time, so it is shortened if it would end between two simultaneous responses.
+   * The operation whose response ends the longest prefix that is known to be linearizable. The report says
+   * "linearizable up to time T", so the prefix includes either all responses at T or none.
    */
   get endOfLinearizablePrefix(): Operation | undefined {
     const completed = this.#indexedHistory?.completed ?? []
@@ -98,8 +98,8 @@ export class SubhistoryChecker {
   }
 
   /**
-   * The first operation whose response is illegal in every order. It is known only if `WingGongSearch` refuted the
-   * history without a `Lookahead`, which can stop the search at an earlier, innocent response.
+   * The first operation whose response is illegal in every order. Known only if `WingGongSearch` refuted the history
+   * and used no `Lookahead`, because a lookahead can give up before the search reaches that response.
    */
   get culprit(): Operation | undefined {
     const isExact = this.refutedBy === 'wing-gong' && !supportsLookahead(this.#subhistory.model)

@@ -34,7 +34,7 @@ const hasUnlinearizedWithEffect = (
  * - A read-only operation that is legal in the current state is linearized at once (`linearizeEagerly`).
  * - Of several operations with the same effect, the first to complete is linearized first.
  * - A write that is overwritten unread is assumed to take effect just before it is overwritten (`skippableMask`).
- * - A partial linearization is dropped if one that was already visited dominates it (`VisitedSet`).
+ * - A partial linearization is dropped if one that was already visited dominates it (`VisitedLinearizations`).
  */
 export class WingGongSearch {
   /**
@@ -156,7 +156,10 @@ export class WingGongSearch {
     return linearizeEagerly(this.#history, this.#lookahead, responseIndex, partial)
   }
 
-  /** False for the kinds of operation that are left to `linearizeEagerly`. */
+  /**
+   * Whether the search must try the operation at different places in the order. `linearizeEagerly` places the rest:
+   * reads and, with a lookahead, adds to a set.
+   */
   #needsBranch({ isReadOnly, addedElement }: ObjectTransition): boolean {
     return !isReadOnly && (this.#lookahead === undefined || addedElement === undefined)
   }
@@ -238,8 +241,8 @@ export class WingGongSearch {
   }
 
   /**
-   * Continues the search after one operation has been linearized. If that was early (before its own response forced
-   * it), `earlyTransition` is its transition.
+   * Continues the search after linearizing an operation. `earlyTransition` is set if the search has not yet reached
+   * that operation's response. An early write that nothing can observe ends the branch.
    */
   #continueFrom(
     responseIndex: number,
@@ -253,7 +256,7 @@ export class WingGongSearch {
       const canOnlyBeOverwritten =
         earlyTransition.overwritesWith !== undefined && !this.#canNextOperationUseState(responseIndex, advanced)
       const isNeverRead = state === this.#lookahead?.unreadableState
-      // Nothing can observe the write here, so abandon this branch. Another branch linearizes the write later.
+      // Another branch linearizes the write later, at the latest at its own response, where it is not pruned.
       if (canOnlyBeOverwritten || isNeverRead) return
     }
     if (this.#lookahead?.isDeadEnd(responseIndex, state, linearizedMask)) return
